@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { githubRunUrl } from '../src/ci/run-url.js'
-import { detectPlace } from '../src/place.js'
+import { detectEnvironment } from '../src/run-environment.js'
 
 const github = {
   GITHUB_SERVER_URL: 'https://github.com',
@@ -17,7 +17,7 @@ const github = {
 
 describe('detecting the CI environment', () => {
   it('reads the run URL, the actor and the directories on GitHub', () => {
-    expect(detectPlace('github', { ...github, SSH_AUTH_SOCK: '/agent' })).toEqual({
+    expect(detectEnvironment('github', { ...github, SSH_AUTH_SOCK: '/agent' })).toEqual({
       runUrl: 'https://github.com/org/repo/actions/runs/4242',
       actor: 'octocat',
       agentSocket: '/agent',
@@ -28,7 +28,7 @@ describe('detecting the CI environment', () => {
   })
 
   it('uses the run number in the run URL on Forgejo', () => {
-    const { runUrl } = detectPlace('github', {
+    const { runUrl } = detectEnvironment('github', {
       ...github,
       FORGEJO_ACTIONS: 'true',
       GITHUB_SERVER_URL: 'https://f.test',
@@ -46,13 +46,13 @@ describe('detecting the CI environment', () => {
     'never links to another run on Gitea: version %s with run number %s gives %s',
     (version, number, path) => {
       const env = { ...github, GITEA_ACTIONS: 'true', GITHUB_RUN_NUMBER: number }
-      const url = version ? githubRunUrl(env, version) : detectPlace('github', env).runUrl
+      const url = version ? githubRunUrl(env, version) : detectEnvironment('github', env).runUrl
       expect(url).toBe(`https://github.com/org/repo${path}`)
     },
   )
 
   it('has no run URL if the runner provides none', () => {
-    expect(detectPlace('github', {}).runUrl).toBe('')
+    expect(detectEnvironment('github', {}).runUrl).toBe('')
   })
 
   const elsewhere: readonly [name: string, env: Record<string, string>, runUrl: string, actor: string][] = [
@@ -68,7 +68,7 @@ describe('detecting the CI environment', () => {
     ["a user's shell", { USER: 'eve' }, '', 'eve'],
   ]
   it.each(elsewhere)('reads the run URL and the actor from %s', (_, env, runUrl, actor) => {
-    expect(detectPlace('command-line', { HOME: '/home/u', ...env })).toEqual({
+    expect(detectEnvironment('command-line', { HOME: '/home/u', ...env })).toEqual({
       runUrl,
       actor,
       agentSocket: undefined,
@@ -86,14 +86,14 @@ describe('detecting the CI environment', () => {
     ['command-line', { CI: '' }, undefined],
     ['command-line', { ETCD_DEPLOY_RESULTS_DIR: '/out' }, '/out'],
   ] as const)('on %s with the variables %j, writes results to %s', (system, env, resultsDir) => {
-    expect(detectPlace(system, { HOME: '/h', ...env }).resultsDir).toBe(resultsDir)
-    expect(detectPlace(system, { HOME: '/h', ...env }, '/asked').resultsDir).toBe('/asked')
+    expect(detectEnvironment(system, { HOME: '/h', ...env }).resultsDir).toBe(resultsDir)
+    expect(detectEnvironment(system, { HOME: '/h', ...env }, '/asked').resultsDir).toBe('/asked')
   })
 
   it('keeps writing results to a directory that has those of an earlier run, because a script may read them', () => {
     const folder = mkdtempSync(join(tmpdir(), 'place-'))
     const resultsOf = (env = {}, asked = '') =>
-      detectPlace('command-line', { HOME: '/h', ...env }, asked, folder).resultsDir
+      detectEnvironment('command-line', { HOME: '/h', ...env }, asked, folder).resultsDir
     try {
       writeFileSync(join(folder, 'etcd-deploy-report-20261124.json'), '{}')
       expect(resultsOf()).toBeUndefined()
@@ -110,7 +110,7 @@ describe('detecting the CI environment', () => {
   })
 
   it('respects XDG_CACHE_HOME and ETCD_DEPLOY_RESULTS_DIR', () => {
-    const place = detectPlace('gitlab', {
+    const place = detectEnvironment('gitlab', {
       HOME: '/h',
       XDG_CACHE_HOME: '/cache',
       ETCD_DEPLOY_RESULTS_DIR: '/out',

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { inert, visible, visibleLine } from '../src/text.js'
+import { escapeForLog, visible, visibleLine } from '../src/text.js'
 
 const steering = fc.constantFrom(
   ...[
@@ -56,7 +56,7 @@ describe('escaping invisible characters', () => {
       // Uses the lowest CPU time of several attempts, because the machine may be busy.
       const tries = [1, 2, 3].map(() => {
         const began = process.cpuUsage()
-        inert(text)
+        escapeForLog(text)
         return process.cpuUsage(began).user / 1000
       })
       return Math.min(...tries)
@@ -88,11 +88,11 @@ describe('neutralizing CI commands in text', () => {
     ['##[error]x ##vso[task.setvariable]y', '##{U+005B}error]x ##vso{U+005B}task.setvariable]y'],
     ['###[x]', '###{U+005B}x]'],
     ['http://[::1]:2379 a::b ## [', 'http://[::1]:2379 a::b ## ['],
-  ])('shows %j as %j', (text, shown) => expect(inert(text)).toBe(shown))
+  ])('shows %j as %j', (text, shown) => expect(escapeForLog(text)).toBe(shown))
 
   it('leaves no workflow command in any text', () => {
     fc.assert(
-      fc.property(foreign, (text) => !obeyed(inert(text))),
+      fc.property(foreign, (text) => !obeyed(escapeForLog(text))),
       { numRuns: 1000 },
     )
   })

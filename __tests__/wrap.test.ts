@@ -67,7 +67,7 @@ it('output is masked before it is wrapped, and only the stream that is a termina
     env: {},
     stdout: stream({}),
     stderr: stream(TERMINAL),
-    folder: undefined,
+    directory: undefined,
   })
   ci.info(`${LONG} nine`)
   ci.warning(LONG)

@@ -783,7 +783,7 @@ const rolloutFailure = (engine, stop) => {
 	return new RolloutFailure({
 		what,
 		where: member,
-		why: why && (0,src_failure/* withoutStop */.f6)(why),
+		why: why && (0,src_failure/* withoutPeriod */.Kx)(why),
 		state: states.join('; '),
 		cause,
 		kinds: stop.kinds,
@@ -793,8 +793,8 @@ const rolloutFailure = (engine, stop) => {
 };
 const nextStepAfter = ({ slowMember, startingMember }, stop) => {
 	if (stop.cancelled)
-		return (0,src_failure/* stepIn */.eC)(stop) ?? src_failure/* RESUME */.IY;
-	const step = (0,src_failure/* stepIn */.eC)(stop) ?? FIX_AND_RESUME;
+		return (0,src_failure/* nextStepOf */.Vt)(stop) ?? src_failure/* RESUME */.IY;
+	const step = (0,src_failure/* nextStepOf */.Vt)(stop) ?? FIX_AND_RESUME;
 	if (startingMember !== undefined) {
 		const longer = waitLongerAdvice(`${startingMember} was still starting and had not exited`);
 		return { ...longer, next: `${longer.next}; otherwise ${step.next}` };
@@ -807,7 +807,7 @@ const waitLongerAdvice = (situation) => ({
 });
 const diagnoseSlowMember = (member) => ({
 	next: `${member} answers but does not keep up, and the diagnose operation shows whether its disk or a link is slow`,
-	nextRun: (0,src_failure/* runOf */.ng)('diagnose'),
+	nextRun: (0,src_failure/* advisedRun */.oF)('diagnose'),
 });
 const cancelledBefore = (engine, what) => rolloutFailure(engine, { what: `${(0,abort/* describeAbort */.e$)(engine.signal)} before ${what}`, cancelled: true });
 const thenRunAgain = ({ next, nextRun = {}, fixFirst = next }) => ({
@@ -817,7 +817,7 @@ const thenRunAgain = ({ next, nextRun = {}, fixFirst = next }) => ({
 });
 const causeFacts = (cause) => {
 	const { why, state } = cause instanceof src_failure/* Failure */.HR ? cause.facts : {};
-	const step = cause instanceof src_failure/* Failure */.HR ? (0,src_failure/* stepIn */.eC)(cause.facts) : undefined;
+	const step = cause instanceof src_failure/* Failure */.HR ? (0,src_failure/* nextStepOf */.Vt)(cause.facts) : undefined;
 	if (why === undefined || step === undefined)
 		return { why: (0,src_failure/* errorSentence */.O8)(cause) };
 	return { why, state, ...thenRunAgain(step) };
@@ -1276,7 +1276,7 @@ const awaitAndDescribeRollback = async (engine, { member, version }) => {
 	if (!verdict.ok) {
 		const { reason, final } = verdict;
 		const why = engine.cancelledAt === undefined ? await whyUnhealthy(engine, member, reason, view) : reason;
-		return `it was rolled back, but ${final ? 'is still not healthy' : 'is not healthy yet'}: ${(0,src_failure/* withoutStop */.f6)(why)}`;
+		return `it was rolled back, but ${final ? 'is still not healthy' : 'is not healthy yet'}: ${(0,src_failure/* withoutPeriod */.Kx)(why)}`;
 	}
 	return `it was rolled back and is healthy${version === undefined ? '' : ` with ${version}`}`;
 };
@@ -1928,7 +1928,7 @@ const stopIfCancelledOrWritesStalled = (engine) => {
 	throw rolloutFailure(engine, {
 		what: `writes stopped for ${(0,format/* formatDuration */.a3)(longest)}, longer than max-write-gap allows (${(0,format/* formatDuration */.a3)(policy.maxWriteGapMs)})`,
 		next: 'find the cause (the diagnose operation) or raise max-write-gap, then run again: the next run continues from here',
-		nextRun: (0,src_failure/* runOf */.ng)('diagnose'),
+		nextRun: (0,src_failure/* advisedRun */.oF)('diagnose'),
 	});
 };
 const oneByOne = async (engine, takeTurn) => {
@@ -3075,7 +3075,7 @@ const requireWalOnceActive = async (items, context) => {
 		await Promise.allSettled(unitWrites);
 		if (error === signal.reason || !(error instanceof src_failure/* Failure */.HR))
 			throw (0,apply_context/* withState */.Q2)(error, `the ${STARTED}`);
-		const step = (0,src_failure/* stepIn */.eC)(error.facts);
+		const step = (0,src_failure/* nextStepOf */.Vt)(error.facts);
 		throw error.withState(`the other ${STARTED}`).withFacts(step ? thenRunAgain(step) : {});
 	}
 	await (0,apply_context/* awaitAll */.AV)(unitWrites, { signal }).catch((error) => {
@@ -3494,9 +3494,9 @@ const cancelRestore = async (items, context) => {
 			throw error;
 		throw error.withFacts({
 			state: 'the restore is not cancelled on all hosts yet, and nothing of it is committed',
-			...((0,src_failure/* stepIn */.eC)(error.facts) ?? {
+			...((0,src_failure/* nextStepOf */.Vt)(error.facts) ?? {
 				next: 'run deploy with cancel-restore: true again, which continues from here',
-				nextRun: (0,src_failure/* runOf */.ng)('deploy', { 'cancel-restore': 'true' }),
+				nextRun: (0,src_failure/* advisedRun */.oF)('deploy', { 'cancel-restore': 'true' }),
 			}),
 		});
 	});
@@ -4394,7 +4394,7 @@ const requireTestRestoreMatches = async (snapshot) => {
 	if (differs !== undefined)
 		throw fail(differs, {
 			next: 'run again, and run health, which compares all members',
-			nextRun: (0,src_failure/* runOf */.ng)('health'),
+			nextRun: (0,src_failure/* advisedRun */.oF)('health'),
 		});
 	return at === ask/* NEWEST */.RX ? scratch.revision : revision;
 };
@@ -5513,7 +5513,7 @@ const disarmNoSpaceAlarm = async (items, context) => {
 };
 const RUN_HEALTH = {
 	next: 'run the health operation, which explains that alarm',
-	nextRun: (0,src_failure/* runOf */.ng)('health'),
+	nextRun: (0,src_failure/* advisedRun */.oF)('health'),
 };
 const disarmFailure = (facts) => new src_failure/* Failure */.HR({
 	what: 'the alarm NOSPACE was not disarmed',
@@ -5847,7 +5847,7 @@ const tryPutTransaction = async ({ etcdctl, where }, puts) => {
 	const why = (0,src_text/* visibleLine */.P8)((0,replies/* etcdctlError */.W3)(result));
 	const step = (0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? {
 		next: 'check the cluster with the health operation, then run again to write the rest',
-		nextRun: (0,src_failure/* runOf */.ng)('health'),
+		nextRun: (0,src_failure/* advisedRun */.oF)('health'),
 	};
 	throw new src_failure/* Failure */.HR({ what: 'cannot write the keys', where, why, ...step });
 };
@@ -6455,7 +6455,7 @@ const completeStoredMemberLists = async (items, context) => {
 			where: (0,apply_context/* namesOfHosts */.Z2)(pending),
 			state: 'no member was restarted',
 			next: 'run the restart operation, then run this again',
-			nextRun: (0,src_failure/* runOf */.ng)('restart'),
+			nextRun: (0,src_failure/* advisedRun */.oF)('restart'),
 		});
 	}
 	for (const host of incomplete) {
@@ -9145,7 +9145,7 @@ class LeasedKey {
 				return undefined;
 			}
 			catch (error) {
-				reasons.push(`${member}: ${(0,src_failure/* withoutStop */.f6)((0,src_failure/* errorSentence */.O8)(error))}`);
+				reasons.push(`${member}: ${(0,src_failure/* withoutPeriod */.Kx)((0,src_failure/* errorSentence */.O8)(error))}`);
 				this.#failOver();
 			}
 		}
@@ -10371,7 +10371,7 @@ const MAX_ENTRIES = 1000;
 const SHOWN_NAMES = 5;
 const tooManyEntriesError = () => new Unsupported({ why: `it is an archive with more than ${MAX_ENTRIES} entries`, next: snapshot_file/* UNPACK */.P4 });
 const NEVER_A_SNAPSHOT = /^(?:\.|[\da-f]{16}-[\da-f]{16}\.(?:snap|wal)$|[01]\.tmp$)/;
-const snapshotAmong = (all) => {
+const pickSnapshot = (all) => {
 	const files = all.filter(({ name }) => !NEVER_A_SNAPSHOT.test(external_node_path_.posix.basename(name)));
 	const likely = files.filter(({ name, size }) => (0,snapshot_file/* hasDigestBySize */.hr)(size, 4096) || /\.(?:db|age|gz|zst|xz|zip)$/.test(name));
 	const candidates = likely.length > 0 ? likely : files;
@@ -10407,7 +10407,7 @@ const snapshotInTar = async (archive) => {
 	finally {
 		await listing.return(undefined);
 	}
-	const { name, index } = snapshotAmong(files);
+	const { name, index } = pickSnapshot(files);
 	async function* readEntry(source) {
 		let skipped = 0;
 		for await (const entry of tarEntries(source)) {
@@ -10448,7 +10448,7 @@ const snapshotInZip = async (archive) => {
 	for await (const entry of zip.eachEntry())
 		if (!entry.fileName.endsWith('/'))
 			files.push({ name: entry.fileName, size: entry.uncompressedSize, entry });
-	const { name, entry } = snapshotAmong(files);
+	const { name, entry } = pickSnapshot(files);
 	if (!entry.canDecodeFileData())
 		throw new Unsupported({
 			why: 'it is a zip archive with a password or an unusual compression',
@@ -10565,7 +10565,7 @@ const openSnapshotFile = async (file) => {
 		const packing = (0,snapshot_file/* packingOf */.bp)(head);
 		if (packing === undefined)
 			return { ...content, name: (0,external_node_path_.basename)(content.name), facts: await (0,snapshot_file/* scanSnapshot */.S8)(head, content.read()) };
-		// The library for xz decodes one stream at a time, so it would wait for itself.
+		// The xz library decodes one stream at a time, so nested xz would deadlock.
 		if (layers.length === MAX_LAYERS || (packing === 'xz' && layers.includes('xz'))) {
 			const why = `it is still ${(0,snapshot_file/* describePacking */.PA)(packing)} after ${layers.join(', ')} were taken off`;
 			throw unusableSnapshotFailure(file.path, { why, next: snapshot_file/* UNPACK */.P4 });
@@ -11543,7 +11543,7 @@ const diagnose = (initialRun) => (0,run_sessions/* withLocatedMembers */.uA)(ini
 			what: 'there is nothing to diagnose',
 			why: 'no member answers, and no database could be read',
 			next: 'check hosts, and run the health operation, which shows how to recover the members',
-			nextRun: (0,src_failure/* runOf */.ng)('health'),
+			nextRun: (0,src_failure/* advisedRun */.oF)('health'),
 			each: [...each, ...unchecked],
 			problems,
 			kinds: ['no-member-answers'],
@@ -13261,7 +13261,7 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 		state: progress.verdict?.healthy
 			? 'the cluster is restored and serves clients'
 			: 'the restore is unfinished: any member that runs has the new data, and the old data is kept in a renamed directory',
-		...((0,src_failure/* stepIn */.eC)(error.facts) ?? { next: restore_record/* FINISH_RESTORE */.XI }),
+		...((0,src_failure/* nextStepOf */.Vt)(error.facts) ?? { next: restore_record/* FINISH_RESTORE */.XI }),
 	})
 	: error;
 
@@ -13282,4 +13282,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -7,7 +7,7 @@ exports.modules = {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   bx: function() { return /* binding */ holdsResults; },
+/* harmony export */   Ms: function() { return /* binding */ containsResults; },
 /* harmony export */   e6: function() { return /* binding */ reportName; },
 /* harmony export */   eF: function() { return /* binding */ GITLAB; },
 /* harmony export */   jN: function() { return /* binding */ SHELL; },
@@ -38,12 +38,12 @@ const PREFIX = 'ETCD_DEPLOY_OUTPUT_';
 const LISTS = ['snapshots', 'findings', 'remaining'];
 const formatDotenv = (outputs, { quote, maxBytes, maxLines }) => {
 	const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]));
-	// Lines that say nothing must not take the place, or the bytes, of a value.
+	// Drop blank lines first, so that they do not use up the limits.
 	const blank = [...outputs].filter(([name, value]) => value === '' || (LISTS.includes(name) && ['[]', 'null'].includes(value)));
 	for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines)))
 		lines.delete(name);
 	const leftOut = [];
-	// `findings` goes first, so that it never displaces an output that older pipelines read.
+	// `findings` is dropped first, so that it never displaces an output that older pipelines read.
 	const weight = (name) => (name === 'findings' ? Infinity : byteLength(lines.get(name)));
 	const byLength = [...lines.keys()].sort((a, b) => weight(b) - weight(a));
 	let total = [...lines.values()].reduce((sum, line) => sum + byteLength(line), 0);
@@ -75,9 +75,9 @@ const FILES = {
 	testReport: 'etcd-deploy-junit.xml',
 	metrics: 'etcd-deploy.prom',
 };
-const fileCi = (log, { folder, form, setFailed }) => {
-	if (folder !== undefined)
-		removeEarlierResults(folder);
+const fileCi = (log, { directory, dialect, setFailed }) => {
+	if (directory !== undefined)
+		removeEarlierResults(directory);
 	const outputs = new Map();
 	const logged = new Set();
 	const logOnce = (what, print) => {
@@ -86,10 +86,10 @@ const fileCi = (log, { folder, form, setFailed }) => {
 		logged.add(what);
 	};
 	const write = (name, text) => {
-		if (folder === undefined)
+		if (directory === undefined)
 			return;
-		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(folder, { recursive: true });
-		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(folder, name), (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visible */ .RK)(text));
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(directory, { recursive: true });
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, name), (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visible */ .RK)(text));
 	};
 	return {
 		...log,
@@ -98,7 +98,7 @@ const fileCi = (log, { folder, form, setFailed }) => {
 		output: (name, value) => {
 			// The metrics need their line ends, so they get a file of their own.
 			outputs.set(name, name === 'metrics' ? '' : value);
-			const { text, leftOut } = formatDotenv(outputs, form);
+			const { text, leftOut } = formatDotenv(outputs, dialect);
 			for (const left of leftOut) {
 				logOnce(left, () => log.notice(`${FILES.outputs} omits ${left}, because the file would be too large; the other result files have it`));
 			}
@@ -122,15 +122,15 @@ const fileCi = (log, { folder, form, setFailed }) => {
 	};
 };
 const reportName = (startedAt) => `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`;
-const holdsResults = (folder) => Object.values(FILES).some((name) => (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(folder, name)));
+const containsResults = (directory) => Object.values(FILES).some((name) => (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, name)));
 const isResultFileName = (name) => Object.values(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name);
-const removeEarlierResults = (folder) => {
+const removeEarlierResults = (directory) => {
 	try {
-		for (const name of (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readdirSync)(folder).filter(isResultFileName))
-			(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.rmSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(folder, name), { force: true });
+		for (const name of (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readdirSync)(directory).filter(isResultFileName))
+			(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.rmSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, name), { force: true });
 	}
 	catch {
-		// Either the folder does not exist, or writing to it will fail too and report the error.
+		// Either the directory does not exist, or writing to it will fail too and report the error.
 	}
 };
 
@@ -165,7 +165,7 @@ const throttleLines = (write, now = Date.now) => {
 const unstyled = (text) => text;
 const PLAIN = { title: unstyled, line: unstyled, warning: unstyled, error: unstyled };
 const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unstyled, style = PLAIN, redact, debugging, }) => {
-	const sanitize = (line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .inert */ .tJ)(redact(line));
+	const sanitize = (line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .escapeForLog */ .zB)(redact(line));
 	const info = (line) => print(style.line(wrap(sanitize(line))));
 	const aside = (line) => printError(wrapError(sanitize(line)));
 	return {
@@ -174,7 +174,7 @@ const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unst
 			return work();
 		},
 		info,
-		toned: (pieces) => print(pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join('')),
+		styled: (pieces) => print(pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join('')),
 		aside,
 		progress: throttleLines(aside),
 		debugging,
@@ -216,7 +216,7 @@ const gitlabLog = (plain, now = Date.now) => {
 		group: async (title, work) => {
 			sections += 1;
 			const name = `etcd_deploy_${sections}`;
-			mark('start', name, (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .inert */ .tJ)(plain.redact(title)));
+			mark('start', name, (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .escapeForLog */ .zB)(plain.redact(title)));
 			try {
 				return await work();
 			}
@@ -229,11 +229,11 @@ const gitlabLog = (plain, now = Date.now) => {
 const ERASE_LINE = '\r\x1b[2K';
 const DEFAULT_COLUMNS = 80;
 const terminalLog = ({ write, width, ...plain }) => {
-	let shown = false;
+	let isProgressShown = false;
 	const erasingProgress = (print) => (text) => {
-		if (shown)
+		if (isProgressShown)
 			write(ERASE_LINE);
-		shown = false;
+		isProgressShown = false;
 		print(text);
 	};
 	const { print, printError = print } = plain;
@@ -241,9 +241,9 @@ const terminalLog = ({ write, width, ...plain }) => {
 		...plainLog({ ...plain, print: erasingProgress(print), printError: erasingProgress(printError) }),
 		progress: (line) => {
 			// A line that wraps could not be erased completely.
-			const [first = ''] = (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .inert */ .tJ)(plain.redact(line)).split('\n');
+			const [first = ''] = (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .escapeForLog */ .zB)(plain.redact(line)).split('\n');
 			write(`${ERASE_LINE}${[...first].slice(0, (width() || DEFAULT_COLUMNS) - 1).join('')}`);
-			shown = true;
+			isProgressShown = true;
 		},
 	};
 };
@@ -268,12 +268,12 @@ var wrap = __webpack_require__(85215);
 // EXTERNAL MODULE: ./src/ci/files.ts
 var files = __webpack_require__(52243);
 ;// CONCATENATED MODULE: ./src/ci/headings.ts
-const withLateHeadings = (log) => {
+const withLazyHeadings = (log) => {
 	const sections = [];
 	const showHeading = () => {
 		const section = sections.at(-1);
 		if (section)
-			section.shown ??= log.group(section.title, () => section.over);
+			section.shown ??= log.group(section.title, () => section.ended);
 	};
 	const belowHeading = (print) => (line) => {
 		showHeading();
@@ -281,7 +281,7 @@ const withLateHeadings = (log) => {
 	};
 	const group = async (title, work) => {
 		let end = () => { };
-		const section = { title, over: new Promise((resolve) => (end = resolve)) };
+		const section = { title, ended: new Promise((resolve) => (end = resolve)) };
 		sections.push(section);
 		if (log.debugging)
 			showHeading();
@@ -300,7 +300,7 @@ const withLateHeadings = (log) => {
 		showHeading,
 		info: belowHeading(log.info),
 		notice: belowHeading(log.notice),
-		...(log.toned && { toned: belowHeading(log.toned) }),
+		...(log.styled && { styled: belowHeading(log.styled) }),
 	};
 };
 
@@ -312,10 +312,10 @@ var ci_log = __webpack_require__(39098);
 
 
 
-const openCi = async (system, settings) => withLateHeadings(await OPENERS[system](settings));
+const openCi = async (system, settings) => withLazyHeadings(await OPENERS[system](settings));
 const OPENERS = {
 	github: async ({ redact }) => (await Promise.all(/* import() */[__webpack_require__.e(942), __webpack_require__.e(260), __webpack_require__.e(931)]).then(__webpack_require__.bind(__webpack_require__, 60552))).githubCi(redact),
-	gitlab: (settings) => (0,files/* fileCi */.vY)((0,ci_log/* gitlabLog */.Co)(logSettings(settings)), { ...resultSettings(settings), form: files/* GITLAB */.eF }),
+	gitlab: (settings) => (0,files/* fileCi */.vY)((0,ci_log/* gitlabLog */.Co)(logSettings(settings)), { ...resultSettings(settings), dialect: files/* GITLAB */.eF }),
 	woodpecker: (settings) => (0,files/* fileCi */.vY)((0,ci_log/* plainLog */.Ly)(logSettings(settings)), resultSettings(settings)),
 	'command-line': async (settings) => {
 		const { stdout, stderr, env } = settings;
@@ -337,9 +337,9 @@ const logSettings = ({ redact, env, stdout }) => ({
 	redact,
 	debugging: env['ETCD_DEPLOY_DEBUG'] === 'true' || env['CI_DEBUG_TRACE'] === 'true',
 });
-const resultSettings = ({ folder }) => ({
-	folder,
-	form: files/* SHELL */.jN,
+const resultSettings = ({ directory }) => ({
+	directory,
+	dialect: files/* SHELL */.jN,
 	setFailed: () => {
 		process.exitCode = 1;
 	},
@@ -361,11 +361,11 @@ const githubRunUrl = (env, giteaVersion) => {
 	const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;
 	if (!server || !repository || !id)
 		return '';
-	const run = runInUrl(env, giteaVersion);
+	const run = runNumberInUrl(env, giteaVersion);
 	// The list of runs is better than a link that may open another run.
-	return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutTail */ .fj)(server, /\//)}/${repository}/actions${run ? `/runs/${run}` : ''}`;
+	return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .trimEndMatching */ .ff)(server, /\//)}/${repository}/actions${run ? `/runs/${run}` : ''}`;
 };
-const runInUrl = (env, giteaVersion = '') => {
+const runNumberInUrl = (env, giteaVersion = '') => {
 	const { GITHUB_RUN_ID: id, GITHUB_RUN_NUMBER: number } = env;
 	if (env['FORGEJO_ACTIONS'] === 'true')
 		return number;
@@ -735,7 +735,7 @@ const parseEnvironmentFile = (text, file) => {
 			const value = parseValueAt(text, equals + 1);
 			const source = `${file}, line ${lineAt(start)}`;
 			// systemd does not skip a byte order mark: it becomes part of the first name.
-			found.push({ name: (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutTail */ .fj)(text.slice(start, equals), SPACES), value: value.text, source });
+			found.push({ name: (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .trimEndMatching */ .ff)(text.slice(start, equals), SPACES), value: value.text, source });
 			at = value.end;
 		}
 		at = offsetAfterMatch(BLANK, text, at);
@@ -770,7 +770,7 @@ const unescapeDoubleQuoted = (quoted) => (/^"((?:\\[^]|[^"\\])*)/.exec(quoted)?.
 const unescapeUnquoted = (text) => {
 	const parts = text.match(/\\[^]|[^\\]+/g) ?? [];
 	const last = parts.at(-1) ?? '';
-	const end = last.startsWith('\\') ? last : (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutTail */ .fj)(last, /[ \t]/);
+	const end = last.startsWith('\\') ? last : (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .trimEndMatching */ .ff)(last, /[ \t]/);
 	return [...parts.slice(0, -1), end]
 		.map((part) => (part.startsWith('\\') ? part.slice(1).replace(/[\n\r]/, '') : part))
 		.join('');
@@ -888,7 +888,7 @@ const showKey = (key) => {
 	const start = key.slice(0, MAX_SHOWN_BYTES);
 	const text = Buffer.from(start, 'latin1').toString('utf8');
 	const shown = /[\p{Cc}\uFFFD]/u.test(text) ? start.replace(/[^ -~]/g, escapedByte) : text;
-	return (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .inert */ .tJ)(shown) + (start === key ? '' : '...');
+	return (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .escapeForLog */ .zB)(shown) + (start === key ? '' : '...');
 };
 const showPrefix = (prefix) => showKey(prefixRange(prefix).from);
 const OTHER_KEYS = 'other keys';
@@ -1136,7 +1136,7 @@ const tlsFilePaths = ({ caDir, adopted, }) => {
 };
 const releaseName = (version, sha256) => `v${version}-${sha256.slice(0, 12)}`;
 const SCRATCH_DIR_PREFIX = '/var/lib/.etcd-deploy-judge';
-const withoutTrailingSlashes = (path) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutTail */ .fj)(path, /\//);
+const withoutTrailingSlashes = (path) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .trimEndMatching */ .ff)(path, /\//);
 const isWithin = (path, directory) => path === directory || path.startsWith(`${directory}/`);
 const parentOf = (path) => path.slice(0, path.lastIndexOf('/'));
 const UNVERIFIED_TLS = { ca: '', certificate: '', key: '', isUnverified: true };
@@ -1205,7 +1205,7 @@ const ENTRIES_AFTER_STOP = [
 	ONLY_MEMBER_ENTRY,
 ];
 const rolloutEntry = (version, changes) => `${ROLLOUT_ENTRY} ${version}${changes === undefined ? '' : ` changes=${changes.join() || 'none'}`}`;
-const ACCEPT_CRASH = { ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('restart'), isFirst: true };
+const ACCEPT_CRASH = { ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .advisedRun */ .oF)('restart'), isFirst: true };
 const ROLL_BACK_SETTINGS = 'giving the changed settings their previous values';
 const rollBackVersion = (previous) => `setting version to ${previous ?? 'the previous release'}`;
 const crashAdvice = (member, rollBack) => `find the cause in the journal of ${member}; then either roll back by ${rollBack} and removing stop-after, ` +
@@ -1356,7 +1356,7 @@ const ALARM_TEXTS = {
 			'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
 			'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args',
 		setsFlags: ['quota-backend-bytes'],
-		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)('defrag', { 'recover-space': 'true' }),
+		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .advisedRun */ .oF)('defrag', { 'recover-space': 'true' }),
 	},
 	CORRUPT: {
 		meaning: 'its data differs from that of the other members',
@@ -1679,7 +1679,7 @@ const findRaftMismatch = (member, seen, listed) => {
 	return { member, works, says: 'would restart with an outdated member list (a bug in etcd 3.6)' };
 };
 const OUTDATED_LIST_ADVICE = 'run deploy, which repairs it; until then, do not restart, add or remove any member';
-const OUTDATED_LIST_STEP = { next: OUTDATED_LIST_ADVICE, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('deploy') };
+const OUTDATED_LIST_STEP = { next: OUTDATED_LIST_ADVICE, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .advisedRun */ .oF)('deploy') };
 const describeRaftMismatch = (now, listed) => {
 	const joinNames = (rows) => rows.map(({ name, id }) => name || id).join(' and ');
 	const known = [...now.voters, ...now.learners];
@@ -1794,8 +1794,8 @@ var read = __webpack_require__(23475);
 var secrets = __webpack_require__(73332);
 // EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
 var inputs_source = __webpack_require__(70756);
-// EXTERNAL MODULE: ./src/place.ts
-var src_place = __webpack_require__(59252);
+// EXTERNAL MODULE: ./src/run-environment.ts
+var run_environment = __webpack_require__(58830);
 // EXTERNAL MODULE: ./src/report/redact.ts
 var report_redact = __webpack_require__(20649);
 // EXTERNAL MODULE: external "node:fs/promises"
@@ -1921,8 +1921,8 @@ const publishOutcome = async (ci, outcome, { folder, withSummary, errorText, com
 		await writeOrWarn(ci, 'the summary page', () => ci.summary((0,summary/* renderSummary */.B)({ ...outcome, reportPath })));
 	await writeOrWarn(ci, 'the JUnit report', () => ci.testReport(renderJunit(outcome)));
 	for (const pieces of [...(0,status_table/* statusLines */.Cd)(outcome), ...(0,diagnosis/* diagnosisLines */.dc)(outcome)]) {
-		if (ci.toned)
-			ci.toned(pieces);
+		if (ci.styled)
+			ci.styled(pieces);
 		else
 			ci.info(pieces.map(({ text }) => text).join(''));
 	}
@@ -1972,17 +1972,17 @@ const openJob = async (commandLine) => {
 	const startedAt = new Date();
 	const { env, stdout, stderr } = process;
 	const system = (0,port/* detectSystem */.PS)(env);
-	const place = (0,src_place/* detectPlace */.Z)(system, env, commandLine.resultsDir);
+	const place = (0,run_environment/* detectEnvironment */.p)(system, env, commandLine.resultsDir);
 	const keeper = (0,report_redact/* makeSecretRegistry */.yK)();
 	const annotations = limitAnnotations(await (0,ci_open/* openCi */.l)(system, {
 		redact: keeper.redact,
 		env,
 		stderr,
-		folder: place.resultsDir,
+		directory: place.resultsDir,
 		stdout: commandLine.json ? stderr : stdout,
 	}));
 	const { ci } = annotations;
-	ci.state(port/* STATE */.c4.partial, archive/* PARTIAL */.yP);
+	ci.state(port/* STATE */.c4.partial, archive/* OWN_PARTIAL_PREFIX */.Ms);
 	const keepSecret = (secret) => {
 		keeper.keep(secret);
 		for (const part of (0,report_redact/* maskableLines */.Wi)(secret))
@@ -2018,7 +2018,7 @@ const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }, keyring) =>
 	const inputs = (0,read/* readInputs */.Ko)(source.read, process.env, startedAt, {
 		...source,
 		keyring,
-		secrets: system === 'github' ? table/* BY_WORKFLOW */.gX : system === 'gitlab' ? table/* BY_GITLAB */.Ol : table/* BY_VARIABLE */.Jm,
+		secrets: system === 'github' ? table/* GITHUB_WORDING */.xG : system === 'gitlab' ? table/* GITLAB_WORDING */.Vy : table/* GENERIC_WORDING */.h8,
 	});
 	const knownHosts = source.from['ssh-known-hosts'];
 	if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')
@@ -2307,7 +2307,7 @@ const clusterFiles = ({ file, cluster }) => {
 		return [];
 	const config = (0,external_node_path_.resolve)(file.path);
 	const root = (0,git/* repositoryRoot */.Hn)(config) ?? (0,git/* realPath */.Ye)((0,external_node_path_.resolve)(process.env['GITHUB_WORKSPACE'] ?? ''));
-	const named = [...cluster.values.values()].flatMap(({ text }) => (0,chosen_cluster/* filesNamedBy */.Si)(text));
+	const named = [...cluster.values.values()].flatMap(({ text }) => (0,chosen_cluster/* referencedFiles */.Rc)(text));
 	const paths = [config, ...named.map((path) => (0,external_node_path_.resolve)(config, '..', path.trim()))];
 	const { GITHUB_RUN_ATTEMPT: attempt, GITHUB_WORKFLOW_REF: ref = '' } = process.env;
 	const workflow = Number(attempt) > 1 ? /\.\w+\/workflows\/[^/@]+(?=@)/.exec(ref) : null;
@@ -2362,7 +2362,7 @@ const runOperation = async (job, { yes }) => {
 		isAtTerminal,
 		beforeExit: printMemberStates,
 		say: (line) => ci.info(line),
-		doing: () => (run ? run.live.doing() || `the work ${run.progress.at}` : ''),
+		doing: () => (run ? run.live.describe() || `the work ${run.progress.at}` : ''),
 	});
 	const { signal, abort } = cancellation;
 	const start = (inputs, log = ci) => (run = (0,run_run/* newRun */.uH)({ ci: log, inputs, environment: place, startedAt, signal, abort, keepSecret }));
@@ -2377,7 +2377,7 @@ const runOperation = async (job, { yes }) => {
 		}
 		const parse = (found, keyring) => readJobInputs({ ...job, source: found }, keyring);
 		if (clusterName !== undefined) {
-			const { performDescribed } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 86973));
+			const { performOnConfiguredCluster: performDescribed } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 82387));
 			return performDescribed({ ...job, clusterName, isApproved: yes, signal, start, parse });
 		}
 		const { readWithFoundKeys } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 35993));
@@ -2445,9 +2445,9 @@ const commandBuilder = ({ flags, source, env, redact }) => ({ set = {}, asBefore
 	// The key belongs to the login that the advice replaces.
 	if ('ssh-user' in changes && source.read('ssh-private-key') !== '')
 		options.set('ssh-private-key', ['@FILE']);
-	const words = [...options].flatMap(([name, values]) => values.flatMap((value) => optionWords(name, canShowValue(name, value, redact) ? value : '@FILE')));
+	const args = [...options].flatMap(([name, values]) => values.flatMap((value) => optionArguments(name, canShowValue(name, value, redact) ? value : '@FILE')));
 	const cluster = source.cluster ? [source.cluster.name] : [];
-	return (0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...cluster, ...words]}`;
+	return (0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...cluster, ...args]}`;
 };
 const FOR_ONE_OPERATION = /^(?:allow-.*|confirm|version|gone-members|cancel-restore|health-timeout)$/;
 const carriesOver = (name, from, to) => {
@@ -2461,10 +2461,10 @@ const carriesOver = (name, from, to) => {
 	const { featured, others } = (0,inputs_used/* inputsUsedBy */.K)(to);
 	return [...featured, ...others].some((used) => used === name);
 };
-const NEVER_SHOWN = [...table/* HIDDEN_INPUTS */.pv, ...clusters_file/* RUN_BESIDE_SECRETS */.$C, 'cluster-token'];
+const NEVER_SHOWN = [...table/* MASKED_INPUTS */.wx, ...clusters_file/* COMMAND_INPUTS */.GP, 'cluster-token'];
 const MAX_VALUE_LENGTH = 1000;
 const canShowValue = (name, value, redact) => {
-	if (value.length > MAX_VALUE_LENGTH || (0,src_text/* inert */.tJ)((0,settings_hidden/* redactWords */.X7)(redact(value))) !== value)
+	if (value.length > MAX_VALUE_LENGTH || (0,src_text/* escapeForLog */.zB)((0,settings_hidden/* redactWords */.X7)(redact(value))) !== value)
 		return false;
 	// The pipe of `@<(command)` no longer exists.
 	if (value.startsWith('@'))
@@ -2474,7 +2474,7 @@ const canShowValue = (name, value, redact) => {
 	const isDigest = (0,table/* isInputName */.wp)(name) && (0,table/* specOf */.rI)(name).type === 'digest';
 	return !NEVER_SHOWN.includes(name) && !value.includes('\n@') && (isDigest || !(0,looks_secret/* looksSecret */.n0)(value));
 };
-const optionWords = (name, value) => {
+const optionArguments = (name, value) => {
 	if (command_line_arguments/* SWITCHES */.Xj.has(name) && value === 'true')
 		return [`--${name}`];
 	if (command_line_arguments/* SWITCHES */.Xj.has(name) && value === 'false')
@@ -2579,7 +2579,7 @@ const main = async (commandLine) => {
 	const rerun = job.system === 'github' && rerunWarning(process.env);
 	if (rerun)
 		job.ci.warning(rerun);
-	const isFleet = commandLine.all || (0,table/* isFleetWord */.N7)(job.source.read('operation'));
+	const isFleet = commandLine.all || (0,table/* isFleetOperation */.kh)(job.source.read('operation'));
 	const end = await (isFleet ? runForFleet(job, commandLine) : runForCluster(job, commandLine));
 	if (end.hasInvalidInput && job.system !== 'github' && !commandLine.exitCode)
 		process.exitCode = BAD_INPUT;
@@ -2606,11 +2606,11 @@ const runForCluster = async (job, commandLine) => {
 const runForFleet = async (job, commandLine) => {
 	const { ci, system } = job;
 	const { env, execArgv, argv } = process;
-	const prompt = (0,terminal_question/* promptOfProcess */.B)();
+	const prompt = (0,terminal_question/* processPrompt */.K)();
 	if (system !== 'github')
 		for (const warning of job.source.warnings)
 			ci.warning(warning);
-	const { runFleet } = await __webpack_require__.e(/* import() | fleet */ 933).then(__webpack_require__.bind(__webpack_require__, 54778));
+	const { runFleet } = await __webpack_require__.e(/* import() | fleet */ 933).then(__webpack_require__.bind(__webpack_require__, 13337));
 	const end = await runFleet({
 		...job,
 		commandLine,
@@ -2634,8 +2634,8 @@ var tilde = __webpack_require__(39039);
 
 const clusterNamesToComplete = (env) => {
 	const config = (0,tilde/* expandTilde */.X)(env[(0,table/* variableOf */.Qn)('config')] ?? '', env);
-	const wish = { config, cluster: '', hasHosts: false, isTerminal: true, env, readFile: inputs_source/* readTextFile */.Gu };
-	const clusters = (0,chosen_cluster/* openClustersFile */.Cs)(wish)?.clusters ?? [];
+	const request = { config, cluster: '', hasHosts: false, isTerminal: true, env, readFile: inputs_source/* readTextFile */.Gu };
+	const clusters = (0,chosen_cluster/* openClustersFile */.Cs)(request)?.clusters ?? [];
 	return clusters.flatMap(({ name }) => (table/* CLUSTER_NAME */.H9.test(name) ? `${name}\n` : [])).join('');
 };
 
@@ -2643,25 +2643,25 @@ const clusterNamesToComplete = (env) => {
 
 
 const runCommandLine = async (commandLine) => {
-	const { asksFor, about } = commandLine;
-	if (asksFor === 'replay') {
+	const { command, argument } = commandLine;
+	if (command === 'replay') {
 		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
-		process.exitCode = replayFile(about || undefined);
+		process.exitCode = replayFile(argument || undefined);
 	}
-	else if (asksFor === 'etcdctl') {
+	else if (command === 'etcdctl') {
 		const { etcdctlCommand } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 55948));
 		await etcdctlCommand(commandLine);
 	}
-	else if (asksFor === 'init') {
+	else if (command === 'init') {
 		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(76), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
-		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 45000));
+		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 91828));
 		process.exitCode = await init(commandLine, {
 			findRoute: (read) => findRoute(read, process.env),
 			findLogin: findLoginForInit,
 		});
 	}
-	else if (asksFor === 'completion')
+	else if (command === 'completion')
 		process.stdout.write(clusterNamesToComplete(process.env));
 	else
 		await main(commandLine);
@@ -3099,7 +3099,7 @@ const toAnswer = (result, parse) => {
 		return { ok: true, value: parse(result.stdout) };
 	}
 	catch (error) {
-		return { ok: false, reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutStop */ .f6)((0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorSentence */ .O8)(error)) };
+		return { ok: false, reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutPeriod */ .Kx)((0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorSentence */ .O8)(error)) };
 	}
 };
 const etcdctlError = ({ code, stderr }) => {
@@ -4830,7 +4830,7 @@ const parseGoBoolean = (text) => {
 	return /^(?:1|t|T|true|TRUE|True)$/.test(text) ? true : undefined;
 };
 const MAX_DIGITS = 65;
-const digitsToBigInt = (digits, basePrefix = '') => BigInt(`${basePrefix}0${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutHead */ .NM)(digits, /0/).slice(0, MAX_DIGITS)}`);
+const digitsToBigInt = (digits, basePrefix = '') => BigInt(`${basePrefix}0${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .trimStartMatching */ .Ww)(digits, /0/).slice(0, MAX_DIGITS)}`);
 const parseGoInteger = (text) => {
 	const [, sign, literal] = /^([+-]?)(0x[\da-f_]+|0b[01_]+|0o[0-7_]+|0[0-7_]*|[1-9][\d_]*)$/i.exec(text) ?? [];
 	if (literal === undefined || /__|_$/.test(literal))
@@ -5497,7 +5497,7 @@ const GROUPED_FLAGS = ['cert-file', 'key-file', 'client-cert-auth', 'trusted-ca-
 const configFile = {
 	read: (text, file) => {
 		const whole = parseSettings(text);
-		const settings = whole ?? text.split('\n').flatMap((line) => parseSettings((0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutEnds */ .$b)(line, /[\s{},]/)) ?? []);
+		const settings = whole ?? text.split('\n').flatMap((line) => parseSettings((0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .trimMatching */ .il)(line, /[\s{},]/)) ?? []);
 		return settings.map(([name, value]) => ({ name, value, source: file }));
 	},
 	nameOf: (flag) => {
@@ -8264,7 +8264,7 @@ const rejectedSettingFindings = (planned, running) => {
 /* harmony export */   Hn: function() { return /* binding */ repositoryRoot; },
 /* harmony export */   Ye: function() { return /* binding */ realPath; },
 /* harmony export */   es: function() { return /* binding */ ignoreInGit; },
-/* harmony export */   gG: function() { return /* binding */ askGit; }
+/* harmony export */   x6: function() { return /* binding */ queryGit; }
 /* harmony export */ });
 /* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
 /* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_child_process__WEBPACK_IMPORTED_MODULE_0__);
@@ -8284,10 +8284,10 @@ const rejectedSettingFindings = (planned, running) => {
 
 const realPath = (path) => (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.existsSync)(path) ? (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.realpathSync)(path) : (0,node_path__WEBPACK_IMPORTED_MODULE_3__.join)(realPath((0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(path)), (0,node_path__WEBPACK_IMPORTED_MODULE_3__.basename)(path));
 const repositoryRoot = (path) => {
-	for (let folder = realPath(path);; folder = (0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(folder)) {
-		if ((0,node_fs__WEBPACK_IMPORTED_MODULE_1__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.join)(folder, '.git')))
-			return folder;
-		if (folder === (0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(folder))
+	for (let directory = realPath(path);; directory = (0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(directory)) {
+		if ((0,node_fs__WEBPACK_IMPORTED_MODULE_1__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.join)(directory, '.git')))
+			return directory;
+		if (directory === (0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(directory))
 			return undefined;
 	}
 };
@@ -8305,14 +8305,14 @@ const addIgnoreRules = async (path, rules) => {
 	// The rules must not be lost in a power loss that the key survives.
 	(0,_durable_js__WEBPACK_IMPORTED_MODULE_4__/* .syncFile */ .gD)(path);
 };
-const askGit = (directory, ...args) => new Promise((done) => {
+const queryGit = (directory, ...args) => new Promise((done) => {
 	const options = { env: { PATH: process.env['PATH'], HOME: process.env['HOME'] }, timeout: 10_000 };
 	// core.fsmonitor would run a command from the repository's configuration.
 	(0,node_child_process__WEBPACK_IMPORTED_MODULE_0__.execFile)('git', ['-C', directory, '-c', 'core.fsmonitor=', ...args], options, (error, stdout) => done(error ? undefined : stdout.trimEnd()));
 });
 const findTrackedFile = async (directory, patterns) => {
 	const args = ['ls-files', '--cached', '--ignored', '--exclude-standard', '--', ...patterns];
-	return (await askGit(directory, ...args))?.split('\n')[0] ?? '';
+	return (await queryGit(directory, ...args))?.split('\n')[0] ?? '';
 };
 const ignoreInGit = async (directory, patterns, warn) => {
 	if (patterns.length === 0 || repositoryRoot((0,node_path__WEBPACK_IMPORTED_MODULE_3__.resolve)(directory)) === undefined)
@@ -8380,7 +8380,7 @@ const distinctProblems = (problems) => {
 };
 const SLOW_LOGIN = 'did not finish the login in time';
 const SLOW_LOGIN_ADVICE = 'a login needs CPU time for the password hash, and a write by a quorum: check the load on that host and --bcrypt-cost, and run the diagnose operation; a client certificate instead of etcd-password needs no login';
-const SLOW_LOGIN_STEP = { next: SLOW_LOGIN_ADVICE, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .runOf */ .ng)('diagnose') };
+const SLOW_LOGIN_STEP = { next: SLOW_LOGIN_ADVICE, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .advisedRun */ .oF)('diagnose') };
 const adviceOnNoLeader = (othersHaveLeader) => othersHaveLeader
 	? 'the others have a leader, so check the peer port of that member: firewalls, its certificate and the MTU'
 	: 'start the members that are down, and check the peer port between the others';
@@ -8412,7 +8412,7 @@ const adviceOnTls = ({ askedFrom, endpoints }) => {
 };
 const diagnoseSlowness = (around = (clause) => clause) => ({
 	next: around('the diagnose operation shows whether a disk or the network is too slow'),
-	nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .runOf */ .ng)('diagnose'),
+	nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .advisedRun */ .oF)('diagnose'),
 	nextInDiagnosis: around('check the figures of the disks and the network in this diagnosis'),
 });
 const rootCauseAdvice = ({ findings }) => {
@@ -8800,7 +8800,9 @@ const expiryProblem = (pems, { caPem, issuerPem = caPem, renewBeforeMs, caChange
 	if (ca === undefined || caChange)
 		return { cause: what, next: 'deploy with ca-cert and ca-key renews it' };
 	const hasSuccessor = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .latestReissue */ .Wb)(ca, (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .certificatesIn */ .Yc)(caPem), now) !== ca ||
-		(issuerPem !== '' && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .issuerIn */ .NM)(first.certificate, issuerPem) === undefined && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleHolds */ .L1)(caPem, ca.pem));
+		(issuerPem !== '' &&
+			(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .issuerIn */ .NM)(first.certificate, issuerPem) === undefined &&
+			!(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleContains */ ._g)(caPem, ca.pem));
 	if (days < 0)
 		return {
 			cause: what,
@@ -8810,7 +8812,7 @@ const expiryProblem = (pems, { caPem, issuerPem = caPem, renewBeforeMs, caChange
 		? {
 			cause: `${what}, and they do not use the CA certificate in ca-cert yet`,
 			next: 'run deploy, which installs it or lists the manual steps (docs/ca-rotation.md)',
-			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('deploy'),
+			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .advisedRun */ .oF)('deploy'),
 		}
 		: {
 			cause: `${what}, and their certificates with it`,
@@ -8820,7 +8822,7 @@ const expiryProblem = (pems, { caPem, issuerPem = caPem, renewBeforeMs, caChange
 const CLOCK_SKEW_MS = 60_000;
 const hasUnloadedCa = (member, etcdStartedAt) => portsOf(member).some(({ certificate, ca: caPem }) => {
 	const ca = (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__/* .chainExpiry */ .Vm)(certificate, caPem)?.ca;
-	return (ca && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleHolds */ .L1)(caPem, ca.pem) && ca.notBefore.getTime() > etcdStartedAt.getTime() + CLOCK_SKEW_MS);
+	return (ca && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleContains */ ._g)(caPem, ca.pem) && ca.notBefore.getTime() > etcdStartedAt.getTime() + CLOCK_SKEW_MS);
 });
 
 
@@ -8916,7 +8918,7 @@ const strayMembers = (ids, { members, expected }) => {
 const blameOnStrays = (members, { from }) => ({
 	members,
 	next: `if ${members.join(', ')} should be in another cluster, correct ${from === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
-	nextRun: (0,failure/* runOf */.ng)('plan'),
+	nextRun: (0,failure/* advisedRun */.oF)('plan'),
 	explains: { kinds: ['members', 'peer-link'], members: [] },
 });
 const ONE_LEADER = (0,rule/* clusterRule */.pR)({
@@ -9258,7 +9260,7 @@ const lostFilesAdvice = (member, { members }) => {
 	const next = service
 		? `run the backup operation, then ${(0,advised_command/* shell */.vf) `systemctl stop ${service}`} on ${name}, and then the deploy operation, which replaces the member`
 		: `run the backup operation, and then replace ${name} with the tool that manages its container`;
-	return { next, nextRun: (0,failure/* runOf */.ng)('backup') };
+	return { next, nextRun: (0,failure/* advisedRun */.oF)('backup') };
 };
 const adviceWithoutIntactQuorum = (serving) => {
 	const hasDatabase = serving.some((member) => knownLostFiles(member).every(({ kind }) => kind === 'wal'));
@@ -9370,7 +9372,7 @@ const lackOfBytes = ({ holds, path, freeBytes, totalBytes }, { name, health }) =
 		condition: 'is nearly full',
 		evidence: `${(0,sizes/* shortSize */.Q$)(freeBytes)} are free in ${path}${need}`,
 		next: `free up space on ${name} (the snapshots operation lists snapshots and old data)`,
-		nextRun: (0,failure/* runOf */.ng)('snapshots'),
+		nextRun: (0,failure/* advisedRun */.oF)('snapshots'),
 		isFatal,
 	};
 };
@@ -9456,7 +9458,7 @@ const NOT_FROZEN = (0,rule/* memberRule */.Rc)({
 			next: signal.serviceName
 				? `run the restart operation, or resume the process with ${byHand}`
 				: `unpause or restart its container, or resume the process with ${byHand}`,
-			nextRun: signal.serviceName ? (0,failure/* runOf */.ng)('restart') : undefined,
+			nextRun: signal.serviceName ? (0,failure/* advisedRun */.oF)('restart') : undefined,
 			explains: ranking/* OUTAGE */.c,
 		};
 	}),
@@ -9535,7 +9537,7 @@ const MEMBERSHIP = (0,rule/* clusterRule */.pR)({
 		const learners = members.filter(({ health }) => health.isLearner).map(({ name }) => name);
 		const errors = (0,rule/* clusterErrors */.mT)('members', answers ? membershipProblems(answers, expected.members) : reportedMemberProblems(ports), {
 			next: 'if hosts lists the right members, the plan operation shows how a deploy repairs the member list',
-			nextRun: (0,failure/* runOf */.ng)('plan'),
+			nextRun: (0,failure/* advisedRun */.oF)('plan'),
 		});
 		return learners.length === 0
 			? errors
@@ -9569,7 +9571,7 @@ const RAFT_MEMBERS = (0,rule/* clusterRule */.pR)({
 			return { ...finding, severity: 'error', ...raft_members/* OUTDATED_LIST_STEP */.dk };
 		const next = 'to prevent that, run deploy before you restart it';
 		return works === 'until-restart'
-			? { ...finding, severity: 'warning', next, nextRun: (0,failure/* runOf */.ng)('deploy') }
+			? { ...finding, severity: 'warning', next, nextRun: (0,failure/* advisedRun */.oF)('deploy') }
 			: [];
 	}),
 	gaps: (_, { raftUnknown = [] }) => raftUnknown.length === 0
@@ -9799,7 +9801,7 @@ const SERVICE_RUNNING = (0,rule/* memberRule */.Rc)({
 		severity: 'error',
 		members: [name],
 		cause: stoppedCause(name, service),
-		...((0,failure/* stepIn */.eC)(input.unfinishedRestore ?? {}) ?? stoppedAdvice(name, service, input)),
+		...((0,failure/* nextStepOf */.Vt)(input.unfinishedRestore ?? {}) ?? stoppedAdvice(name, service, input)),
 		explains: ranking/* OUTAGE */.c,
 	})),
 });
@@ -9829,7 +9831,7 @@ const stoppedAdvice = (member, service, { state }) => {
 	// Started by hand, the etcd of a host that is not a member would only exit.
 	const isUnlisted = state.members.length > 0 && !state.members.some((row) => row.name === member);
 	if (loadState === 'not-found' || isUnlisted)
-		return { next: 'the plan operation shows what a deploy would do', nextRun: (0,failure/* runOf */.ng)('plan') };
+		return { next: 'the plan operation shows what a deploy would do', nextRun: (0,failure/* advisedRun */.oF)('plan') };
 	if (loadState === 'masked')
 		return {
 			next: `run ${(0,advised_command/* shell */.vf) `systemctl unmask ${name}`} and ${(0,advised_command/* shell */.vf) `systemctl start ${name}`} on ${member}`,
@@ -9839,13 +9841,13 @@ const stoppedAdvice = (member, service, { state }) => {
 	if (service.activeState === 'activating' && !isDownAfterCrash(service))
 		return {
 			next: `${(0,advised_command/* shell */.vf) `journalctl -u ${name}`} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; the plan operation shows what a deploy would repair`,
-			nextRun: (0,failure/* runOf */.ng)('plan'),
+			nextRun: (0,failure/* advisedRun */.oF)('plan'),
 		};
 	if (!isDownAfterCrash(service))
 		return { next: `run ${(0,advised_command/* shell */.vf) `systemctl start ${name}`} on ${member}` };
 	return {
 		next: `fix the cause that ${(0,advised_command/* shell */.vf) `journalctl -u ${name}`} shows on ${member}, and run ${(0,advised_command/* shell */.vf) `systemctl reset-failed ${name}`} and ${(0,advised_command/* shell */.vf) `systemctl restart ${name}`} there; if its data is lost, the plan operation shows how to recover`,
-		nextRun: (0,failure/* runOf */.ng)('plan'),
+		nextRun: (0,failure/* advisedRun */.oF)('plan'),
 	};
 };
 const NO_RECENT_RESTARTS = (0,rule/* memberRule */.Rc)({
@@ -9864,14 +9866,14 @@ const NO_RECENT_RESTARTS = (0,rule/* memberRule */.Rc)({
 			cause: `systemd has restarted etcd on ${name} ${(0,src_text/* count */.U9)(recent, 'time')} in the last ${host_signals/* RECENT_RESTART_MINUTES */.O} minutes`,
 			...(lastExit.ended !== '' && { evidence: `the last process ${(0,service_state/* exitClause */.u_)(lastExit)}` }),
 			next: `check ${journals} on ${name}; this warning ends after ${host_signals/* RECENT_RESTART_MINUTES */.O} minutes without a crash, or after the restart operation`,
-			nextRun: (0,failure/* runOf */.ng)('restart'),
+			nextRun: (0,failure/* advisedRun */.oF)('restart'),
 			// A crash loop can be read between a start and the next crash.
 			...(health.down &&
 				!(0,service_state/* hasCrashed */.rk)(service) &&
 				health.memberId === '' && {
 				explains: ranking/* OUTAGE */.c,
 				next: `check ${journals} on ${name}; if its data is lost, the plan operation shows how to recover`,
-				nextRun: (0,failure/* runOf */.ng)('plan'),
+				nextRun: (0,failure/* advisedRun */.oF)('plan'),
 			}),
 		};
 	}),
@@ -10637,7 +10639,7 @@ const ROOM_IN_DATABASE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_3__/* .memberRule 
 			members: [name],
 			cause: `the database of ${name} is at ${percent} % of its quota of ${(quota / MIB).toFixed(0)} MiB; when it is full, the cluster accepts no writes`,
 			next: 'the diagnose operation shows what fills it, and what helps',
-			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)('diagnose'),
+			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .advisedRun */ .oF)('diagnose'),
 		};
 	}),
 });
@@ -10660,10 +10662,10 @@ const FEW_FREE_PAGES = (0,_rule_js__WEBPACK_IMPORTED_MODULE_3__/* .memberRule */
 			severity: 'warning',
 			cause: `free pages fill the database of ${names}: etcd never makes its file smaller`,
 			...(hasSpaceAlarm(input)
-				? { next: RECOVER, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)('defrag', { 'recover-space': 'true' }) }
+				? { next: RECOVER, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .advisedRun */ .oF)('defrag', { 'recover-space': 'true' }) }
 				: {
 					next: `run the defrag operation${meetsDefault ? '' : ` with defrag-threshold: ${_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py}`}`,
-					nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)('defrag', meetsDefault ? {} : { 'defrag-threshold': _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py }),
+					nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .advisedRun */ .oF)('defrag', meetsDefault ? {} : { 'defrag-threshold': _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py }),
 				}),
 		};
 	}),
@@ -13237,7 +13239,7 @@ const parseEtcdVariables = (text) => Object.fromEntries(text
 	.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .splitOnce */ .E2)(line, '='))
 	.filter(([name]) => name.startsWith('ETCD_'))
 	.map(([name, value]) => [name, trimQuotes(value)]));
-const trimQuotes = (word) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .withoutEnds */ .$b)(word, /["']/);
+const trimQuotes = (word) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .trimMatching */ .il)(word, /["']/);
 
 
 /***/ }),
@@ -13635,7 +13637,7 @@ const EXPOSED = 29;
 const NOTHING_DONE = 'nothing was changed by this step';
 const EXPOSED_STEP = {
 	next: 'find out who changed the owner or mode of that directory; the plan operation shows how to fix it',
-	nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)('plan'),
+	nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .advisedRun */ .oF)('plan'),
 };
 const DISK_REASONS = [
 	[
@@ -15599,7 +15601,7 @@ const terminalPrompt = (input, output) => (question, kind) => new Promise((resol
 		reject(new Cancelled());
 	};
 	const finish = () => {
-		// The last line of a paste often has no end, and waits for Enter.
+		// The last line of a paste often has no line break, so wait for Enter.
 		if (reader.line !== '')
 			return;
 		reader.off('close', cancel).close();
@@ -15648,8 +15650,8 @@ const askQuestion = async ({ print, prompt }, { text, given, suggested, check, k
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $l: function() { return /* binding */ leavesCheckout; },
 /* harmony export */   Cs: function() { return /* binding */ openClustersFile; },
-/* harmony export */   Si: function() { return /* binding */ filesNamedBy; },
-/* harmony export */   hd: function() { return /* binding */ clusterOfName; },
+/* harmony export */   Nu: function() { return /* binding */ selectCluster; },
+/* harmony export */   Rc: function() { return /* binding */ referencedFiles; },
 /* harmony export */   wx: function() { return /* binding */ isForPullRequest; }
 /* harmony export */ });
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
@@ -15667,7 +15669,7 @@ const askQuestion = async ({ print, prompt }, { text, given, suggested, check, k
 
 
 const isForPullRequest = (env) => ['GITHUB_EVENT_NAME', 'CI_PIPELINE_EVENT', 'DRONE_BUILD_EVENT'].some((name) => env[name]?.startsWith('pull_request')) ||
-	// GitLab, for its own and for GitHub's; then Jenkins.
+	// GitLab merge requests, GitLab pipelines for GitHub pull requests, and Jenkins.
 	['CI_MERGE_REQUEST_IID', 'CI_EXTERNAL_PULL_REQUEST_IID', 'CHANGE_ID'].some((name) => Boolean(env[name]));
 const MISNAMED = 'etcd-clusters.yaml';
 const openClustersFile = (request) => {
@@ -15685,7 +15687,7 @@ const openClustersFile = (request) => {
 	});
 	if (isMisnamed)
 		return unusable(`does not exist; rename ${MISNAMED} to that, or set config to it`);
-	if (found?.startsWith('..') && isOfAnotherUser(found, env))
+	if (found?.startsWith('..') && isOwnedByAnotherUser(found, env))
 		return unusable('belongs to another user, and could run commands; if you trust it, pass it with --config');
 	// The workflow chooses the path, but the author of a pull request could make it a link.
 	if (isForPullRequest(env) && !(0,node_path__WEBPACK_IMPORTED_MODULE_1__.relative)('.', path).startsWith('..') && leavesCheckout(path))
@@ -15715,21 +15717,21 @@ const findUpwards = () => {
 			return undefined;
 	}
 };
-const isOfAnotherUser = (path, env) => ![0, process.getuid?.(), Number(env['SUDO_UID'])].includes((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).uid);
-const NAMES_SHOWN = 12;
-const clusterOfName = ({ path, clusters }, name) => {
+const isOwnedByAnotherUser = (path, env) => ![0, process.getuid?.(), Number(env['SUDO_UID'])].includes((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).uid);
+const MAX_NAMES_SHOWN = 12;
+const selectCluster = ({ path, clusters }, name) => {
 	const cluster = clusters.find((one) => (name === '' ? clusters.length === 1 : one.name === name));
 	if (cluster !== undefined)
 		return { cluster };
 	const names = clusters.map((one) => one.name);
-	const more = names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : '';
-	const listed = `${names.slice(0, NAMES_SHOWN).join(', ')}${more}`;
+	const more = names.length > MAX_NAMES_SHOWN ? ` and ${names.length - MAX_NAMES_SHOWN} more` : '';
+	const listed = `${names.slice(0, MAX_NAMES_SHOWN).join(', ')}${more}`;
 	const rule = name === ''
 		? `is not set, and ${path} has several clusters; choose one of ${listed}`
 		: `is not in ${path}${(0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .didYouMean */ .au)(name, names) || (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .didYouMean */ .au)(name, ['all'], '--') || `, which has ${listed}`}`;
 	return { problem: { input: name === '' ? 'cluster' : 'the cluster name', value: '', rule, example: '' } };
 };
-const filesNamedBy = (text) => {
+const referencedFiles = (text) => {
 	const lines = text.trim().split('\n');
 	const areFiles = lines.every((line) => /^@(?!cert-authority\s|revoked\s)/.test(line));
 	return areFiles ? lines.map((line) => line.slice(1)) : [];
@@ -15746,8 +15748,8 @@ const leavesCheckout = (path) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $C: function() { return /* binding */ RUN_BESIDE_SECRETS; },
 /* harmony export */   AH: function() { return /* binding */ FILE_KEYS; },
+/* harmony export */   GP: function() { return /* binding */ COMMAND_INPUTS; },
 /* harmony export */   JG: function() { return /* binding */ parseClustersFile; },
 /* harmony export */   OD: function() { return /* binding */ DISCOURAGED_IN_FILE; },
 /* harmony export */   ZW: function() { return /* binding */ CLUSTERS_FILE; },
@@ -15773,7 +15775,7 @@ const DISCOURAGED_IN_FILE = new Map(_table_js__WEBPACK_IMPORTED_MODULE_3__/* .IN
 	const { file } = (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .specOf */ .rI)(name);
 	return typeof file === 'object' ? [[name, file.warning]] : [];
 }));
-const RUN_BESIDE_SECRETS = [...(0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsOfType */ .$f)('command')];
+const COMMAND_INPUTS = [...(0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsOfType */ .$f)('command')];
 const FILE_KEYS = (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsWhere */ .tz)(({ file }) => file !== false);
 const isFileKey = (name) => FILE_KEYS.includes(name);
 const MAX_CLUSTERS = 10_000;
@@ -15782,20 +15784,20 @@ const MAX_PROBLEMS = 100;
 const parseClustersFile = (path, text, { isPullRequest = false } = {}) => {
 	// An error in an anchor is repeated at each of its aliases.
 	const found = new Map();
-	const complain = (line, key, rule, example = '') => {
+	const report = (line, key, rule, example = '') => {
 		const input = key === '' ? `${path}:${line}` : `${path}:${line}: ${showYamlKey(key)}`;
 		found.set(`${input} ${rule}`, { input, value: '', rule, example, line });
 	};
-	const { tree, faults } = (0,_yaml_tree_js__WEBPACK_IMPORTED_MODULE_5__/* .readYamlTree */ ._)(text);
-	for (const { line, rule } of faults)
-		complain(line, '', rule);
-	const clusters = tree === undefined ? [] : readTopLevel(tree, { complain, isPullRequest });
-	// YAML reads such a space as part of a key, so the file parses, but with misleading problems.
+	const { tree, errors } = (0,_yaml_tree_js__WEBPACK_IMPORTED_MODULE_5__/* .readYamlTree */ ._)(text);
+	for (const { line, rule } of errors)
+		report(line, '', rule);
+	const clusters = tree === undefined ? [] : readTopLevel(tree, { report, isPullRequest });
+	// YAML reads a non-ASCII space as part of a key, so the file parses, but the problems would be misleading.
 	const spaces = tree !== undefined && found.size > 0 ? (0,_yaml_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .unusualSpacesIn */ .i6)(text) : [];
 	if (spaces.length > 0)
 		found.clear();
 	for (const { line, rule } of spaces)
-		complain(line, '', rule);
+		report(line, '', rule);
 	const problems = [...found.values()]
 		.sort((a, b) => a.line - b.line)
 		.slice(0, MAX_PROBLEMS)
@@ -15816,48 +15818,48 @@ const showYamlKey = (key) => {
 };
 const CLUSTERS_EXAMPLE = 'clusters: { production: { hosts: [10.0.0.1, 10.0.0.2, 10.0.0.3] } }';
 const readTopLevel = (tree, context) => {
-	const { complain } = context;
+	const { report } = context;
 	const entries = tree.kind === 'mapping' ? tree.entries : [];
 	const parts = ['defaults', 'clusters'];
 	for (const { key, line } of entries) {
 		if (parts.includes(key) || key.startsWith('x-'))
 			continue;
 		const hint = isFileKey(key) ? '; indent it below a cluster or below defaults' : (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .didYouMean */ .au)(key, parts);
-		complain(line, key, `is not allowed at the top level, where the keys are defaults and clusters${hint}`);
+		report(line, key, `is not allowed at the top level, where the keys are defaults and clusters${hint}`);
 	}
 	const [defaults, clusters] = parts.map((part) => entries.find(({ key }) => key === part));
 	const common = readSection(defaults, true, context);
 	const listed = clusters?.value.kind === 'mapping' ? clusters.value.entries : [];
 	if (listed.length === 0 || listed.length > MAX_CLUSTERS) {
 		const rule = `must have from 1 to ${MAX_CLUSTERS} names, each with the inputs of that cluster`;
-		complain(clusters?.line ?? 1, 'clusters', clusters ? rule : 'is missing', CLUSTERS_EXAMPLE);
+		report(clusters?.line ?? 1, 'clusters', clusters ? rule : 'is missing', CLUSTERS_EXAMPLE);
 		return [];
 	}
-	checkClusterNames(listed, complain);
+	checkClusterNames(listed, report);
 	return listed.map((entry) => {
 		const { wave, values } = readSection(entry, false, context);
 		const all = new Map([...common.values, ...values]);
 		return { name: entry.key, line: entry.line, wave: wave ?? common.wave ?? 1, values: all };
 	});
 };
-const checkClusterNames = (clusters, complain) => {
+const checkClusterNames = (clusters, report) => {
 	const lines = new Map();
 	for (const { key, line } of clusters) {
 		const earlier = lines.get(key.toLowerCase());
 		lines.set(key.toLowerCase(), line);
 		if (!_table_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_NAME */ .H9.test(key))
-			complain(line, key, 'is not a valid cluster name: up to 63 letters, digits, ".", "_" or "-"', 'eu-1');
+			report(line, key, 'is not a valid cluster name: up to 63 letters, digits, ".", "_" or "-"', 'eu-1');
 		else if (earlier !== undefined)
-			complain(line, key, `differs from the name in line ${earlier} only in letter case, which GitHub ignores`);
+			report(line, key, `differs from the name in line ${earlier} only in letter case, which GitHub ignores`);
 	}
 	for (const { key, line } of clusters) {
 		const other = lines.get(key.toLowerCase().replace(/-read$/, ''));
 		if (/-read$/i.test(key) && other !== undefined)
-			complain(line, key, `would share an environment with the cluster in line ${other}; choose another name`);
+			report(line, key, `would share an environment with the cluster in line ${other}; choose another name`);
 	}
 };
 const readSection = (section, inDefaults, context) => {
-	const { complain } = context;
+	const { report } = context;
 	const values = new Map();
 	let wave;
 	if (section === undefined)
@@ -15865,17 +15867,17 @@ const readSection = (section, inDefaults, context) => {
 	if (section.value.kind !== 'mapping') {
 		const hint = isFileKey(section.key) ? ': it is an input itself, so indent it below its cluster' : '';
 		if (!inDefaults || section.value.kind !== 'nothing')
-			complain(section.line, section.key, `must have inputs below it, each as "key: value"${hint}`);
+			report(section.line, section.key, `must have inputs below it, each as "key: value"${hint}`);
 		return { wave, values };
 	}
 	if (!inDefaults && section.key === 'defaults')
-		complain(section.line, section.key, 'would be a cluster here; move it to the top level, next to clusters');
+		report(section.line, section.key, 'would be a cluster here; move it to the top level, next to clusters');
 	for (const entry of section.value.entries) {
 		const { key, line } = entry;
 		const refusal = whyNotInFile(entry, context.isPullRequest);
 		if (refusal !== undefined)
-			complain(line, key, refusal);
-		const text = refusal === undefined ? textOfEntry(entry, complain) : undefined;
+			report(line, key, refusal);
+		const text = refusal === undefined ? textOfEntry(entry, report) : undefined;
 		if (text === undefined)
 			continue;
 		if (isFileKey(key))
@@ -15883,19 +15885,19 @@ const readSection = (section, inDefaults, context) => {
 		else if (/^(?:[1-9]\d*)?$/.test(text) && Number(text) <= MAX_WAVE)
 			wave = Number(text || 1);
 		else
-			complain(line, key, `is not a whole number from 1 to ${MAX_WAVE}`, '2');
+			report(line, key, `is not a whole number from 1 to ${MAX_WAVE}`, '2');
 	}
 	return { wave, values };
 };
 const whyNotInFile = ({ key, value }, isPullRequest) => {
 	const secret = `must not be in this file, which others can read; pass it as an input, or as ${(0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .variableOf */ .Qn)(key)}`;
-	if (_table_js__WEBPACK_IMPORTED_MODULE_3__/* .HIDDEN_INPUTS */ .pv.has(key))
+	if (_table_js__WEBPACK_IMPORTED_MODULE_3__/* .MASKED_INPUTS */ .wx.has(key))
 		return secret;
-	if (value.kind === 'text' && (0,_mirror_js__WEBPACK_IMPORTED_MODULE_2__/* .holdsMirrorLogin */ .JT)(key, value.text))
+	if (value.kind === 'text' && (0,_mirror_js__WEBPACK_IMPORTED_MODULE_2__/* .containsMirrorLogin */ .We)(key, value.text))
 		return `has a login, which ${secret}`;
 	if ((0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .isInputName */ .wp)(key) && (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .specOf */ .rI)(key).file === false)
 		return 'applies to a single run and is not allowed in this file; pass it as an input';
-	if (isPullRequest && RUN_BESIDE_SECRETS.includes(key))
+	if (isPullRequest && COMMAND_INPUTS.includes(key))
 		return 'is a command, which a pull or merge request must not be able to change; pass it as an input';
 	if (key === 'wave' || isFileKey(key))
 		return undefined;
@@ -15904,31 +15906,31 @@ const whyNotInFile = ({ key, value }, isPullRequest) => {
 		return 'is not an input; if it is a cluster, indent it like the other clusters';
 	return `is not an input${suggestion}`;
 };
-const jsonOfTree = (tree) => {
+const treeToJson = (tree) => {
 	if (tree.kind === 'list')
-		return `[${tree.items.map(jsonOfTree).join(', ')}]`;
+		return `[${tree.items.map(treeToJson).join(', ')}]`;
 	if (tree.kind !== 'mapping')
 		return JSON.stringify(tree.kind === 'text' ? tree.text : null);
-	return `{${tree.entries.map(({ key, value }) => `${JSON.stringify(key)}: ${jsonOfTree(value)}`).join(', ')}}`;
+	return `{${tree.entries.map(({ key, value }) => `${JSON.stringify(key)}: ${treeToJson(value)}`).join(', ')}}`;
 };
-const textOfEntry = ({ key, line, value }, complain) => {
+const textOfEntry = ({ key, line, value }, report) => {
 	if ((0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .isInputName */ .wp)(key) && (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .specOf */ .rI)(key).type === 'mapping' && value.kind === 'mapping')
-		return jsonOfTree(value);
+		return treeToJson(value);
 	const items = [];
-	// Lists nest where one includes another by its alias.
-	const left = [value];
-	for (let tree = left.pop(); tree !== undefined; tree = left.pop()) {
+	// Lists are nested if one includes another through an alias.
+	const pending = [value];
+	for (let tree = pending.pop(); tree !== undefined; tree = pending.pop()) {
 		if (tree.kind === 'text')
 			items.push(tree.text);
 		else if (tree.kind === 'list')
 			for (const item of tree.items.toReversed())
-				left.push(item);
+				pending.push(item);
 		else {
 			const at = tree === value ? line : tree.line;
 			if (tree.kind === 'mapping')
-				complain(at, key, ...mappingProblem(key));
+				report(at, key, ...mappingProblem(key));
 			else
-				complain(at, key, tree === value ? "has no value; delete the line, or write '' for none" : 'has an empty item');
+				report(at, key, tree === value ? "has no value; delete the line, or write '' for none" : 'has an empty item');
 			return undefined;
 		}
 	}
@@ -15960,13 +15962,13 @@ const mappingProblem = (key) => {
 /* harmony export */   B2: function() { return /* binding */ EMPTY_ITEM_ADVICE; },
 /* harmony export */   nQ: function() { return /* binding */ describeEmptyItems; }
 /* harmony export */ });
-/* unused harmony export LISTS */
+/* unused harmony export LIST_INPUTS */
 /* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(34233);
 /* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85541);
 
 
 const LINE_END = /\n/;
-const LISTS = [...(0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsOfType */ .$f)('list'), 'archive-sha256'];
+const LIST_INPUTS = [...(0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsOfType */ .$f)('list'), 'archive-sha256'];
 const MAX_SHOWN = 5;
 const EMPTY_ITEM_ADVICE = 'check that every variable or output in the list is set';
 const describeEmptyItems = (input, text) => {
@@ -15981,7 +15983,7 @@ const describeEmptyItems = (input, text) => {
 	return `items ${empty.slice(0, -1).join(', ')} and ${empty.at(-1)} of ${items.length} are empty`;
 };
 const reportEmptyItems = (form) => {
-	for (const input of LISTS) {
+	for (const input of LIST_INPUTS) {
 		const empty = describeEmptyItems(input, form.text(input));
 		if (empty !== undefined)
 			form.warn(`${input}: ${empty}; ${EMPTY_ITEM_ADVICE}`);
@@ -15990,7 +15992,11 @@ const reportEmptyItems = (form) => {
 	if (emptyHosts === undefined)
 		return {};
 	// This explains other errors, such as an even number of hosts.
-	form.doubt('hosts', { value: '', rule: `is incomplete: ${emptyHosts}; ${EMPTY_ITEM_ADVICE}`, example: '' });
+	form.suspect('hosts', {
+		value: '',
+		rule: `is incomplete: ${emptyHosts}; ${EMPTY_ITEM_ADVICE}`,
+		example: '',
+	});
 	return { emptyHosts };
 };
 
@@ -16007,7 +16013,7 @@ const reportEmptyItems = (form) => {
 const CONTROL = /\p{Cc}/u;
 const readEtcdUser = (form) => {
 	const [user, password] = [form.text('etcd-user'), form.text('etcd-password')];
-	const reject = (input, rule, example = '') => form.fault(input, { value: '', rule, example });
+	const reject = (input, rule, example = '') => form.reject(input, { value: '', rule, example });
 	if (user === '' && password !== '')
 		reject('etcd-user', 'is empty, but etcd-password is set', 'root');
 	else if (CONTROL.test(user))
@@ -16084,14 +16090,14 @@ const etcdLoginOf = ({ desired, secrets, }) => desired.etcdUser === undefined
 const INPUT = 'metrics-urls';
 const METRICS_URL_EXAMPLE = `http://${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO}:2381`;
 const readMetricsUrls = (form, ports, members) => {
-	if ((0,_layout_js__WEBPACK_IMPORTED_MODULE_12__/* .saysNone */ .pD)(form, INPUT))
+	if ((0,_layout_js__WEBPACK_IMPORTED_MODULE_12__/* .isSetToNone */ ._K)(form, INPUT))
 		return [];
-	const fault = (value, rule) => form.fault(INPUT, { value, rule, example: METRICS_URL_EXAMPLE });
-	const { values, faults } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.ask(INPUT, _table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw) ?? '', parseMetricsUrl);
-	for (const one of faults)
-		form.fault(INPUT, one);
+	const reject = (value, rule) => form.reject(INPUT, { value, rule, example: METRICS_URL_EXAMPLE });
+	const { values, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.parse(INPUT, _table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw) ?? '', parseMetricsUrl);
+	for (const one of errors)
+		form.reject(INPUT, one);
 	const urls = [...new Set(values)];
-	const named = members.find((member) => (0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIP)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_18__/* .localAddress */ .q8)(member)) === 0);
+	const memberWithDnsName = members.find((member) => (0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIP)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_18__/* .localAddress */ .q8)(member)) === 0);
 	const accepted = urls.flatMap((url) => {
 		const read = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .readMetricsUrl */ .D0)(url);
 		if (read === undefined)
@@ -16099,22 +16105,22 @@ const readMetricsUrls = (form, ports, members) => {
 		// `readPorts` reports a clash with the default URL.
 		const problem = url === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .METRICS_URL */ ._O
 			? undefined
-			: (whyCannotListen(read, ports, named) ?? whyNotForAllMembers(read, members));
+			: (whyCannotListen(read, ports, memberWithDnsName) ?? whyNotForAllMembers(read, members));
 		if (problem !== undefined)
-			fault(url, problem);
+			reject(url, problem);
 		return problem === undefined ? [{ ...read, url }] : [];
 	});
 	for (const one of accepted.filter(_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isWildcardUrl */ .IX)) {
 		const clashing = accepted.find(({ url, port }) => port === one.port && url !== one.url);
 		if (clashing)
-			fault(one.url, `takes the port of ${clashing.url} on every address; remove the other one`);
+			reject(one.url, `takes the port of ${clashing.url} on every address; remove the other one`);
 	}
 	return accepted.length === 1 && accepted[0]?.url === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .METRICS_URL */ ._O ? [] : accepted.map(({ url }) => url);
 };
-const NO_URL = 'is not http:// or https:// with an address and a port, and nothing after them';
+const INVALID_URL = 'is not http:// or https:// with an address and a port, and nothing after them';
 const parseMetricsUrl = (text) => {
 	const url = text.replace(/\/$/, '');
-	return (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .readMetricsUrl */ .D0)(url) === undefined ? (0,_table_js__WEBPACK_IMPORTED_MODULE_17__/* .bad */ .MB)(url, NO_URL, METRICS_URL_EXAMPLE) : (0,_table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw)(url);
+	return (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .readMetricsUrl */ .D0)(url) === undefined ? (0,_table_js__WEBPACK_IMPORTED_MODULE_17__/* .bad */ .MB)(url, INVALID_URL, METRICS_URL_EXAMPLE) : (0,_table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw)(url);
 };
 const whyNotForAllMembers = ({ host }, members) => {
 	const owner = members.find((member) => [member.address, member.peer].includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .bareHost */ .n0)(host)));
@@ -16122,29 +16128,29 @@ const whyNotForAllMembers = ({ host }, members) => {
 		? undefined
 		: `has the address of ${owner.name}, where no other member can listen; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO} expands to the address of each member`;
 };
-const whyCannotListen = (url, { client, peer }, named) => {
+const whyCannotListen = (url, { client, peer }, dnsMember) => {
 	const { scheme, host, port } = url;
 	if (port < 1 || port > 65_535)
-		return NO_URL;
+		return INVALID_URL;
 	if (port === client || port === peer) {
 		return `has the port of ${port === client ? 'client-port' : 'peer-port'}; each needs its own`;
 	}
-	if (host === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO && named !== undefined) {
-		return `cannot be used for ${named.name}, because etcd listens only on IP addresses, and ${named.address} is a name`;
+	if (host === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO && dnsMember !== undefined) {
+		return `cannot be used for ${dnsMember.name}, because etcd listens only on IP addresses, and ${dnsMember.address} is a name`;
 	}
 	if (host !== _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO && (0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIP)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .bareHost */ .n0)(host)) === 0) {
 		return `does not contain an IP address, and etcd listens on nothing else; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO} expands to the address of each member`;
 	}
-	const ours = port === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .METRICS_PORT */ .Ip && ((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isWildcardUrl */ .IX)(url) || (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isLoopbackMetricsUrl */ .WD)(url));
-	return scheme === 'https' && ours
+	const takesDefaultPort = port === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .METRICS_PORT */ .Ip && ((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isWildcardUrl */ .IX)(url) || (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isLoopbackMetricsUrl */ .WD)(url));
+	return scheme === 'https' && takesDefaultPort
 		? 'uses port 2381 of loopback, where this action reads the state of members without TLS; use another port'
 		: undefined;
 };
 const readPorts = (form) => {
-	const client = form.ask('client-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_16__/* .portParser */ .di)('2379'));
-	const peer = form.ask('peer-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_16__/* .portParser */ .di)('2380'));
+	const client = form.parse('client-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_16__/* .portParser */ .di)('2379'));
+	const peer = form.parse('peer-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_16__/* .portParser */ .di)('2380'));
 	if (client !== undefined && client === peer) {
-		form.fault('peer-port', {
+		form.reject('peer-port', {
 			value: String(peer),
 			rule: 'is also client-port; each needs its own',
 			example: '2380',
@@ -16155,7 +16161,7 @@ const readPorts = (form) => {
 		['peer-port', peer, '2380'],
 	]) {
 		if (port === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .METRICS_PORT */ .Ip) {
-			form.fault(input, {
+			form.reject(input, {
 				value: String(port),
 				rule: 'is the port on which etcd serves its metrics',
 				example,
@@ -16164,36 +16170,36 @@ const readPorts = (form) => {
 	}
 	return { client, peer };
 };
-const readEtcdInputs = (form, { ports, user, members, version, writesUnits, goesBack = false }) => {
-	const localHttpListener = form.ask('local-http-listener', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseBoolean */ .yG);
-	const hardening = form.ask('hardening', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseBoolean */ .yG);
-	// The hardened unit hands etcd the capability to listen there.
+const readEtcdInputs = (form, { ports, user, members, version, writesUnits, allowsDowngrade = false }) => {
+	const localHttpListener = form.parse('local-http-listener', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseBoolean */ .yG);
+	const hardening = form.parse('hardening', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseBoolean */ .yG);
+	// The hardened unit gives etcd the capability to bind ports below 1024.
 	if (hardening === false && user !== undefined && user !== 'root')
 		checkLowPorts(form, ports, user);
 	const metricsUrls = readMetricsUrls(form, ports, members);
 	const etcd = (0,_form_js__WEBPACK_IMPORTED_MODULE_11__/* .ifComplete */ .vJ)({
 		clientPort: ports.client,
 		peerPort: ports.peer,
-		clusterToken: form.askOr('cluster-token', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseClusterToken */ .xZ, ''),
-		clusterState: form.ask('cluster-state', (0,_parse_js__WEBPACK_IMPORTED_MODULE_16__/* .choiceParser */ .X7)('cluster-state')),
+		clusterToken: form.parseOr('cluster-token', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseClusterToken */ .xZ, ''),
+		clusterState: form.parse('cluster-state', (0,_parse_js__WEBPACK_IMPORTED_MODULE_16__/* .choiceParser */ .X7)('cluster-state')),
 		localHttpListener,
-		keepProxy: form.ask('keep-proxy', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseBoolean */ .yG),
+		keepProxy: form.parse('keep-proxy', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseBoolean */ .yG),
 		hardening,
-		args: readEtcdArgs(form, version, { writesUnits, goesBack }),
+		args: readEtcdArgs(form, version, { writesUnits, allowsDowngrade }),
 	});
 	return etcd && metricsUrls.length > 0 ? { ...etcd, metricsUrls } : etcd;
 };
 const EXAMPLE = '--heartbeat-interval=200';
-const readEtcdArgs = (form, version, { writesUnits, goesBack }) => {
-	const { values: given, faults } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.text('etcd-args'), _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseEtcdFlag */ .mG, _list_js__WEBPACK_IMPORTED_MODULE_13__/* .BETWEEN_FLAGS */ .Ds);
-	const values = goesBack ? given.flatMap((flag) => argsForOlderMinor(form, version, flag)) : given;
-	for (const fault of faults)
-		form.fault('etcd-args', fault);
+const readEtcdArgs = (form, version, { writesUnits, allowsDowngrade }) => {
+	const { values: given, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.text('etcd-args'), _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseEtcdFlag */ .mG, _list_js__WEBPACK_IMPORTED_MODULE_13__/* .BETWEEN_FLAGS */ .Ds);
+	const values = allowsDowngrade ? given.flatMap((flag) => argsForOlderMinor(form, version, flag)) : given;
+	for (const error of errors)
+		form.reject('etcd-args', error);
 	const names = new Set();
 	const refused = new Set();
-	const wrong = values.flatMap((flag) => {
+	const invalid = values.flatMap((flag) => {
 		const check = writesUnits ? (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_5__/* .judgeFlag */ .GV)(version, flag, values) : undefined;
-		// A weakness is named by the plan, for each member that will have it.
+		// The plan warns about insecure flags itself, for each member that will have them.
 		if (check?.verdict === 'warned' && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_4__/* .weaknessOf */ .v0)(flag) === undefined)
 			form.warn(`etcd-args: ${check.flag} ${check.clause}`);
 		if (check?.verdict === 'refused') {
@@ -16202,19 +16208,19 @@ const readEtcdArgs = (form, version, { writesUnits, goesBack }) => {
 		}
 		if (check?.verdict === 'kept') {
 			const rule = `${(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_4__/* .clauseWithFix */ .T2)(check)}; only a cluster that runs with it already keeps it`;
-			form.doubt('etcd-args', { value: check.flag, rule, example: EXAMPLE });
+			form.suspect('etcd-args', { value: check.flag, rule, example: EXAMPLE });
 		}
-		const again = names.has(flag.name);
+		const isRepeated = names.has(flag.name);
 		names.add(flag.name);
-		return again ? [{ value: `--${flag.name}`, rule: 'is set more than once' }] : [];
+		return isRepeated ? [{ value: `--${flag.name}`, rule: 'is set more than once' }] : [];
 	});
-	for (const fault of wrong)
-		form.fault('etcd-args', { ...fault, example: EXAMPLE });
+	for (const error of invalid)
+		form.reject('etcd-args', { ...error, example: EXAMPLE });
 	const allowed = writesUnits ? values.filter(({ name }) => !refused.has(name)) : [];
 	const rejected = (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__/* .rejectedArgs */ ._J)(version, allowed);
 	for (const { shown, problem, next } of rejected)
-		form.fault('etcd-args', { value: shown, rule: `${problem}; ${next}`, example: '' });
-	return faults.length + wrong.length + rejected.length === 0 ? values : undefined;
+		form.reject('etcd-args', { value: shown, rule: `${problem}; ${next}`, example: '' });
+	return errors.length + invalid.length + rejected.length === 0 ? values : undefined;
 };
 const argsForOlderMinor = (form, version, flag) => {
 	const older = (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_7__/* .isTooNew */ .lA)(version, flag) ? (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_7__/* .translateBack */ .WX)(version, flag) : undefined;
@@ -16234,7 +16240,7 @@ const checkLowPorts = (form, ports, user) => {
 		if (port === undefined || port >= 1024)
 			continue;
 		const rule = `is below 1024, where ${user} (service-user) may listen only with hardening set to true`;
-		form.fault(input, { value: String(port), rule, example });
+		form.reject(input, { value: String(port), rule, example });
 	}
 };
 const ETCD_CHANGELOGS = 'https://github.com/etcd-io/etcd/tree/main/CHANGELOG';
@@ -16244,7 +16250,7 @@ const releaseWarning = (text) => {
 		return 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do';
 	}
 	const best = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .BEST_PATCH */ .Gd[minor];
-	// This action has no digests of better ones, so only the plan that installs them warns (release-advice.ts).
+	// No better release has a pinned digest, so only the plan that installs this one warns (release-advice.ts).
 	if (best === undefined || (text === best && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .compareMinors */ .I2)(text, _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .RECOMMENDED */ .Q$) >= 0))
 		return undefined;
 	const lacking = (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .missingFixes */ .Wj)(text);
@@ -16255,61 +16261,61 @@ const releaseWarning = (text) => {
 		: `use ${best} or later`;
 	return `etcd ${text} lacks fixes for security or data safety; ${advice}: ${ETCD_CHANGELOGS}`;
 };
-const readRelease = (form, asked) => {
-	const version = form.askOr('version', _parse_release_js__WEBPACK_IMPORTED_MODULE_15__/* .parseVersionInput */ .gX, '');
-	const mirror = form.ask('download-base-url', _mirror_js__WEBPACK_IMPORTED_MODULE_14__/* .parseBaseUrl */ .Q2);
+const readRelease = (form, requested) => {
+	const version = form.parseOr('version', _parse_release_js__WEBPACK_IMPORTED_MODULE_15__/* .parseVersionInput */ .gX, '');
+	const mirror = form.parse('download-base-url', _mirror_js__WEBPACK_IMPORTED_MODULE_14__/* .parseBaseUrl */ .Q2);
 	const downloadBaseUrl = mirror && (0,_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .publicUrl */ .x6)(mirror);
-	const archive = form.askOr('archive', _table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw, '');
+	const archive = form.parseOr('archive', _table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw, '');
 	const archiveSha256 = readDigests(form, version ?? '');
 	if (archive)
 		checkArchive(form, archive, version ?? '');
-	if (version !== undefined && version !== '' && (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_2__/* .operationNeeds */ .pn)(asked)?.configuresMembers !== false) {
+	if (version !== undefined && version !== '' && (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_2__/* .operationNeeds */ .pn)(requested)?.configuresMembers !== false) {
 		const advice = releaseWarning(version);
 		if (advice !== undefined)
 			form.warn(advice);
 	}
 	// A check downloads at most etcdctl, for `endpoints`, and that download itself warns if it has no digest.
-	const isCheck = asked !== undefined && (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_2__/* .isHealthCheck */ .v9)(asked.operation);
-	const isPlain = mirror?.startsWith('http:') && !archive;
-	if (isPlain && !isCheck && archiveSha256?.length === 0) {
+	const isCheck = requested !== undefined && (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_2__/* .isHealthCheck */ .v9)(requested.operation);
+	const isPlainHttp = mirror?.startsWith('http:') && !archive;
+	if (isPlainHttp && !isCheck && archiveSha256?.length === 0) {
 		form.warn(`download-base-url is ${downloadBaseUrl}, without TLS: only a pinned digest or archive-sha256 protects the ` +
 			'download from others on the network; a SHA256SUMS from the same mirror does not');
 	}
-	if (isPlain && (!isCheck || form.isSet('endpoints')) && mirror !== downloadBaseUrl)
+	if (isPlainHttp && (!isCheck || form.isSet('endpoints')) && mirror !== downloadBaseUrl)
 		form.warn('download-base-url sends its login without TLS, so others on the network can read it');
 	return (0,_form_js__WEBPACK_IMPORTED_MODULE_11__/* .ifComplete */ .vJ)({ version, downloadBaseUrl, archive, archiveSha256 });
 };
 const readDigests = (form, version) => {
-	const { values, faults } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.text('archive-sha256'), (0,_parse_release_js__WEBPACK_IMPORTED_MODULE_15__/* .archiveDigestParser */ .AY)(version));
-	for (const fault of faults)
-		form.fault('archive-sha256', fault);
-	const twice = (0,_parse_release_js__WEBPACK_IMPORTED_MODULE_15__/* .ambiguousReleases */ .NW)(values);
-	for (const name of twice)
-		form.fault('archive-sha256', { value: name, rule: 'has more than one digest', example: '' });
-	return faults.length + twice.length === 0 ? values : undefined;
+	const { values, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.text('archive-sha256'), (0,_parse_release_js__WEBPACK_IMPORTED_MODULE_15__/* .archiveDigestParser */ .AY)(version));
+	for (const error of errors)
+		form.reject('archive-sha256', error);
+	const ambiguous = (0,_parse_release_js__WEBPACK_IMPORTED_MODULE_15__/* .ambiguousReleases */ .NW)(values);
+	for (const name of ambiguous)
+		form.reject('archive-sha256', { value: name, rule: 'has more than one digest', example: '' });
+	return errors.length + ambiguous.length === 0 ? values : undefined;
 };
 const ARCHIVE_EXAMPLE = 'dist/etcd-v{version}-linux-{arch}.tar.gz';
 const checkArchive = (form, archive, version) => {
-	const note = (rule) => form.fault('archive', { value: archive, rule, example: ARCHIVE_EXAMPLE });
+	const reject = (rule) => form.reject('archive', { value: archive, rule, example: ARCHIVE_EXAMPLE });
 	if (/\p{Cc}/u.test(archive))
-		return note('contains a line break or another control character; set only one path');
+		return reject('contains a line break or another control character; set only one path');
 	const rest = archive.replaceAll('{arch}', '').replaceAll('{version}', '');
 	if (rest.includes('{') && rest.lastIndexOf('}') > rest.indexOf('{'))
-		return note('contains something in braces other than {version} and {arch}');
+		return reject('contains something in braces other than {version} and {arch}');
 	if (archive.includes('{version}') && version === '')
 		return;
-	const named = archive.replaceAll('{version}', version);
-	if (named.includes('{arch}')) {
-		const found = _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .ARCHITECTURES */ .Xe.filter((arch) => pathKind(named.replaceAll('{arch}', arch)) === 'file');
+	const path = archive.replaceAll('{version}', version);
+	if (path.includes('{arch}')) {
+		const found = _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .ARCHITECTURES */ .Xe.filter((arch) => pathKind(path.replaceAll('{arch}', arch)) === 'file');
 		if (found.length === 0)
-			note(`is not on this machine for any of ${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .ARCHITECTURES */ .Xe.join(', ')}`);
+			reject(`is not on this machine for any of ${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .ARCHITECTURES */ .Xe.join(', ')}`);
 		return;
 	}
-	const kind = pathKind(named);
+	const kind = pathKind(path);
 	if (kind === 'none')
-		note('is not on this machine; put it there first');
+		reject('is not on this machine; put it there first');
 	if (kind === 'other')
-		note('is not a regular file');
+		reject('is not a regular file');
 };
 const pathKind = (path) => {
 	try {
@@ -16348,25 +16354,25 @@ const parseExpectedPlan = (text) => {
 		? (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .bad */ .MB)(text, `is neither a plan digest nor ${FROM_PULL_REQUEST}`, FROM_PULL_REQUEST)
 		: (0,_parse_js__WEBPACK_IMPORTED_MODULE_1__/* .parseSha256 */ .tz)(text);
 };
-const readForgeInputs = (form, asked, env) => {
-	const given = form.askOr('expect-plan', (0,_safeguards_js__WEBPACK_IMPORTED_MODULE_2__/* .rejectingFallback */ .uM)(parseExpectedPlan), '');
-	const changesNothing = asked !== undefined && (asked.mode === 'plan' || !_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[asked.operation].locks);
+const readForgeInputs = (form, requested, env) => {
+	const given = form.parseOr('expect-plan', (0,_safeguards_js__WEBPACK_IMPORTED_MODULE_2__/* .rejectingFallback */ .uM)(parseExpectedPlan), '');
+	const changesNothing = requested !== undefined && (requested.mode === 'plan' || !_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[requested.operation].locks);
 	const expectPlan = given === FROM_PULL_REQUEST && changesNothing ? '' : given;
-	const notify = form.askOr('notify', (0,_parse_js__WEBPACK_IMPORTED_MODULE_1__/* .choiceParser */ .X7)('notify'), '');
-	if (notify === 'comment' && asked !== undefined && asked.mode !== 'plan')
-		form.warnUnused('notify', `a comment shows a plan, and ${(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationName */ .Xn)(asked)} is not a plan operation`);
-	const users = [
+	const notify = form.parseOr('notify', (0,_parse_js__WEBPACK_IMPORTED_MODULE_1__/* .choiceParser */ .X7)('notify'), '');
+	if (notify === 'comment' && requested !== undefined && requested.mode !== 'plan')
+		form.warnUnused('notify', `a comment shows a plan, and ${(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationName */ .Xn)(requested)} is not a plan operation`);
+	const apiInputs = [
 		...(expectPlan === FROM_PULL_REQUEST ? ['expect-plan'] : []),
 		...(notify ? ['notify'] : []),
 	];
 	if (env.GITHUB_ACTIONS !== 'true') {
 		const rule = 'works only in the action on GitHub, Gitea or Forgejo';
-		for (const input of users)
-			form.fault(input, { value: form.text(input), rule, example: '' });
+		for (const input of apiInputs)
+			form.reject(input, { value: form.text(input), rule, example: '' });
 	}
-	else if (users.length > 0 && !form.isSet('github-token')) {
-		const rule = `is empty, and is needed for ${users.join(' and ')}`;
-		form.fault('github-token', { value: '', rule, example: '${{ github.token }}' });
+	else if (apiInputs.length > 0 && !form.isSet('github-token')) {
+		const rule = `is empty, and is needed for ${apiInputs.join(' and ')}`;
+		form.reject('github-token', { value: '', rule, example: '${{ github.token }}' });
 	}
 	return { expectPlan };
 };
@@ -16378,7 +16384,7 @@ const readForgeInputs = (form, asked, env) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   RL: function() { return /* binding */ openForm; },
+/* harmony export */   DG: function() { return /* binding */ createForm; },
 /* harmony export */   "in": function() { return /* binding */ rejectInvalidUtf8; },
 /* harmony export */   l4: function() { return /* binding */ rejectMisplacedSecrets; },
 /* harmony export */   vJ: function() { return /* binding */ ifComplete; }
@@ -16392,11 +16398,11 @@ const readForgeInputs = (form, asked, env) => {
 
 
 const MIN_SECRET_LENGTH = 4;
-const openForm = (read, secrets = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .BY_WORKFLOW */ .gX, givenEmpty = [], standing = []) => {
+const createForm = (read, secrets = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .GITHUB_WORDING */ .xG, givenEmpty = [], fromFile = []) => {
 	const texts = new Map();
 	const problems = [];
-	const doubts = [];
-	const noted = new Set();
+	const suspected = [];
+	const recorded = new Set();
 	const warnings = [];
 	const givenText = (input) => {
 		const known = texts.get(input);
@@ -16406,14 +16412,14 @@ const openForm = (read, secrets = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .BY_W
 		texts.set(input, fresh);
 		return fresh;
 	};
-	const text = (input) => givenText(input) || (_table_js__WEBPACK_IMPORTED_MODULE_3__/* .DEFAULT_PLACES */ .zu[input] ?? '');
-	const judged = new Map();
+	const text = (input) => givenText(input) || (_table_js__WEBPACK_IMPORTED_MODULE_3__/* .NEW_CLUSTER_DEFAULTS */ .vI[input] ?? '');
+	const hasSecretCache = new Map();
 	const hasSecret = (input) => {
-		const found = judged.get(input) ?? (isDigest(input, text(input)) ? _looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .holdsPem */ .Ll : _looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .looksSecret */ .n0)(text(input));
-		judged.set(input, found);
+		const found = hasSecretCache.get(input) ?? (isDigest(input, text(input)) ? _looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .containsPem */ .aF : _looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .looksSecret */ .n0)(text(input));
+		hasSecretCache.set(input, found);
 		return found;
 	};
-	// A long list may have thousands of faults, so the secrets are collected only once.
+	// A long list may have thousands of errors, so the secrets are collected only once.
 	let secretTexts;
 	const mayRevealSecret = (input, value) => hasSecret(input) ||
 		(!isDigest(input, text(input)) && (0,_looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .looksSecret */ .n0)(value)) ||
@@ -16422,22 +16428,22 @@ const openForm = (read, secrets = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .BY_W
 		const problem = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .SECRET_INPUTS */ .pH.has(input) || secret
 			? { input, value: value === '' ? '' : _table_js__WEBPACK_IMPORTED_MODULE_3__/* .SECRET */ .bB, rule, example }
 			: mayRevealSecret(input, value)
-				? { input, value: _table_js__WEBPACK_IMPORTED_MODULE_3__/* .SECRET */ .bB, rule: STRAYED, example: '' }
+				? { input, value: _table_js__WEBPACK_IMPORTED_MODULE_3__/* .SECRET */ .bB, rule: MISPLACED_SECRET, example: '' }
 				: { input, value, rule, example };
 		const key = JSON.stringify([problem.input, problem.value, problem.rule]);
-		if (!noted.has(key))
+		if (!recorded.has(key))
 			list.push(problem);
-		noted.add(key);
+		recorded.add(key);
 	};
-	const fault = (input, found) => record(problems, input, found);
-	const askOr = (input, parse, empty) => {
+	const reject = (input, error) => record(problems, input, error);
+	const parseOr = (input, parse, empty) => {
 		if (text(input) === '')
 			return empty;
 		const parsed = parse(text(input));
 		if (parsed.ok)
 			return parsed.value;
-		for (const one of parsed.faults)
-			fault(input, one);
+		for (const one of parsed.errors)
+			reject(input, one);
 		return undefined;
 	};
 	return {
@@ -16445,23 +16451,23 @@ const openForm = (read, secrets = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .BY_W
 		text,
 		isSet: (input) => givenText(input) !== '',
 		isGivenEmpty: (input) => givenEmpty.includes(input),
-		isStanding: (input) => standing.includes(input),
+		isFromFile: (input) => fromFile.includes(input),
 		warnUnused: (input, why) => {
-			if (!standing.includes(input))
+			if (!fromFile.includes(input))
 				warnings.push(`${input} does nothing here: ${why}`);
 		},
-		ask: (input, parse) => {
+		parse: (input, parse) => {
 			if (text(input) === '')
-				fault(input, { value: '', rule: EMPTY, example: secrets.handedOn(input) });
-			return askOr(input, parse, undefined);
+				reject(input, { value: '', rule: EMPTY, example: secrets.forwardingExample(input) });
+			return parseOr(input, parse, undefined);
 		},
-		askOr,
-		askList: (input, parse) => askOr(input, (0,_list_js__WEBPACK_IMPORTED_MODULE_0__/* .listParser */ .mL)(parse), []),
-		fault,
-		doubt: (input, found) => record(doubts, input, found),
+		parseOr,
+		parseList: (input, parse) => parseOr(input, (0,_list_js__WEBPACK_IMPORTED_MODULE_0__/* .listParser */ .mL)(parse), []),
+		reject,
+		suspect: (input, found) => record(suspected, input, found),
 		warn: (warning) => void warnings.push(warning),
 		problems,
-		doubts,
+		suspected,
 		warnings,
 	};
 };
@@ -16478,8 +16484,8 @@ const rejectMisplacedSecrets = (form) => {
 			continue;
 		const text = form.text(input);
 		const words = (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .specOf */ .rI)(input).freeText ? [] : text.split(/[\s,;:@="']+/);
-		if ((0,_looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .holdsPem */ .Ll)(text) || words.some(_looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .looksLikeKeyLine */ .vf)) {
-			form.fault(input, { value: text, rule: STRAYED, example: '', secret: true });
+		if ((0,_looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .containsPem */ .aF)(text) || words.some(_looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .looksLikeKeyLine */ .vf)) {
+			form.reject(input, { value: text, rule: MISPLACED_SECRET, example: '', secret: true });
 		}
 	}
 };
@@ -16487,15 +16493,15 @@ const REPLACEMENT_CHARACTER = '\ufffd';
 const rejectInvalidUtf8 = (form) => {
 	for (const input of _table_js__WEBPACK_IMPORTED_MODULE_3__/* .INPUT_NAMES */ .Qh) {
 		const text = form.text(input);
-		if (_table_js__WEBPACK_IMPORTED_MODULE_3__/* .WHOLE_FILES */ .SS.has(input) || !text.includes(REPLACEMENT_CHARACTER))
+		if (_table_js__WEBPACK_IMPORTED_MODULE_3__/* .FILE_CONTENT_INPUTS */ .jY.has(input) || !text.includes(REPLACEMENT_CHARACTER))
 			continue;
 		const line = text.split(/[\r\n]+/).find((each) => (0,_list_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutComment */ .sp)(each).includes(REPLACEMENT_CHARACTER));
 		if (line !== undefined)
-			form.fault(input, { value: line, rule: NO_UTF8, example: '' });
+			form.reject(input, { value: line, rule: INVALID_UTF8, example: '' });
 	}
 };
-const NO_UTF8 = 'contains characters that are not valid UTF-8; save the file that it comes from in UTF-8';
-const STRAYED = 'contains what looks like a key, a certificate or a password, which does not belong here';
+const INVALID_UTF8 = 'contains characters that are not valid UTF-8; save the file that it comes from in UTF-8';
+const MISPLACED_SECRET = 'contains what looks like a key, a certificate or a password, which does not belong here';
 const EMPTY = 'is empty; omit the input to use its default';
 const isPartOfSecret = (value, secret) => value.length >= 16 && secret.includes(value);
 const ifComplete = (fields) => Object.values(fields).includes(undefined) ? undefined : fields;
@@ -16587,7 +16593,7 @@ const describeInvalidValue = (text, expected) => /\s[#;]/.test(text)
 	? 'a value that includes a comment; move the comment to its own line'
 	: `a value that is not ${expected}`;
 const inventoryMemberLine = (host, given) => {
-	const faults = [];
+	const errors = [];
 	const read = ({ variables, expected, normalize, input }) => {
 		const variable = findHostVariable(host, variables);
 		if (variable === undefined)
@@ -16600,16 +16606,16 @@ const inventoryMemberLine = (host, given) => {
 		const problem = computed
 			? `${computed}; write the plain value${input ? `, or set ${input}` : ''}`
 			: describeInvalidValue(text, expected);
-		if (value === undefined && !faults.some((fault) => fault.rule.startsWith(`sets ${name} `)))
-			faults.push({ line, rule: `sets ${name} to ${problem}` });
+		if (value === undefined && !errors.some((error) => error.rule.startsWith(`sets ${name} `)))
+			errors.push({ line, rule: `sets ${name} to ${problem}` });
 		return value;
 	};
 	const ownName = SETTINGS.sshHost.normalize(host.name);
 	const sshHost = read(SETTINGS.sshHost) ?? ownName ?? '';
-	if (sshHost === '' && faults.length === 0) {
+	if (sshHost === '' && errors.length === 0) {
 		const problem = describeComputedValue(host.name) ?? 'not an IP address or a DNS name';
 		const rule = `has a host whose name is ${problem}; correct it, or set ansible_host`;
-		faults.push({ line: host.line, rule });
+		errors.push({ line: host.line, rule });
 	}
 	const isIpv6 = read(SETTINGS.hasIpv4) === 'false';
 	// kubeasz advertises the inventory name, which is an IP address, even if SSH connects elsewhere.
@@ -16620,7 +16626,7 @@ const inventoryMemberLine = (host, given) => {
 	// kubespray's second cluster has the same hosts (roles/etcd/templates/etcd-events.env.j2).
 	const isEvents = given('service-name') === 'etcd-events' && host.variable('etcd_member_name')?.text === name;
 	const login = `${user ? `${user}@` : ''}${port ? `${(0,parse/* hostForUrl */.re)(sshHost)}:${port}` : sshHost}`;
-	const words = [
+	const fields = [
 		address,
 		// Without name=, an existing member keeps its name. That is safer than guessing kubespray's etcd1.
 		name && `name=${name}${isEvents ? '-events' : ''}`,
@@ -16628,8 +16634,8 @@ const inventoryMemberLine = (host, given) => {
 		listen !== address && `listen=${listen}`,
 	];
 	return {
-		text: words.filter(Boolean).join(' '),
-		faults,
+		text: fields.filter(Boolean).join(' '),
+		errors,
 		warnings: addressWarnings(host, advertised, address, listen),
 	};
 };
@@ -16687,7 +16693,7 @@ const splitPatternPort = (pattern) => {
 	return host === undefined || port === undefined ? [pattern] : [host, port];
 };
 const addHostEntry = (inventory, group, { pattern, line, variables }) => {
-	const refuse = (rule) => void inventory.faults.push({ line, rule });
+	const refuse = (rule) => void inventory.errors.push({ line, rule });
 	const { nameLength, entries } = model/* INVENTORY_LIMITS */.Yv;
 	if (pattern.length > nameLength)
 		return refuse(`has a host name of more than ${nameLength} characters`);
@@ -16701,12 +16707,12 @@ const addHostEntry = (inventory, group, { pattern, line, variables }) => {
 	let names = [''];
 	for (const { size, at } of segments)
 		names = names.flatMap((start) => Array.from({ length: size }, (_, index) => start + at(index)));
-	const ofPort = port
+	const portVariables = port
 		? [new Map([['ansible_port', { name: 'ansible_port', text: port, line }]])]
 		: [];
 	for (const name of names) {
 		// Ansible uses a port after the name only in a host's first entry (inventory/data.py, add_host).
-		const host = inventory.hosts.get(name) ?? { name, line, entries: [...ofPort] };
+		const host = inventory.hosts.get(name) ?? { name, line, entries: [...portVariables] };
 		inventory.hosts.set(name, host);
 		if (variables.size > 0)
 			host.entries.push(variables);
@@ -16725,20 +16731,20 @@ const parseYamlInventory = (text) => {
 	const inventory = (0,model/* emptyInventory */.UO)();
 	const line = findRunawayNesting(text);
 	if (line)
-		return { ...inventory, faults: [{ line, rule: `is nested more than ${MAX_NESTING} deep` }] };
-	const { tree, faults } = (0,yaml_tree/* readYamlTree */._)(text, { isLenient: true });
-	if (tree === undefined || faults.length > 0)
-		return { ...inventory, faults: explainTemplates(text, faults).toSorted((a, b) => a.line - b.line) };
+		return { ...inventory, errors: [{ line, rule: `is nested more than ${MAX_NESTING} deep` }] };
+	const { tree, errors } = (0,yaml_tree/* readYamlTree */._)(text, { isLenient: true });
+	if (tree === undefined || errors.length > 0)
+		return { ...inventory, errors: explainTemplates(text, errors).toSorted((a, b) => a.line - b.line) };
 	const groups = mappingEntries(inventory, { key: '', line: tree.line, value: tree });
 	if (groups.some(({ key, value }) => key === '_meta' || (key === 'plugin' && value.kind === 'text')))
-		return { ...inventory, faults: [{ line: 0, rule: `is a dynamic inventory; ${EXPORT_ADVICE}` }] };
+		return { ...inventory, errors: [{ line: 0, rule: `is a dynamic inventory; ${EXPORT_ADVICE}` }] };
 	for (const entry of groups)
 		addYamlGroup(inventory, entry);
 	return inventory;
 };
-const explainTemplates = (text, faults) => {
+const explainTemplates = (text, errors) => {
 	const hasTemplate = text.split('\n').map((line) => /^ *(?:- |[\w.-]+ *: +)\{\{/.test(line));
-	return faults.map(({ line, rule }) => ({ line, rule: hasTemplate[line - 1] ? model/* UNQUOTED_TEMPLATE */.Z0 : rule }));
+	return errors.map(({ line, rule }) => ({ line, rule: hasTemplate[line - 1] ? model/* UNQUOTED_TEMPLATE */.Z0 : rule }));
 };
 const MAX_NESTING = 100;
 const findRunawayNesting = (text) => {
@@ -16764,7 +16770,7 @@ const mappingEntries = (inventory, { line, value }) => {
 	if (value.kind === 'mapping')
 		return value.entries;
 	if (value.kind !== 'nothing')
-		inventory.faults.push({ line, rule: 'must be a mapping, with "NAME:" on each line below it' });
+		inventory.errors.push({ line, rule: 'must be a mapping, with "NAME:" on each line below it' });
 	return [];
 };
 const sectionEntries = (inventory, section) => {
@@ -16928,19 +16934,19 @@ const parseIniInventory = (text) => {
 			}
 		}
 		else if (isBrokenSection(content)) {
-			inventory.faults.push({ line, rule: 'is not [GROUP], [GROUP:vars] or [GROUP:children]' });
+			inventory.errors.push({ line, rule: 'is not [GROUP], [GROUP:vars] or [GROUP:children]' });
 			addLine = undefined;
 		}
 		else {
 			const rule = addLine?.(inventory, group, content, line);
 			if (rule !== undefined)
-				inventory.faults.push({ line, rule });
+				inventory.errors.push({ line, rule });
 		}
 		if ((0,model/* isOverLimit */.kM)(inventory))
 			return inventory;
 	}
 	for (const { line } of [...inventory.groups.values()].filter((used) => !defined.has(used)))
-		inventory.faults.push({ line, rule: 'refers to a group that has no [GROUP] or [GROUP:children] section' });
+		inventory.errors.push({ line, rule: 'refers to a group that has no [GROUP] or [GROUP:children] section' });
 	return inventory;
 };
 const isBrokenSection = (content) => content.startsWith('[') ? content.endsWith(']') || !content.includes(']') : /^[\w:-]+\]$/.test(content);
@@ -17030,7 +17036,7 @@ var looks_secret = __webpack_require__(77190);
 
 const resolveEtcdHosts = (inventory) => {
 	const refuse = (line, rule) => {
-		inventory.faults.push({ line, rule });
+		inventory.errors.push({ line, rule });
 		return [];
 	};
 	const groups = [...inventory.groups.values()];
@@ -17123,7 +17129,7 @@ const SIGNS = [
 	/\bansible_\w{1,40}["']? ?[=:]|(?:pass|secret|token)\w{0,40} ?(?:=|: )/i,
 	/^\$ANSIBLE_VAULT;/,
 ];
-const isAnsibleInventory = (text) => hasInventorySign(text) && ((0,list/* hasTooManyItems */.i0)(text) || (0,list/* parseList */.E1)(text, parse_host/* parseHostLine */.O2).faults.length > 0);
+const isAnsibleInventory = (text) => hasInventorySign(text) && ((0,list/* hasTooManyItems */.i0)(text) || (0,list/* parseList */.E1)(text, parse_host/* parseHostLine */.O2).errors.length > 0);
 const hasInventorySign = (text) => {
 	if (text.startsWith('#!/'))
 		return true;
@@ -17143,7 +17149,7 @@ const hasInventorySign = (text) => {
 	return false;
 };
 const parseInventory = (given) => {
-	const refuse = (rule) => ({ ...(0,model/* emptyInventory */.UO)(), faults: [{ line: 0, rule }] });
+	const refuse = (rule) => ({ ...(0,model/* emptyInventory */.UO)(), errors: [{ line: 0, rule }] });
 	if (Buffer.byteLength(given) > model/* INVENTORY_LIMITS */.Yv.bytes)
 		return refuse('is larger than 1 MiB, the limit for an inventory');
 	// As in a list, the fences of a pasted Markdown block are ignored.
@@ -17156,15 +17162,15 @@ const parseInventory = (given) => {
 		return refuse(`is encrypted with Ansible Vault; ${EXPORT_ADVICE}`);
 	const isYaml = /^(?:---|%YAML|\{|[^\s:=]+ *:(?:\s|$))/.test(first);
 	const inventory = isYaml ? parseYamlInventory(text) : parseIniInventory(text);
-	return text.startsWith('#!/') && inventory.faults.length > 0
+	return text.startsWith('#!/') && inventory.errors.length > 0
 		? refuse(`is a script, which etcd-deploy does not run; ${EXPORT_ADVICE}`)
 		: inventory;
 };
 const convertInventory = (text, given, file) => {
 	const inventory = parseInventory(text);
-	const hosts = inventory.faults.length === 0 ? resolveEtcdHosts(inventory) : [];
+	const hosts = inventory.errors.length === 0 ? resolveEtcdHosts(inventory) : [];
 	const members = hosts.map((host) => inventoryMemberLine(host, given));
-	const faults = [...inventory.faults, ...members.flatMap((member) => member.faults)];
+	const errors = [...inventory.errors, ...members.flatMap((member) => member.errors)];
 	const warnings = [
 		...structureWarnings(inventory, hosts, given),
 		...members.flatMap((member) => member.warnings),
@@ -17173,9 +17179,9 @@ const convertInventory = (text, given, file) => {
 		...(file ? variableFileWarnings(hosts, given, file) : []),
 	];
 	return {
-		text: faults.length > 0 ? '' : members.map((member) => member.text).join('\n'),
-		faults: firstDistinctFaults(faults),
-		warnings: firstDistinctFaults(warnings),
+		text: errors.length > 0 ? '' : members.map((member) => member.text).join('\n'),
+		errors: firstDistinctErrors(errors),
+		warnings: firstDistinctErrors(warnings),
 	};
 };
 const structureWarnings = (inventory, hosts, given) => {
@@ -17200,14 +17206,14 @@ const isGroupListedAsHost = (inventory, host) => {
 	const group = inventory.groups.get(host.name);
 	return (group !== undefined && !host.groups.includes(group) && !findHostVariable(host, SETTINGS.sshHost.variables));
 };
-const MAX_FAULTS = 20;
-const firstDistinctFaults = (faults) => {
+const MAX_ERRORS = 20;
+const firstDistinctErrors = (errors) => {
 	const distinct = new Map();
-	for (const fault of faults) {
-		const key = `${fault.line} ${fault.rule}`;
-		if (distinct.size === MAX_FAULTS && !distinct.has(key))
-			return [...distinct.values(), { line: 0, rule: `has more problems than these ${MAX_FAULTS}` }];
-		distinct.set(key, fault);
+	for (const error of errors) {
+		const key = `${error.line} ${error.rule}`;
+		if (distinct.size === MAX_ERRORS && !distinct.has(key))
+			return [...distinct.values(), { line: 0, rule: `has more problems than these ${MAX_ERRORS}` }];
+		distinct.set(key, error);
 	}
 	return [...distinct.values()];
 };
@@ -17231,7 +17237,7 @@ const hostsAsList = (parts, { label, given, readFile }) => {
 			return text;
 		const converted = convertInventory(text, given, path === undefined ? undefined : { path, readFile });
 		const located = ({ line, rule }) => `(${path ?? 'Ansible inventory'}${line > 0 ? `, line ${line}` : ''}) ${rule}`;
-		rules.push(...converted.faults.map(located));
+		rules.push(...converted.errors.map(located));
 		warnings.push(...converted.warnings.map((warning) => `${label} ${located(warning)}`));
 		return converted.text;
 	});
@@ -17270,7 +17276,7 @@ const INVENTORY_LIMITS = {
 const UNQUOTED_TEMPLATE = 'has a template without quotes; write the plain value, or put it in quotes';
 const IMPLICIT_GROUPS = ['all', 'ungrouped'];
 const emptyInventory = () => {
-	const inventory = { groups: new Map(), hosts: new Map(), faults: [], entryCount: 0 };
+	const inventory = { groups: new Map(), hosts: new Map(), errors: [], entryCount: 0 };
 	for (const name of IMPLICIT_GROUPS)
 		ensureGroup(inventory, name, 0);
 	return inventory;
@@ -17291,7 +17297,7 @@ const ensureGroup = (inventory, name, line) => {
 	};
 	inventory.groups.set(name, group);
 	if (hasTooManyGroups(inventory))
-		inventory.faults.push({ line, rule: `exceeds the limit of ${INVENTORY_LIMITS.groups} groups` });
+		inventory.errors.push({ line, rule: `exceeds the limit of ${INVENTORY_LIMITS.groups} groups` });
 	return group;
 };
 const addChildGroup = (parent, child) => {
@@ -17306,12 +17312,12 @@ const addChildGroup = (parent, child) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Do: function() { return /* binding */ placeProblem; },
-/* harmony export */   EI: function() { return /* binding */ givenPlaces; },
 /* harmony export */   M0: function() { return /* binding */ readInputsLeftToCluster; },
 /* harmony export */   T4: function() { return /* binding */ readLayout; },
-/* harmony export */   pD: function() { return /* binding */ saysNone; },
-/* harmony export */   tt: function() { return /* binding */ readTlsRequest; }
+/* harmony export */   X9: function() { return /* binding */ givenPathsAndPorts; },
+/* harmony export */   _K: function() { return /* binding */ isSetToNone; },
+/* harmony export */   tt: function() { return /* binding */ readTlsRequest; },
+/* harmony export */   z9: function() { return /* binding */ pathProblem; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
@@ -17367,7 +17373,7 @@ const SHARED = [
 	'/var/local',
 	'/var/mail',
 ];
-const placeProblem = (input, path) => {
+const pathProblem = (input, path) => {
 	for (const [directory, reason] of Object.entries(FORBIDDEN)) {
 		if ((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(path, directory))
 			return `is in ${directory}, ${reason}`;
@@ -17381,59 +17387,59 @@ const placeProblem = (input, path) => {
 		return `is in ${system}, which belongs to the operating system`;
 	return undefined;
 };
-const readLayout = (form, asked) => {
+const readLayout = (form, requested) => {
 	const directories = {
-		'bin-dir': form.ask('bin-dir', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDirectory */ .Bp),
-		'ca-dir': form.ask('ca-dir', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDirectory */ .Bp),
-		'data-dir': form.ask('data-dir', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDirectory */ .Bp),
-		'wal-dir': saysNone(form, 'wal-dir') ? '' : form.askOr('wal-dir', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDirectory */ .Bp, ''),
+		'bin-dir': form.parse('bin-dir', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDirectory */ .Bp),
+		'ca-dir': form.parse('ca-dir', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDirectory */ .Bp),
+		'data-dir': form.parse('data-dir', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDirectory */ .Bp),
+		'wal-dir': isSetToNone(form, 'wal-dir') ? '' : form.parseOr('wal-dir', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDirectory */ .Bp, ''),
 	};
 	const given = Object.entries(directories).flatMap(([input, path]) => path ? [{ input: input, path }] : []);
-	const note = (input, value, rule) => form.fault(input, { value, rule, example: EXAMPLES[input] });
+	const reject = (input, value, rule) => form.reject(input, { value, rule, example: EXAMPLES[input] });
 	for (const { input, path } of given) {
-		const rule = placeProblem(input, path);
+		const rule = pathProblem(input, path);
 		if (rule !== undefined)
-			note(input, path, rule);
+			reject(input, path, rule);
 	}
 	for (const [index, one] of given.entries()) {
 		for (const other of given.slice(index + 1)) {
 			if (one.path === other.path)
-				note(other.input, other.path, `is also ${one.input}; each needs its own directory`);
+				reject(other.input, other.path, `is also ${one.input}; each needs its own directory`);
 		}
 	}
-	checkNesting(directories, note);
-	const serviceUser = form.ask('service-user', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseServiceUser */ .o5);
-	if ((0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationNeeds */ .pn)(asked)?.configuresMembers !== false && serviceUser !== 'root')
-		reportWalInsideDataDir(directories, note);
+	checkNesting(directories, reject);
+	const serviceUser = form.parse('service-user', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseServiceUser */ .o5);
+	if ((0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationNeeds */ .pn)(requested)?.configuresMembers !== false && serviceUser !== 'root')
+		reportWalInsideDataDir(directories, reject);
 	return (0,_form_js__WEBPACK_IMPORTED_MODULE_2__/* .ifComplete */ .vJ)({
 		binDir: directories['bin-dir'],
 		caDir: directories['ca-dir'],
 		dataDir: directories['data-dir'],
 		walDir: directories['wal-dir'],
-		serviceName: form.ask('service-name', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseServiceName */ .qE),
+		serviceName: form.parse('service-name', _parse_js__WEBPACK_IMPORTED_MODULE_3__/* .parseServiceName */ .qE),
 		serviceUser,
 	});
 };
-const saysNone = (form, input) => form.text(input).toLowerCase() === 'none';
-const readInputsLeftToCluster = (form, asked) => {
+const isSetToNone = (form, input) => form.text(input).toLowerCase() === 'none';
+const readInputsLeftToCluster = (form, requested) => {
 	const leftOut = _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .KEPT_INPUTS */ .fe.filter((input) => !form.isSet(input));
-	if (form.askOr('layout', (0,_parse_js__WEBPACK_IMPORTED_MODULE_3__/* .choiceParser */ .X7)('layout'), '') !== 'own')
+	if (form.parseOr('layout', (0,_parse_js__WEBPACK_IMPORTED_MODULE_3__/* .choiceParser */ .X7)('layout'), '') !== 'own')
 		return { leftOut };
-	if (asked === undefined || asked.operation === 'deploy')
+	if (requested === undefined || requested.operation === 'deploy')
 		return { leftOut, ownLayout: true };
 	form.warnUnused('layout', 'only the deploy operation changes the layout of members');
 	return { leftOut };
 };
-const readTlsRequest = (form, asked) => {
-	const tls = form.askOr('tls', (0,_parse_js__WEBPACK_IMPORTED_MODULE_3__/* .choiceParser */ .X7)('tls'), '');
+const readTlsRequest = (form, requested) => {
+	const tls = form.parseOr('tls', (0,_parse_js__WEBPACK_IMPORTED_MODULE_3__/* .choiceParser */ .X7)('tls'), '');
 	if (!tls)
 		return {};
-	if (asked === undefined || asked.operation === 'deploy')
+	if (requested === undefined || requested.operation === 'deploy')
 		return { tls };
 	form.warnUnused('tls', 'only the deploy operation moves members to TLS');
 	return {};
 };
-const givenPlaces = (form, { layout, etcd }) => ({
+const givenPathsAndPorts = (form, { layout, etcd }) => ({
 	...(form.isSet('bin-dir') && { binDir: layout.binDir }),
 	...(form.isSet('ca-dir') && { caDir: layout.caDir }),
 	...(form.isSet('data-dir') && { dataDir: layout.dataDir }),
@@ -17449,28 +17455,28 @@ const EXAMPLES = {
 	'data-dir': '/var/lib/etcd',
 	'wal-dir': '/var/lib/etcd-wal',
 };
-const checkNesting = ({ 'data-dir': data, 'wal-dir': wal, 'bin-dir': bin, 'ca-dir': ca }, note) => {
+const checkNesting = ({ 'data-dir': data, 'wal-dir': wal, 'bin-dir': bin, 'ca-dir': ca }, reject) => {
 	const isBelow = (path, directory) => Boolean(path) && Boolean(directory) && path !== directory && (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(path ?? '', directory ?? '');
 	for (const [input, path] of [
 		['bin-dir', bin],
 		['ca-dir', ca],
 	]) {
 		if (isBelow(path, data))
-			note(input, path, 'is inside data-dir, which only etcd may use');
+			reject(input, path, 'is inside data-dir, which only etcd may use');
 		if (isBelow(path, wal))
-			note(input, path, 'is inside wal-dir, which only etcd may use');
+			reject(input, path, 'is inside wal-dir, which only etcd may use');
 	}
 	if (isBelow(data, wal))
-		note('data-dir', data, 'is inside wal-dir, which is only for the write-ahead log');
+		reject('data-dir', data, 'is inside wal-dir, which is only for the write-ahead log');
 	if (wal && data && isInMemberDirectory(wal, data)) {
-		note('wal-dir', wal, 'is where etcd keeps its own files; omit wal-dir to keep the log inside data-dir');
+		reject('wal-dir', wal, 'is where etcd keeps its own files; omit wal-dir to keep the log inside data-dir');
 	}
 };
 const isInMemberDirectory = (wal, data) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(wal, `${data}/member`);
-const reportWalInsideDataDir = ({ 'data-dir': data, 'wal-dir': wal }, note) => {
+const reportWalInsideDataDir = ({ 'data-dir': data, 'wal-dir': wal }, reject) => {
 	if (!wal || !data || wal === data || !(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(wal, data) || isInMemberDirectory(wal, data))
 		return;
-	note('wal-dir', wal, 'is inside data-dir, where the service user could replace it with a link that root would follow; ' +
+	reject('wal-dir', wal, 'is inside data-dir, where the service user could replace it with a link that root would follow; ' +
 		'a cluster that runs like this keeps running, and docs/troubleshooting.md explains how to move its logs');
 };
 
@@ -17486,10 +17492,10 @@ const reportWalInsideDataDir = ({ 'data-dir': data, 'wal-dir': wal }, note) => {
 /* harmony export */   E1: function() { return /* binding */ parseList; },
 /* harmony export */   E9: function() { return /* binding */ EMPTY_ITEM; },
 /* harmony export */   Ih: function() { return /* binding */ BETWEEN_ITEMS; },
-/* harmony export */   M$: function() { return /* binding */ MARK; },
 /* harmony export */   Vp: function() { return /* binding */ joinItems; },
 /* harmony export */   W8: function() { return /* binding */ withoutPaddingAndQuotes; },
 /* harmony export */   _5: function() { return /* binding */ MAX_ITEMS; },
+/* harmony export */   cj: function() { return /* binding */ FRAMING_LINE; },
 /* harmony export */   d1: function() { return /* binding */ unpackList; },
 /* harmony export */   i0: function() { return /* binding */ hasTooManyItems; },
 /* harmony export */   i4: function() { return /* binding */ listLines; },
@@ -17511,22 +17517,22 @@ const reportWalInsideDataDir = ({ 'data-dir': data, 'wal-dir': wal }, note) => {
 
 const COMMENT = /(^|[\s,;\uff0c\uff1b\u3001])#([^]*)/;
 const withoutComment = (line) => line.replace(COMMENT, '$1').trim();
-const findItemInComment = (line, { isOnlyLine, items, beginnings, parse }) => {
+const findItemInComment = (line, { isOnlyLine, items, prefixes, parse }) => {
 	const [, before = '', comment = ''] = COMMENT.exec(line) ?? [];
 	const words = comment.split(/[\s\p{Cf},;\uff0c\uff1b\u3001"'`\u201c\u201d\u201e\u2018\u2019]+/u).filter((word) => word !== '');
 	// `# 10.0.0.9` is an item that was commented out on purpose.
 	const isCommentedOut = line.startsWith('#') && before === '' && words.length === 1;
 	if (isCommentedOut)
 		return undefined;
-	const at = words.findIndex((word, index) => (beginnings.has(word.slice(0, -1)) && !items.has(word)) ||
+	const at = words.findIndex((word, index) => (prefixes.has(word.slice(0, -1)) && !items.has(word)) ||
 		[word, `${word} ${words[index + 1] ?? ''}`].some((text) => looksLikeItem(text) && parse(text).ok));
-	// On a single line, the word before a second `#` used to end a line.
-	const ended = isOnlyLine ? words.indexOf('#', 1) - 1 : -1;
-	const word = words[at] ?? words[ended];
+	// If the lines were joined into one, the word before a second `#` was the item of the next line.
+	const beforeSecondHash = isOnlyLine ? words.indexOf('#', 1) - 1 : -1;
+	const word = words[at] ?? words[beforeSecondHash];
 	const joined = isOnlyLine || words.slice(at).some((later) => /^#(?!\d)/.test(later));
-	return word === undefined || !joined ? undefined : { value: word, rule: HIDDEN, example: '' };
+	return word === undefined || !joined ? undefined : { value: word, rule: ITEM_IN_COMMENT, example: '' };
 };
-const HIDDEN = 'is after a #, so it is part of a comment, which ends with the line; ' +
+const ITEM_IN_COMMENT = 'is after a #, so it is part of a comment, which ends with the line; ' +
 	'write each item on its own line (in YAML with |, not with >), or remove the comments';
 const findWrongCommentSign = (line) => {
 	const [sign] = /^(?:\/\/|;(?=.*[^\s,;]))/.exec(line) ?? [];
@@ -17542,15 +17548,15 @@ const looksLikeItem = (text) => /[.:=]|^--|^\S{30}|\s\S{30}/.test(text);
 const itemPrefixes = (items) => new Set(items.filter((item) => item.length > 3).map((item) => item.slice(0, -1)));
 const EXAMPLE = '["192.168.1.1", "192.168.1.2"]';
 const STRINGIFIED_OBJECT = /^(?:Array|Object|\[object \w+\](?:,\[object \w+\])*|System\.Object\[\])$/;
-const MARK = /^\s*(?:`{3,}[\w-]*|~{3,}[\w-]*|---|\.{3}|sep=.?)\s*$/i;
+const FRAMING_LINE = /^\s*(?:`{3,}[\w-]*|~{3,}[\w-]*|---|\.{3}|sep=.?)\s*$/i;
 const EMPTY_ITEM = '""';
 const joinItems = (items) => (items.every(isBlank) ? items : items.map(markIfEmpty)).join('\n');
-const isBlank = (item) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutEnds */ .$b)(item, BLANK) === '';
+const isBlank = (item) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .trimMatching */ .il)(item, BLANK) === '';
 const markIfEmpty = (item) => (isBlank(item) ? EMPTY_ITEM : item);
 const unpackList = (given) => {
 	const text = given
 		.split(/\r\n|\r|\n/)
-		.filter((line) => !MARK.test(line))
+		.filter((line) => !FRAMING_LINE.test(line))
 		.join('\n');
 	const whole = /^to(?:list|set)\(([^]*)\)$/.exec(text.trim())?.[1]?.trim() ?? text.trim();
 	if (STRINGIFIED_OBJECT.test(whole)) {
@@ -17571,9 +17577,9 @@ const unpackListPerLine = (text) => {
 	if (lists.length < 2 || !lists.every(isList))
 		return undefined;
 	const plain = lists.map(unpackList);
-	const faults = plain.flatMap((one) => (one.ok ? [] : one.faults));
-	return faults.length > 0
-		? { ok: false, faults }
+	const errors = plain.flatMap((one) => (one.ok ? [] : one.errors));
+	return errors.length > 0
+		? { ok: false, errors }
 		: (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .good */ .uw)(plain.flatMap((one) => (one.ok ? [one.value] : [])).join('\n'));
 };
 const tryParseJson = (text) => {
@@ -17601,7 +17607,7 @@ const findTitle = (rows, parse) => {
 	const isHeading = allLookLikeItems && titles.length === 1 && !looksLikeItem(first.replace(/:$/, '')) && !parse(first).ok;
 	return isColumn || isHeading
 		? {
-			faults: [{ value: titles.join(), rule: 'looks like a title; delete that line', example: '' }],
+			errors: [{ value: titles.join(), rule: 'looks like a title; delete that line', example: '' }],
 			length: titles.length,
 		}
 		: undefined;
@@ -17641,45 +17647,45 @@ const hasTooManyItems = (text) => {
 };
 const parseList = (text, parse, between = BETWEEN_ITEMS) => {
 	const list = parseItems(text, parse, between);
-	const mistake = list.faults.length > 0 && between === BETWEEN_ITEMS && (0,_terraform_output_js__WEBPACK_IMPORTED_MODULE_3__/* .findTerraformMistake */ .o)(text);
-	return mistake ? { values: [], faults: [mistake], count: 0 } : list;
+	const mistake = list.errors.length > 0 && between === BETWEEN_ITEMS && (0,_terraform_output_js__WEBPACK_IMPORTED_MODULE_3__/* .findTerraformMistake */ .o)(text);
+	return mistake ? { values: [], errors: [mistake], count: 0 } : list;
 };
 const MANY_INVALID_ITEMS = 6;
 const parseItems = (text, parse, between) => {
 	const plain = unpackList(text);
 	if (!plain.ok)
-		return { values: [], faults: plain.faults, count: 0 };
+		return { values: [], errors: plain.errors, count: 0 };
 	const lines = nonEmptyLines(plain.value);
 	const rows = lines.map((line) => splitItems(withoutComment(line), between)).filter((row) => row.length > 0);
 	const items = rows.flat();
 	if (items.length > MAX_ITEMS) {
 		const rule = `has ${items.length} items, and at most ${MAX_ITEMS} are allowed`;
-		return { values: [], faults: [{ value: '', rule, example: '' }], count: items.length };
+		return { values: [], errors: [{ value: '', rule, example: '' }], count: items.length };
 	}
 	const context = {
 		isOnlyLine: lines.length === 1,
 		items: new Set(items),
-		beginnings: itemPrefixes(items),
+		prefixes: itemPrefixes(items),
 		parse,
 	};
 	const hidden = lines.flatMap((line) => findItemInComment(line, context) ?? []);
-	const foreign = lines.flatMap((line) => findWrongCommentSign(line) ?? []);
-	if (foreign.length > 0)
-		return { values: [], faults: foreign, count: 0 };
+	const wrongComments = lines.flatMap((line) => findWrongCommentSign(line) ?? []);
+	if (wrongComments.length > 0)
+		return { values: [], errors: wrongComments, count: 0 };
 	const title = findTitle(rows, parse);
 	const parsed = items.slice(title?.length ?? 0).map(parse);
 	const values = parsed.flatMap((one) => (one.ok ? [one.value] : []));
-	const faults = [...hidden, ...(title?.faults ?? []), ...parsed.flatMap((one) => (one.ok ? [] : one.faults))];
+	const errors = [...hidden, ...(title?.errors ?? []), ...parsed.flatMap((one) => (one.ok ? [] : one.errors))];
 	const invalid = parsed.length - values.length;
 	if (invalid < MANY_INVALID_ITEMS || invalid <= values.length)
-		return { values, faults, count: parsed.length };
-	const first = faults[0];
+		return { values, errors, count: parsed.length };
+	const first = errors[0];
 	const rule = `${first.rule}; ${invalid} of ${parsed.length} items are invalid, so this may be the wrong value`;
-	return { values: [], faults: [{ ...first, rule }], count: 0 };
+	return { values: [], errors: [{ ...first, rule }], count: 0 };
 };
 const listParser = (parse) => (text) => {
-	const { values, faults } = parseList(text, parse);
-	return faults.length === 0 ? { ok: true, value: values } : { ok: false, faults };
+	const { values, errors } = parseList(text, parse);
+	return errors.length === 0 ? { ok: true, value: values } : { ok: false, errors };
 };
 const listLines = (text) => {
 	const plain = unpackList(text);
@@ -17714,16 +17720,16 @@ const QUOTED_LINE = /^(["'`])([^"'`]*)\1$/;
 const BLANK = /[\s\p{Cf}]/u;
 const nonEmptyLines = (text) => text
 	.split(/\r\n|\r|\n/)
-	.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutEnds */ .$b)(line, BLANK).replace(/^[-*\u2022]\s+/, ''))
+	.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .trimMatching */ .il)(line, BLANK).replace(/^[-*\u2022]\s+/, ''))
 	.filter((line) => line !== '');
 const splitItems = (line, between) => withoutPaddingAndQuotes(line)
 	.split(between)
 	.map(withoutPaddingAndQuotes)
 	.filter((item) => item !== '');
 const withoutPaddingAndQuotes = (text) => {
-	const bare = (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutEnds */ .$b)(text, PADDING);
+	const bare = (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .trimMatching */ .il)(text, PADDING);
 	const inside = /^(["'`])([^"'`]*)\1$|^[\u201c\u201d\u201e]([^\u201c\u201d]*)[\u201c\u201d]$|^[\u2018\u2019]([^\u2018\u2019]*)[\u2018\u2019]$/.exec(bare);
-	return inside === null ? bare : (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutEnds */ .$b)(inside[2] ?? inside[3] ?? inside[4] ?? '', PADDING);
+	return inside === null ? bare : (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .trimMatching */ .il)(inside[2] ?? inside[3] ?? inside[4] ?? '', PADDING);
 };
 
 
@@ -17733,8 +17739,8 @@ const withoutPaddingAndQuotes = (text) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ll: function() { return /* binding */ holdsPem; },
-/* harmony export */   jc: function() { return /* binding */ holdsPrivateKey; },
+/* harmony export */   S7: function() { return /* binding */ containsPrivateKey; },
+/* harmony export */   aF: function() { return /* binding */ containsPem; },
 /* harmony export */   n0: function() { return /* binding */ looksSecret; },
 /* harmony export */   vf: function() { return /* binding */ looksLikeKeyLine; }
 /* harmony export */ });
@@ -17743,7 +17749,7 @@ const withoutPaddingAndQuotes = (text) => {
 const MAX_LAYERS = 3;
 const PRIVATE = /PRIVATE KEY|PRIVATEKEY---|---- BEGIN SSH2 ENC|PuTTY-User-Key-File|openssh-key-v1/i;
 const PEM = /-----BEGIN/;
-const holdsUserInUrl = (text) => text.split(/\s/).some((word) => {
+const containsUrlCredentials = (text) => text.split(/\s/).some((word) => {
 	const slashes = word.indexOf('://');
 	return slashes >= 0 && word.lastIndexOf('@') > slashes && !/ssh:\/\/[^:@]*@[^@]*$/.test(word);
 });
@@ -17751,16 +17757,16 @@ const holdsUserInUrl = (text) => text.split(/\s/).some((word) => {
 const DER_KEY = /^\x30(?:\x82[\s\S]{2}|\x81[\s\S]|[\x20-\x7f])\x02\x01[\x00\x01][\x02\x04\x30]/;
 const KEY_LINE = /^(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[A-Za-z0-9+/]{40,}={0,2}$/;
 const KEY_PART = /^(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[A-Za-z0-9+]{20,}$/;
-const OTHER_LINE = /^(?![/.])(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[\w-]{40,}={0,2}$|^(?:[0-9a-f]{2}){32,}$|^(?:[0-9A-F]{2}){32,}$/;
-const holdsPrivateKey = (text) => matchesAnyLayer(text, (inside) => PRIVATE.test(inside) || DER_KEY.test(inside), MAX_LAYERS);
-const holdsPem = (text) => matchesAnyLayer(text, (inside) => PRIVATE.test(inside) || PEM.test(inside) || DER_KEY.test(inside), MAX_LAYERS);
-const matchesAnyLayer = (text, found, layers) => {
-	if (found(text))
+const BASE64URL_OR_HEX_LINE = /^(?![/.])(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[\w-]{40,}={0,2}$|^(?:[0-9a-f]{2}){32,}$|^(?:[0-9A-F]{2}){32,}$/;
+const containsPrivateKey = (text) => matchesAnyLayer(text, (inside) => PRIVATE.test(inside) || DER_KEY.test(inside), MAX_LAYERS);
+const containsPem = (text) => matchesAnyLayer(text, (inside) => PRIVATE.test(inside) || PEM.test(inside) || DER_KEY.test(inside), MAX_LAYERS);
+const matchesAnyLayer = (text, matches, layers) => {
+	if (matches(text))
 		return true;
 	const whole = joinAndPercentDecode(text);
-	return (found(whole) ||
+	return (matches(whole) ||
 		(layers > 0 &&
-			possibleDecodings(text, whole).some((inside) => matchesAnyLayer(inside, found, layers - 1))));
+			possibleDecodings(text, whole).some((inside) => matchesAnyLayer(inside, matches, layers - 1))));
 };
 const SEPARATORS = /\\{1,16}[nrt]|[\s"'`\\]+/g;
 const joinAndPercentDecode = (given) => (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_0__/* .repeatUntilStable */ .$h)(given, (text) => (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_0__/* .decodePercentEscapes */ .yQ)(text.replace(SEPARATORS, '')));
@@ -17777,7 +17783,10 @@ const base64Candidates = (run) => {
 	const valueStart = run.search(/=(?=[^=])/) + 1;
 	return valueStart > 0 ? [run, run.slice(valueStart)] : [run];
 };
-const looksSecret = (text) => holdsUserInUrl(text) || holdsPem(text) || looksLikeKeyLine(text) || OTHER_LINE.test(text);
+const looksSecret = (text) => containsUrlCredentials(text) ||
+	containsPem(text) ||
+	looksLikeKeyLine(text) ||
+	BASE64URL_OR_HEX_LINE.test(text);
 const looksLikeKeyLine = (text) => KEY_LINE.test(text) && (!text.startsWith('/') || text.split('/').some((part) => KEY_PART.test(part)));
 
 
@@ -17804,16 +17813,16 @@ const looksLikeKeyLine = (text) => KEY_LINE.test(text) && (!text.startsWith('/')
 
 
 
-const readMembers = (form, asked, ssh, ports) => {
-	const evenAllowed = form.ask('allow-even-members', _parse_js__WEBPACK_IMPORTED_MODULE_4__/* .parseBoolean */ .yG);
+const readMembers = (form, requested, ssh, ports) => {
+	const evenAllowed = form.parse('allow-even-members', _parse_js__WEBPACK_IMPORTED_MODULE_4__/* .parseBoolean */ .yG);
 	const table = (0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .findNameColumn */ .zS)((0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .listRows */ .qs)(form.text('hosts')));
 	if (table !== undefined) {
-		form.fault('hosts', table);
+		form.reject('hosts', table);
 		return undefined;
 	}
-	const { values: lines, faults, count } = (0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .parseList */ .E1)(form.text('hosts'), _parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseHostLine */ .O2);
-	for (const fault of faults)
-		form.fault('hosts', fault);
+	const { values: lines, errors, count } = (0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .parseList */ .E1)(form.text('hosts'), _parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseHostLine */ .O2);
+	for (const error of errors)
+		form.reject('hosts', error);
 	// Only a warning, because released versions accept a list of any length.
 	if (count > _inventory_model_js__WEBPACK_IMPORTED_MODULE_1__/* .INVENTORY_LIMITS */ .Yv.members)
 		form.warn(`hosts has ${count} members, but etcd advises at most 7; check that this is the right list`);
@@ -17822,15 +17831,15 @@ const readMembers = (form, asked, ssh, ports) => {
 		checkPeerAddresses(form, lines),
 		checkListenLists(form),
 	].every(Boolean);
-	const changesMembers = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationNeeds */ .pn)(asked)?.configuresMembers !== false;
+	const changesMembers = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationNeeds */ .pn)(requested)?.configuresMembers !== false;
 	const staying = lines.filter(({ leaves }) => !leaves);
 	if (changesMembers && evenAllowed === false)
 		reportEvenMemberCount(form, count - (lines.length - staying.length));
-	if (lines.length > 0 && staying.length + faults.length === 0) {
+	if (lines.length > 0 && staying.length + errors.length === 0) {
 		const rule = 'has leave on every line, and the last member cannot be removed';
-		form.fault('hosts', { value: '', rule, example: '' });
+		form.reject('hosts', { value: '', rule, example: '' });
 	}
-	if (!hasNoClash || faults.length > 0)
+	if (!hasNoClash || errors.length > 0)
 		return undefined;
 	const members = toMembers(staying, ssh, ports);
 	const leaving = changesMembers
@@ -17875,32 +17884,32 @@ const checkClashes = (form, lines, defaults) => {
 	}));
 	const loginsOnly = logins.filter((login) => !addresses.some((address) => login.startsWith(`${(0,_parse_js__WEBPACK_IMPORTED_MODULE_4__/* .hostForUrl */ .re)(address)}:`)));
 	const loopback = lines.length > 1 ? lines.filter((line) => line.loopback) : [];
-	const note = (values, rule) => values.forEach((value) => form.fault('hosts', { value, rule, example: EXAMPLE }));
-	note(addresses, 'is the address of more than one member');
-	note(names, 'is the name of more than one member');
-	note(loginsOnly, 'is the SSH login of more than one member, but each member needs its own host');
-	note(loopback.map(({ address }) => address), 'is a loopback address, so the other members cannot reach it');
+	const reject = (values, rule) => values.forEach((value) => form.reject('hosts', { value, rule, example: EXAMPLE }));
+	reject(addresses, 'is the address of more than one member');
+	reject(names, 'is the name of more than one member');
+	reject(loginsOnly, 'is the SSH login of more than one member, but each member needs its own host');
+	reject(loopback.map(({ address }) => address), 'is a loopback address, so the other members cannot reach it');
 	return addresses.length + names.length + loginsOnly.length + loopback.length === 0;
 };
 const checkPeerAddresses = (form, lines) => {
 	const shared = duplicates(lines.flatMap(({ address, peer = address }) => [...new Set([address, peer])]));
-	const faults = [
+	const errors = [
 		...new Set(lines.flatMap(({ address, peer = address }) => (peer === address ? [] : peer))),
 	].flatMap((peer) => {
-		const isLocal = lines.length > 1 && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .isLoopbackAddress */ .Ow)(peer);
-		const rule = isLocal
+		const isLoopback = lines.length > 1 && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .isLoopbackAddress */ .Ow)(peer);
+		const rule = isLoopback
 			? 'is a loopback address, so the other members cannot reach it'
 			: 'is the address of more than one member';
-		return isLocal || shared.includes(peer)
+		return isLoopback || shared.includes(peer)
 			? { value: `peer=${peer}`, rule, example: '192.168.1.1 peer=10.0.0.1' }
 			: [];
 	});
-	for (const fault of faults)
-		form.fault('hosts', fault);
-	return faults.length === 0;
+	for (const error of errors)
+		form.reject('hosts', error);
+	return errors.length === 0;
 };
 const checkListenLists = (form) => {
-	const faults = (0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .listRows */ .qs)(form.text('hosts')).flatMap((row) => row.slice(1).flatMap((next, index) => {
+	const errors = (0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .listRows */ .qs)(form.text('hosts')).flatMap((row) => row.slice(1).flatMap((next, index) => {
 		const word = row[index].split(/\s/).at(-1) ?? '';
 		const key = ['listen=', 'peer='].find((one) => word.startsWith(one));
 		if (key === undefined || next.includes(key))
@@ -17911,9 +17920,9 @@ const checkListenLists = (form) => {
 		const rule = `has a comma after ${key}, where a second address would be taken for another member; give that member a line or a ${key} of its own${orJoin}`;
 		return { value: `${word},${next}`, rule, example };
 	}));
-	for (const fault of faults)
-		form.fault('hosts', fault);
-	return faults.length === 0;
+	for (const error of errors)
+		form.reject('hosts', error);
+	return errors.length === 0;
 };
 const isDueToSameAddress = (lines, name, addresses) => new Set(lines.filter((line) => line.name === name).map(({ address }) => address)).size === 1 &&
 	lines.some((line) => line.name === name && addresses.includes(line.address));
@@ -17925,7 +17934,7 @@ const reportEvenMemberCount = (form, count) => {
 	if (count === 0 || count % 2 === 1)
 		return;
 	const fewer = count - 1;
-	form.fault('hosts', {
+	form.reject('hosts', {
 		value: '',
 		rule: `has an even number of hosts: ${count} members tolerate ${formatFailureCount((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .faultTolerance */ .c8)(count))}, ` +
 			`no more than ${fewer} ${fewer === 1 ? 'does' : 'do'}; use ${fewer} or ${count + 1}, ` +
@@ -17942,9 +17951,9 @@ const formatFailureCount = (count) => count === 0 ? 'no failure' : count === 1 ?
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   JT: function() { return /* binding */ holdsMirrorLogin; },
 /* harmony export */   Q2: function() { return /* binding */ parseBaseUrl; },
-/* harmony export */   Ut: function() { return /* binding */ mirrorSecretsIn; }
+/* harmony export */   Ut: function() { return /* binding */ mirrorSecretsIn; },
+/* harmony export */   We: function() { return /* binding */ containsMirrorLogin; }
 /* harmony export */ });
 /* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41792);
 /* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_querystring__WEBPACK_IMPORTED_MODULE_0__);
@@ -17978,10 +17987,10 @@ const mirrorSecretsIn = (text) => {
 	const typed = text.slice(0, text.lastIndexOf('@')).replace(/^https?:\/\//i, '');
 	const logins = url ? [typed, `${url.username}:${url.password}`] : [typed];
 	const secrets = logins.map((login) => login.slice(login.indexOf(':') + 1) || login.slice(0, -1));
-	const sent = Buffer.from((0,node_querystring__WEBPACK_IMPORTED_MODULE_0__.unescape)(logins.at(-1))).toString('base64');
-	return [...secrets, ...secrets.map((secret) => (0,node_querystring__WEBPACK_IMPORTED_MODULE_0__.unescape)(secret)), sent];
+	const basicAuth = Buffer.from((0,node_querystring__WEBPACK_IMPORTED_MODULE_0__.unescape)(logins.at(-1))).toString('base64');
+	return [...secrets, ...secrets.map((secret) => (0,node_querystring__WEBPACK_IMPORTED_MODULE_0__.unescape)(secret)), basicAuth];
 };
-const holdsMirrorLogin = (input, text) => input === 'download-base-url' && !text.startsWith('@') && mirrorSecretsIn(text.trim()).length > 0;
+const containsMirrorLogin = (input, text) => input === 'download-base-url' && !text.startsWith('@') && mirrorSecretsIn(text.trim()).length > 0;
 
 
 /***/ }),
@@ -18067,7 +18076,7 @@ const parseSshTarget = (given) => {
 	const { host, portText } = splitPort(text.slice(at + 1));
 	const address = (0,_parse_js__WEBPACK_IMPORTED_MODULE_0__/* .parseAddress */ .or)(host);
 	if (!address.ok)
-		return (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .bad */ .MB)(text, address.faults[0]?.rule ?? 'is not a host', TARGET_EXAMPLE);
+		return (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .bad */ .MB)(text, address.errors[0]?.rule ?? 'is not a host', TARGET_EXAMPLE);
 	if (portText === undefined)
 		return (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .good */ .uw)({ user, host: address.value.address, port: undefined });
 	const port = (0,_parse_js__WEBPACK_IMPORTED_MODULE_0__/* .portParser */ .di)('22')(portText);
@@ -18075,9 +18084,9 @@ const parseSshTarget = (given) => {
 		? (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .good */ .uw)({ user, host: address.value.address, port: port.value })
 		: (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .bad */ .MB)(text, 'does not end in a port, a whole number from 1 to 65535', TARGET_EXAMPLE);
 };
-const splitPort = (place) => {
-	const [, host, portText] = /^(\[.*\]|[^:]*):([^:]*)$/s.exec(place) ?? [];
-	return host === undefined ? { host: place, portText: undefined } : { host, portText };
+const splitPort = (hostAndPort) => {
+	const [, host, portText] = /^(\[.*\]|[^:]*):([^:]*)$/s.exec(hostAndPort) ?? [];
+	return host === undefined ? { host: hostAndPort, portText: undefined } : { host, portText };
 };
 const isLogin = (text) => /^[^\s:/,;|\p{C}-][^\s:/,;|\p{C}]*$/u.test(text);
 const parseLoginName = (text) => isLogin(text)
@@ -18092,11 +18101,11 @@ const parseHostLine = (text) => {
 	if (text.startsWith('@'))
 		return (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .bad */ .MB)(text, 'refers to a file, which works only in a flag, or in etcd-clusters.yml if every item is a file', "hosts: '@inventory.ini'");
 	const address = parseMemberAddress(addressText);
-	const faults = address.ok ? [] : [...address.faults];
-	const valueOrRecordFaults = (parsed) => {
+	const errors = address.ok ? [] : [...address.errors];
+	const valueOrRecordErrors = (parsed) => {
 		if (parsed?.ok)
 			return parsed.value;
-		faults.push(...(parsed?.faults ?? []));
+		errors.push(...(parsed?.errors ?? []));
 		return undefined;
 	};
 	const given = new Map();
@@ -18104,21 +18113,21 @@ const parseHostLine = (text) => {
 	for (const attribute of leaves ? attributes.slice(0, -1) : attributes) {
 		const [, key, value] = /^(name|ssh|listen|peer)=(.*)$/s.exec(attribute) ?? [];
 		if (key === undefined || value === undefined)
-			faults.push(unexpectedWordFault(attribute));
+			errors.push(unexpectedWordError(attribute));
 		else if (given.has(key))
-			faults.push({ value: attribute, rule: `is a second ${key}= on one line`, example: EXAMPLE });
+			errors.push({ value: attribute, rule: `is a second ${key}= on one line`, example: EXAMPLE });
 		else
 			given.set(key, value);
 	}
 	const nameText = given.get('name');
 	const sshText = given.get('ssh');
-	const ssh = valueOrRecordFaults(sshText === undefined ? undefined : parseSshTarget(sshText));
-	const name = valueOrRecordFaults(nameText === undefined ? undefined : (0,_parse_js__WEBPACK_IMPORTED_MODULE_0__/* .parseMemberName */ .LB)(nameText));
+	const ssh = valueOrRecordErrors(sshText === undefined ? undefined : parseSshTarget(sshText));
+	const name = valueOrRecordErrors(nameText === undefined ? undefined : (0,_parse_js__WEBPACK_IMPORTED_MODULE_0__/* .parseMemberName */ .LB)(nameText));
 	const [listenText, peerText] = [given.get('listen'), given.get('peer')];
-	const listen = valueOrRecordFaults(listenText === undefined ? undefined : parseListenAddresses(listenText));
-	const peer = valueOrRecordFaults(peerText === undefined ? undefined : parsePeerAddress(peerText));
-	if (!address.ok || faults.length > 0)
-		return { ok: false, faults };
+	const listen = valueOrRecordErrors(listenText === undefined ? undefined : parseListenAddresses(listenText));
+	const peer = valueOrRecordErrors(peerText === undefined ? undefined : parsePeerAddress(peerText));
+	if (!address.ok || errors.length > 0)
+		return { ok: false, errors };
 	const fallback = nameText === undefined ? (0,_parse_js__WEBPACK_IMPORTED_MODULE_0__/* .parseMemberName */ .LB)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .defaultMemberName */ .f6)(address.value.address)) : undefined;
 	if (fallback?.ok === false) {
 		return (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .bad */ .MB)(text, 'is too long to be the member name as well; set name=', `${EXAMPLE}`);
@@ -18153,7 +18162,7 @@ const parseListenAddresses = (text) => {
 	for (const word of words) {
 		const parsed = parseMemberAddress(word);
 		if (!parsed.ok)
-			return refuse(`has ${word}, which ${parsed.faults[0]?.rule}`);
+			return refuse(`has ${word}, which ${parsed.errors[0]?.rule}`);
 		if (parsed.value.kind === 'name')
 			return refuse('has a name, and etcd listens only at IP addresses');
 		addresses.add(parsed.value.address);
@@ -18167,9 +18176,9 @@ const parsePeerAddress = (text) => {
 	if (text.includes('+'))
 		return refuse('has several addresses, but a member has only one peer address');
 	const parsed = parseMemberAddress(text);
-	return parsed.ok ? parsed : refuse(parsed.faults[0]?.rule);
+	return parsed.ok ? parsed : refuse(parsed.errors[0]?.rule);
 };
-const unexpectedWordFault = (word) => {
+const unexpectedWordError = (word) => {
 	if (word === LEAVE)
 		return { value: word, rule: 'must be the last word of its line', example: `192.168.1.4 ${LEAVE}` };
 	return word.includes('=')
@@ -18223,11 +18232,11 @@ const parseVersionInput = (text) => {
 const DIGEST_EXAMPLE = `${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_0__/* .RECOMMENDED */ .Q$}/amd64 ${'0123456789abcdef'.repeat(4)}`;
 const SUMS_LINE = new RegExp(String.raw `^(?<digest>[0-9a-f]{64})\s+\*?(?:\S*/)?etcd-v(?<version>\d+\.\d+\.\d+)-linux-(?<arch>${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_0__/* .ARCHITECTURES */ .Xe.join('|')})\.tar\.gz$`, 'i');
 const archiveDigestParser = (version) => (line) => {
-	const summed = SUMS_LINE.exec(line)?.groups;
-	if (summed?.['version'] !== undefined)
-		return parseDigestOfBuild(summed['digest'] ?? '', {
-			version: summed['version'],
-			arch: (summed['arch'] ?? '').toLowerCase(),
+	const sumsLine = SUMS_LINE.exec(line)?.groups;
+	if (sumsLine?.['version'] !== undefined)
+		return parseDigestOfBuild(sumsLine['digest'] ?? '', {
+			version: sumsLine['version'],
+			arch: (sumsLine['arch'] ?? '').toLowerCase(),
 		});
 	const [build, digest, ...more] = line.split(/\s+/);
 	if (digest === undefined)
@@ -18370,7 +18379,7 @@ const isAgeRecipient = (text) => {
 		return _scure_base__WEBPACK_IMPORTED_MODULE_6__/* .bech32 */ .I.fromWords(decoded.words).length === AGE_KEY_BYTES[decoded.prefix];
 	}
 	catch {
-		// Bits are left over.
+		// `fromWords` throws on invalid padding.
 		return false;
 	}
 };
@@ -18386,11 +18395,11 @@ const parseBoolean = (text) => {
 	const value = Object.hasOwn(BOOLEANS, text) ? BOOLEANS[text] : undefined;
 	return value === undefined ? (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .bad */ .MB)(text, 'is neither true nor false', 'true') : (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .good */ .uw)(value);
 };
-const oneOf = (words) => (text) => {
-	const word = words.find((one) => one === text);
-	return word === undefined
-		? (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .bad */ .MB)(text, `is not one of ${words.join(', ')}${(0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .didYouMean */ .au)(text, words)}`, words[0])
-		: (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .good */ .uw)(word);
+const oneOf = (choices) => (text) => {
+	const choice = choices.find((one) => one === text);
+	return choice === undefined
+		? (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .bad */ .MB)(text, `is not one of ${choices.join(', ')}${(0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .didYouMean */ .au)(text, choices)}`, choices[0])
+		: (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .good */ .uw)(choice);
 };
 const choiceParser = (name) => oneOf(_spec_js__WEBPACK_IMPORTED_MODULE_4__/* .INPUTS */ .m[name].type);
 const integerParser = (min, max, example) => (text) => /^\d{1,15}$/.test(text) && Number(text) >= min && Number(text) <= max
@@ -18509,7 +18518,7 @@ const parseSan = (text) => {
 	const wildcard = text.startsWith('*.');
 	const parsed = parseAddress(wildcard ? text.slice(2) : text);
 	if (!parsed.ok)
-		return (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .bad */ .MB)(text, parsed.faults[0]?.rule ?? 'is not a name', SAN_EXAMPLE);
+		return (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .bad */ .MB)(text, parsed.errors[0]?.rule ?? 'is not a name', SAN_EXAMPLE);
 	const { address, kind } = parsed.value;
 	if (wildcard && kind !== 'name')
 		return (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .bad */ .MB)(text, 'has a wildcard before an IP address', SAN_EXAMPLE);
@@ -18530,7 +18539,7 @@ const parseSubject = (text) => {
 			return (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .bad */ .MB)(part, 'is not KEY=VALUE; a comma inside a value is written \\,', SUBJECT_EXAMPLE);
 		pairs.push([part.slice(0, equals).trim(), part.slice(equals + 1).trim()]);
 	}
-	const faults = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .checkSubject */ .jj)(pairs).map((rule) => ({
+	const errors = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .checkSubject */ .jj)(pairs).map((rule) => ({
 		value: text,
 		rule: `is not a subject: ${rule}`,
 		example: SUBJECT_EXAMPLE,
@@ -18538,9 +18547,9 @@ const parseSubject = (text) => {
 	const commonNames = pairs.filter(([key]) => key === 'CN').length;
 	if (commonNames !== 1) {
 		const rule = commonNames === 0 ? 'has no CN, which etcd uses to identify clients' : 'has more than one CN';
-		faults.push({ value: text, rule, example: SUBJECT_EXAMPLE });
+		errors.push({ value: text, rule, example: SUBJECT_EXAMPLE });
 	}
-	return faults.length === 0 ? (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .good */ .uw)(pairs) : { ok: false, faults };
+	return errors.length === 0 ? (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .good */ .uw)(pairs) : { ok: false, errors };
 };
 const splitUnescaped = (text) => {
 	const parts = [];
@@ -18612,7 +18621,7 @@ const parseHttpUrl = (text) => {
 
 const PREFIX_EXAMPLE = '/registry/secrets/shop/';
 const BLANK = /[\s\p{Cf}]/u;
-const trimBlanksAndInvisibles = (text) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutEnds */ .$b)(text, BLANK);
+const trimBlanksAndInvisibles = (text) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .trimMatching */ .il)(text, BLANK);
 const QUOTED = /"[^"]*"|'[^']*'|`[^`]*`|[\u201c\u201d\u201e][^\u201c\u201d\u201e]*[\u201c\u201d]|[\u2018\u2019][^\u2018\u2019]*[\u2018\u2019]/.source;
 const QUOTED_ITEMS = new RegExp(`(?<=^|[\\s[,;\uff0c\uff1b\u3001])(?:${QUOTED})`, 'g');
 const ONLY_QUOTED = new RegExp(`^(?:${QUOTED})$`);
@@ -18645,8 +18654,8 @@ const rateAsList = (pieces, prefixes) => {
 		return 'plain';
 	if (prefixes.slice(0, -1).every(endsWithSlash) || pieces.slice(1).every((piece) => /^(?:\s|$)/.test(piece)))
 		return prefixes.every(startsWithSlash) ? 'plain' : 'possible';
-	const isAlike = later.every((prefix) => startsWithSlash(prefix) === startsWithSlash(first) && !first.startsWith(prefix));
-	if (!isAlike)
+	const haveSameStyle = later.every((prefix) => startsWithSlash(prefix) === startsWithSlash(first) && !first.startsWith(prefix));
+	if (!haveSameStyle)
 		return 'unlikely';
 	// `/k,/j` is a list, but `/k,/j/` may be one directory with a comma in its path.
 	return startsWithSlash(first) && !endsWithSlash(later.at(-1)) ? 'plain' : 'possible';
@@ -18682,7 +18691,7 @@ const otherReadingsOf = (line) => {
 const contentLines = (text) => text
 	.split(/\r\n|\r|\n/)
 	.map(trimBlanksAndInvisibles)
-	.filter((line) => line !== '' && !_list_js__WEBPACK_IMPORTED_MODULE_0__/* .MARK */ .M$.test(line));
+	.filter((line) => line !== '' && !_list_js__WEBPACK_IMPORTED_MODULE_0__/* .FRAMING_LINE */ .cj.test(line));
 const ENDS_WITH_STAR = 'ends with a star; remove the star, or use a JSON list if it is part of the keys';
 const parsePrefixes = (text) => {
 	const all = contentLines(text);
@@ -18690,28 +18699,28 @@ const parsePrefixes = (text) => {
 	const whole = given.join('\n');
 	const unpacked = (0,_list_js__WEBPACK_IMPORTED_MODULE_0__/* .unpackList */ .d1)(whole);
 	if (!unpacked.ok)
-		return { ok: false, faults: unpacked.faults.map((fault) => ({ ...fault, example: '["/a/", "/b/"]' })) };
+		return { ok: false, errors: unpacked.errors.map((error) => ({ ...error, example: '["/a/", "/b/"]' })) };
 	const lines = given.length > 1 && !jsonStrings(whole) ? contentLines(inBrackets(whole) ?? whole) : [whole];
-	const read = [...new Set(lines)].flatMap((line) => {
+	const entries = [...new Set(lines)].flatMap((line) => {
 		const strings = jsonStrings(line);
 		if (strings)
 			return strings.filter((one) => one !== '').map((one) => ({ line: one, readings: [] }));
 		const readings = otherReadingsOf(line);
 		return readings ? [{ line, readings }] : [];
 	});
-	const most = read.reduce((sum, { readings }) => sum + (readings.at(-1)?.prefixes.length ?? 1), 0);
-	if (most > _list_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_ITEMS */ ._5)
-		return (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .bad */ .MB)('', `has ${most} items, and at most ${_list_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_ITEMS */ ._5} are allowed`, '');
-	const typed = lines.filter((line) => !jsonStrings(line)).map(splitOffComment);
-	const starred = typed
+	const maxCount = entries.reduce((sum, { readings }) => sum + (readings.at(-1)?.prefixes.length ?? 1), 0);
+	if (maxCount > _list_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_ITEMS */ ._5)
+		return (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .bad */ .MB)('', `has ${maxCount} items, and at most ${_list_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_ITEMS */ ._5} are allowed`, '');
+	const plainLines = lines.filter((line) => !jsonStrings(line)).map(splitOffComment);
+	const starred = plainLines
 		.flatMap(({ body }) => readAsPrefixList(body).prefixes)
 		.find((prefix) => prefix.endsWith('*'));
 	if (starred !== undefined)
 		return (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .bad */ .MB)(starred, ENDS_WITH_STAR, PREFIX_EXAMPLE);
 	return (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .good */ .uw)({
-		keys: [...new Set(read.map(({ line }) => line))],
-		unclear: read.filter(({ readings }) => readings.length > 0),
-		hidden: all.length === 1 ? (typed[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
+		keys: [...new Set(entries.map(({ line }) => line))],
+		unclear: entries.filter(({ readings }) => readings.length > 0),
+		hidden: all.length === 1 ? (plainLines[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
 	});
 };
 
@@ -18729,7 +18738,7 @@ __webpack_require__.d(__webpack_exports__, {
   ui: function() { return /* binding */ wantsSummary; }
 });
 
-// UNUSED EXPORTS: checkHostsOrEndpoints, deepFreeze, readDefragPolicy, readEndpoints, readForceNewCluster, readHealthPolicy, readRollSettings, readSnapshotPolicy
+// UNUSED EXPORTS: checkHostsOrEndpoints, deepFreeze, readDefragPolicy, readEndpoints, readForceNewCluster, readHealthPolicy, readRolloutSettings, readSnapshotPolicy
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
@@ -18777,9 +18786,9 @@ const checkClientPair = (certText, keyText, now, caPem = '') => {
 	if (typeof key === 'string')
 		problems.push({ input: 'client-key', rule: key });
 	if (leaf !== undefined && typeof certificates !== 'string') {
-		const own = leafProblems(leaf, now);
-		const flaws = own.length > 0 ? own : chainRejections(certificates, caPem, now);
-		problems.push(...flaws.map((rule) => ({ input: 'client-cert', rule })));
+		const leafRules = leafProblems(leaf, now);
+		const rules = leafRules.length > 0 ? leafRules : chainRejections(certificates, caPem, now);
+		problems.push(...rules.map((rule) => ({ input: 'client-cert', rule })));
 		if (typeof key !== 'string' && !leaf.x509.checkPrivateKey(key)) {
 			problems.push({ input: 'client-key', rule: 'does not belong to the certificate in client-cert' });
 		}
@@ -18810,8 +18819,8 @@ const certificatesOrProblem = (text) => {
 			: 'is not a certificate in PEM: there is no line "-----BEGIN CERTIFICATE-----"';
 	}
 	const parsed = found.map(({ der, damage }) => (damage === undefined ? (0,certificate/* parseCertificate */.hB)(der) : undefined));
-	const whole = parsed.filter((certificate) => certificate !== undefined);
-	return whole.length === parsed.length ? whole : 'is damaged; copy all of it again';
+	const valid = parsed.filter((certificate) => certificate !== undefined);
+	return valid.length === parsed.length ? valid : 'is damaged; copy all of it again';
 };
 const keyOrProblem = (text) => {
 	const blocks = (0,certificate/* readPem */.Je)(text);
@@ -18835,15 +18844,15 @@ const keyOrProblem = (text) => {
 };
 const leafProblems = (leaf, now) => {
 	const { notBefore, notAfter } = leaf;
-	const flaws = [];
+	const rules = [];
 	if (notAfter < now)
-		flaws.push(`expired at ${(0,format/* formatTimestamp */.Ey)(notAfter)}`);
+		rules.push(`expired at ${(0,format/* formatTimestamp */.Ey)(notAfter)}`);
 	if (notBefore > now)
-		flaws.push(`is not valid before ${(0,format/* formatTimestamp */.Ey)(notBefore)}`);
+		rules.push(`is not valid before ${(0,format/* formatTimestamp */.Ey)(notBefore)}`);
 	if (!(0,certificate/* allowsUsage */.Y_)(leaf, 'clientAuth')) {
-		flaws.push('is not a client certificate: its extended key usage lacks clientAuth');
+		rules.push('is not a client certificate: its extended key usage lacks clientAuth');
 	}
-	return flaws;
+	return rules;
 };
 
 // EXTERNAL MODULE: ./src/inputs/table.ts
@@ -18857,13 +18866,13 @@ const SHELL_VARIABLE = /(?:^|\/)\$[a-z_]|\$[{(]/i;
 const NOT_EXPANDED = 'contains a shell variable, which is not expanded; write the full path, or start it with ~/ for your home directory';
 const rejectShellVariable = (form, input, path) => {
 	if (SHELL_VARIABLE.test(path))
-		form.fault(input, { value: path, rule: NOT_EXPANDED, example: '' });
+		form.reject(input, { value: path, rule: NOT_EXPANDED, example: '' });
 };
-const checkSnapshotDownload = (form, asked, env) => {
+const checkSnapshotDownload = (form, requested, env) => {
 	const path = form.text('snapshot-download');
-	if (path === '' || (asked && !(0,table/* specOf */.rI)('snapshot-download').usedBy.includes(asked.operation)))
+	if (path === '' || (requested && !(0,table/* specOf */.rI)('snapshot-download').usedBy.includes(requested.operation)))
 		return;
-	// A pipeline that uploads the `snapshot-file` output works with such a path, and must not lose its backups.
+	// Only warn in CI: a pipeline that uploads the `snapshot-file` output works, and must not lose its backups.
 	if (workspacesOf(env).length === 0)
 		rejectShellVariable(form, 'snapshot-download', path);
 	else if (SHELL_VARIABLE.test(path))
@@ -18907,44 +18916,46 @@ var tilde = __webpack_require__(39039);
 
 
 const EXAMPLE = 'backup=/run/etcd-backup';
-const readClientCertificateRequests = (form, { asked, env, users = [] }) => {
-	const clients = form.askList('client-certificates', (line) => parseClientCertificateLine(line, users)) ?? [];
-	const fault = (value, rule, example = '') => form.fault('client-certificates', { value, rule, example });
-	// From the file, they would make every health check need the CA's key, and write new keys.
-	const isForDeploy = form.isStanding('client-certificates') && asked?.operation !== 'deploy';
+const readClientCertificateRequests = (form, { requested, env, users = [] }) => {
+	const clients = form.parseList('client-certificates', (line) => parseClientCertificateLine(line, users)) ?? [];
+	const reject = (value, rule, example = '') => form.reject('client-certificates', { value, rule, example });
+	// In the cluster file, the input applies only to deploy. Otherwise every health check would issue new keys.
+	const isForDeploy = form.isFromFile('client-certificates') && requested?.operation !== 'deploy';
 	if (clients.length === 0 || isForDeploy)
 		return [];
-	const canIssue = asked === undefined || asked.operation === 'deploy' || asked.operation === 'health';
+	const canIssue = requested === undefined || requested.operation === 'deploy' || requested.operation === 'health';
 	if (!canIssue)
-		fault('', `is for deploy and health; ${(0,operations/* operationName */.Xn)(asked)} issues none`);
-	if (asked?.mode === 'do' && form.text('ca-key').trim() === '' && form.text('ca-sign-command').trim() === '')
-		fault('', 'needs ca-key or ca-sign-command to sign with');
+		reject('', `is for deploy and health; ${(0,operations/* operationName */.Xn)(requested)} issues none`);
+	if (requested?.mode === 'do' &&
+		form.text('ca-key').trim() === '' &&
+		form.text('ca-sign-command').trim() === '')
+		reject('', 'needs ca-key or ca-sign-command to sign with');
 	if (form.text('ca-cert').trim() === '')
-		fault('', 'needs ca-cert, the CA that signs');
-	const places = [
+		reject('', 'needs ca-cert, the CA that signs');
+	const published = [
 		...workspacesOf(env).map((folder) => ({ folder, is: "the CI system's workspace" })),
 		{ folder: form.text('snapshot-download'), is: 'snapshot-download' },
 	].filter(({ folder }) => folder !== '');
 	clients.forEach(({ name, folder }, index) => {
 		rejectShellVariable(form, 'client-certificates', folder);
-		const open = places.find((place) => (0,paths/* isWithin */.UO)(folder, (0,external_node_path_.resolve)(place.folder)));
-		if (open !== undefined) {
-			const rule = `is inside ${open.is}, from which CI systems upload files and show them to others`;
-			fault(`${name}=${folder}`, `${rule}; choose a directory outside it`, EXAMPLE);
+		const exposedBy = published.find((place) => (0,paths/* isWithin */.UO)(folder, (0,external_node_path_.resolve)(place.folder)));
+		if (exposedBy !== undefined) {
+			const rule = `is inside ${exposedBy.is}, from which CI systems upload files and show them to others`;
+			reject(`${name}=${folder}`, `${rule}; choose a directory outside it`, EXAMPLE);
 		}
 		const before = clients.slice(0, index);
 		if (before.some((other) => other.folder === folder))
-			fault(`${name}=${folder}`, 'has the same directory as another client', EXAMPLE);
+			reject(`${name}=${folder}`, 'has the same directory as another client', EXAMPLE);
 	});
 	return clients;
 };
 const parseClientCertificateLine = (text, users) => {
 	const [option = '', login = 'certificate'] = /\slogin=(\S*)$/i.exec(text) ?? [];
-	const saysPassword = login.toLowerCase() === 'password';
-	if (!saysPassword && login.toLowerCase() !== 'certificate')
+	const hasPasswordOption = login.toLowerCase() === 'password';
+	if (!hasPasswordOption && login.toLowerCase() !== 'certificate')
 		return (0,table/* bad */.MB)(text, 'has a login that is neither password nor certificate', `${EXAMPLE} login=password`);
 	const pair = text.slice(0, text.length - option.length);
-	// It would become a part of the folder or a client of its own, and the certificate would get a CN.
+	// A misplaced option would be read as part of the directory or as a client, and the certificate get a CN.
 	if (/(?:^|\s)login[\s:=\uff1a\uff1d]+(?:password|certificate)$/i.test(pair))
 		return (0,table/* bad */.MB)(text, 'has a misplaced login; write login=VALUE after the directory, separated by a space', `${EXAMPLE} login=password`);
 	const equals = pair.indexOf('=');
@@ -18956,8 +18967,8 @@ const parseClientCertificateLine = (text, users) => {
 		return (0,table/* bad */.MB)(text, 'is not NAME=DIR', EXAMPLE);
 	if (/\s[^\s=/]+=/.test(folder))
 		return (0,table/* bad */.MB)(text, 'contains more than one NAME=DIR; put each on its own line', EXAMPLE);
-	const usesPassword = users.find((user) => user.name === name)?.usesPassword ?? saysPassword;
-	if (option !== '' && usesPassword !== saysPassword)
+	const usesPassword = users.find((user) => user.name === name)?.usesPassword ?? hasPasswordOption;
+	if (option !== '' && usesPassword !== hasPasswordOption)
 		return (0,table/* bad */.MB)(text, 'has a login that differs from that of the same user in users; remove it here', EXAMPLE);
 	const [rule] = (0,der/* checkSubject */.jj)([['CN', name]]);
 	return rule === undefined
@@ -18966,23 +18977,23 @@ const parseClientCertificateLine = (text, users) => {
 };
 const DAY_MS = 86_400_000;
 const MAX_DAYS = 36_500;
-const readCertificateInputs = (form, needs) => {
-	const { caPem, authority, issuer } = readCa(form, needs);
-	const client = readClientPair(form, needs, caPem ?? '');
-	const days = form.ask('certificate-days', (0,parse/* integerParser */.o4)(1, MAX_DAYS, '3650'));
-	const renewBeforeMs = form.ask('renew-before', (0,parse/* durationUpTo */.TH)(MAX_DAYS * DAY_MS, '30d'));
+const readCertificateInputs = (form, context) => {
+	const { caPem, authority, issuer } = readCa(form, context);
+	const client = readClientPair(form, context, caPem ?? '');
+	const days = form.parse('certificate-days', (0,parse/* integerParser */.o4)(1, MAX_DAYS, '3650'));
+	const renewBeforeMs = form.parse('renew-before', (0,parse/* durationUpTo */.TH)(MAX_DAYS * DAY_MS, '30d'));
 	if (days !== undefined && renewBeforeMs !== undefined && renewBeforeMs >= days * DAY_MS) {
 		const rule = `is not shorter than certificate-days (${days}), so every run would renew every certificate`;
-		form.fault('renew-before', { value: form.text('renew-before'), rule, example: '30d' });
+		form.reject('renew-before', { value: form.text('renew-before'), rule, example: '30d' });
 	}
-	const clients = readClientCertificateRequests(form, needs);
+	const clients = readClientCertificateRequests(form, context);
 	const certificates = (0,inputs_form/* ifComplete */.vJ)({
 		caPem,
-		rotation: form.ask('ca-rotation', (0,parse/* choiceParser */.X7)('ca-rotation')),
-		mode: form.ask('certificate-mode', (0,parse/* choiceParser */.X7)('certificate-mode')),
-		subject: form.ask('certificate-subject', parse/* parseSubject */.Ci),
-		sans: (0,inputs_layout/* saysNone */.pD)(form, 'certificate-sans') ? [] : distinct(form.askList('certificate-sans', parse/* parseSan */.QW)),
-		key: form.ask('certificate-key', (0,parse/* choiceParser */.X7)('certificate-key')),
+		rotation: form.parse('ca-rotation', (0,parse/* choiceParser */.X7)('ca-rotation')),
+		mode: form.parse('certificate-mode', (0,parse/* choiceParser */.X7)('certificate-mode')),
+		subject: form.parse('certificate-subject', parse/* parseSubject */.Ci),
+		sans: (0,inputs_layout/* isSetToNone */._K)(form, 'certificate-sans') ? [] : distinct(form.parseList('certificate-sans', parse/* parseSan */.QW)),
+		key: form.parse('certificate-key', (0,parse/* choiceParser */.X7)('certificate-key')),
 		days,
 		renewBeforeMs,
 	});
@@ -18994,35 +19005,34 @@ const readCertificateInputs = (form, needs) => {
 	return { certificates: certificates && { ...certificates, ...more }, authority, issuer, client };
 };
 const distinct = (items) => items && [...new Set(items)];
-const readCa = (form, { asked, tlsEndpoints, now }) => {
+const readCa = (form, { requested, tlsEndpoints, now }) => {
 	const cert = (0,secret_text/* cleanPem */.mE)(form.text('ca-cert'));
 	const key = (0,secret_text/* cleanPem */.mE)(form.text('ca-key'));
 	// `plan` signs nothing, so a job that only plans does not need the key.
-	const needed = (0,operations/* operationNeeds */.pn)(asked)?.ca === true;
+	const usesCa = (0,operations/* operationNeeds */.pn)(requested)?.ca === true;
 	const signCommand = form.text('ca-sign-command').trim();
-	const asksForCa = signCommand !== '' || form.isSet('layout') || form.isSet('tls');
-	const isAsked = (needed && asksForCa) || tlsEndpoints;
-	const certNeeded = isAsked || (needed && key !== '');
-	const because = isAsked ? '' : ', although ca-key is set (omit ca-key if the cluster has no CA)';
+	const inputsNeedCa = signCommand !== '' || form.isSet('layout') || form.isSet('tls');
+	const isRequired = (usesCa && inputsNeedCa) || tlsEndpoints;
+	const certNeeded = isRequired || (usesCa && key !== '');
+	const because = isRequired ? '' : ', although ca-key is set (omit ca-key if the cluster has no CA)';
 	if (cert === '' && key !== '' && !certNeeded)
 		form.warnUnused('ca-key', 'ca-cert is not set');
 	if (cert === '' && certNeeded)
-		form.fault('ca-cert', (0,table/* emptySecretFault */.e$)(form.secrets, 'ca-cert', because));
-	// Another tool's cluster may have no CA, which only the hosts can tell (run/deploy/requirements.ts).
-	else if (cert === '' && needed)
-		form.doubt('ca-cert', (0,table/* emptySecretFault */.e$)(form.secrets, 'ca-cert'));
+		form.reject('ca-cert', (0,table/* emptySecretError */.CM)(form.secrets, 'ca-cert', because));
+	// An adopted cluster may have no CA, which is known only after observation (run/deploy/requirements.ts).
+	else if (cert === '' && usesCa)
+		form.suspect('ca-cert', (0,table/* emptySecretError */.CM)(form.secrets, 'ca-cert'));
 	if (key !== '' && signCommand !== '') {
 		const rule = 'is set together with ca-key; set only the one that signs';
-		form.fault('ca-sign-command', { value: signCommand, rule, example: '' });
+		form.reject('ca-sign-command', { value: signCommand, rule, example: '' });
 	}
-	// Another tool's cluster needs the key only for a new certificate, so the plan decides
-	// (run/deploy/requirements.ts).
-	if (key === '' && signCommand === '' && needed && asked?.mode === 'do')
-		form.doubt('ca-key', (0,table/* emptySecretFault */.e$)(form.secrets, 'ca-key'));
+	// An adopted cluster needs the key only for a new certificate, so run/deploy/requirements.ts decides.
+	if (key === '' && signCommand === '' && usesCa && requested?.mode === 'do')
+		form.suspect('ca-key', (0,table/* emptySecretError */.CM)(form.secrets, 'ca-key'));
 	if (cert === '')
 		return { caPem: certNeeded ? undefined : '' };
-	const withoutKey = signCommand === '' ? ca_bundle/* checkCaBundle */.BJ : issuer/* checkIssuer */.oP;
-	const check = key === '' ? withoutKey(cert, now) : (0,authority/* checkAuthority */.Q)(cert, key, now);
+	const checkWithoutKey = signCommand === '' ? ca_bundle/* checkCaBundle */.BJ : issuer/* checkIssuer */.oP;
+	const check = key === '' ? checkWithoutKey(cert, now) : (0,authority/* checkAuthority */.Q)(cert, key, now);
 	reportPemProblems(form, check.problems);
 	check.warnings.forEach(form.warn);
 	if (check.problems.length === 0)
@@ -19042,9 +19052,9 @@ const readClientPair = (form, { tlsEndpoints, now }, caPem) => {
 	if (cert === '' && key === '' && (!tlsEndpoints || form.isSet('etcd-user')))
 		return undefined;
 	if (cert === '')
-		form.fault('client-cert', (0,table/* emptySecretFault */.e$)(form.secrets, 'client-cert'));
+		form.reject('client-cert', (0,table/* emptySecretError */.CM)(form.secrets, 'client-cert'));
 	if (key === '')
-		form.fault('client-key', (0,table/* emptySecretFault */.e$)(form.secrets, 'client-key'));
+		form.reject('client-key', (0,table/* emptySecretError */.CM)(form.secrets, 'client-key'));
 	if (cert === '' || key === '')
 		return undefined;
 	const { pair, problems } = checkClientPair(cert, key, now, caPem);
@@ -19054,15 +19064,15 @@ const readClientPair = (form, { tlsEndpoints, now }, caPem) => {
 const reportPemProblems = (form, problems) => {
 	for (const { input, rule } of problems) {
 		const value = form.text(input);
-		form.fault(input, {
+		form.reject(input, {
 			value,
-			rule: (0,secret_text/* whyNoPem */.ai)((0,secret_text/* cleanPem */.mE)(value)) ?? rule,
+			rule: (0,secret_text/* whyNotPem */.qW)((0,secret_text/* cleanPem */.mE)(value)) ?? rule,
 			example: form.secrets.example(input),
 		});
 	}
 };
-const checkCaNames = (form, { asked, members, certificates, now }) => {
-	if ((0,operations/* operationNeeds */.pn)(asked)?.configuresMembers === false ||
+const checkCaNames = (form, { requested, members, certificates, now }) => {
+	if ((0,operations/* operationNeeds */.pn)(requested)?.configuresMembers === false ||
 		members === undefined ||
 		certificates === undefined)
 		return;
@@ -19077,7 +19087,7 @@ const checkCaNames = (form, { asked, members, certificates, now }) => {
 			continue;
 		const { names, by, limit } = forbidden;
 		const avoidable = names.filter((name) => isAmongSans(extra, name) && !isAmongSans(needed, name));
-		form.fault('ca-cert', {
+		form.reject('ca-cert', {
 			value: form.text('ca-cert'),
 			rule: `may not sign for ${names.join(', ')}, which members' certificates must cover: ${by} ${limit} ` +
 				'(name constraints), and etcd would reject the whole certificate; ' +
@@ -19109,21 +19119,21 @@ var forge = __webpack_require__(51966);
 var inputs_members = __webpack_require__(5018);
 ;// CONCATENATED MODULE: ./src/inputs/refusal.ts
 
-const refusalOfInputs = (form, { problems, from, origins }) => {
-	// Whoever names hosts and nothing of a CA may have a cluster without one, which only the hosts can tell.
-	// But if the SSH key is missing too, the keys have probably all failed to arrive.
-	const lacksKey = [...form.problems, ...form.doubts].some(({ input, value }) => input === 'ssh-private-key' && value === '');
-	const mayHaveNoCa = form.isSet('hosts') && !lacksKey && form.doubts.some(({ input }) => input === 'ca-cert');
-	const doubts = form.doubts.filter(({ input }) => !mayHaveNoCa || !['ca-cert', 'ca-key'].includes(input));
+const invalidInputsFailure = (form, { problems, from, origins }) => {
+	// `hosts` without any CA input may be a cluster without TLS, so a missing CA is not reported. But if the
+	// SSH key is missing too, the job probably received none of its secrets.
+	const lacksKey = [...form.problems, ...form.suspected].some(({ input, value }) => input === 'ssh-private-key' && value === '');
+	const mayHaveNoCa = form.isSet('hosts') && !lacksKey && form.suspected.some(({ input }) => input === 'ca-cert');
+	const suspected = form.suspected.filter(({ input }) => !mayHaveNoCa || !['ca-cert', 'ca-key'].includes(input));
 	// An input whose flag or key has an error is empty only because of that error.
-	const found = [...form.problems, ...doubts].filter(({ input, value }) => value !== '' ||
+	const found = [...form.problems, ...suspected].filter(({ input, value }) => value !== '' ||
 		!problems.some((problem) => [input, `--${input}`].includes(problem.input) || problem.input.endsWith(`: ${input}`)));
 	const hasNoSource = !form.isSet('hosts') && problems.length === 0 && Object.keys(origins).length === 0;
 	return (0,table/* inputFailure */.vQ)([...problems, ...found].map(({ input, rule, ...problem }) => {
-		const placed = origins[input] === undefined ? input : `${origins[input]}: ${input}`;
+		const located = origins[input] === undefined ? input : `${origins[input]}: ${input}`;
 		return {
 			...problem,
-			input: from[input] === undefined ? placed : `${input}, which is ${from[input]},`,
+			input: from[input] === undefined ? located : `${input}, which is ${from[input]},`,
 			rule: input === 'hosts' && hasNoSource ? `${rule}${form.secrets.withoutHosts}` : rule,
 		};
 	}));
@@ -19169,19 +19179,19 @@ const whyBadPasswordLine = ({ name, password }, user, isRepeated) => {
 	const why = whyUnusablePassword(password);
 	return why && `has a password that ${why}`;
 };
-const checkUserPasswords = (form, users, { asked, switchesOn }) => {
-	const [text, ownName, ownPassword] = [
+const checkUserPasswords = (form, users, { asked: requested, switchesOn: enablesAuth, }) => {
+	const [text, etcdUser, etcdPassword] = [
 		form.text('user-passwords'),
 		form.text('etcd-user'),
 		form.text('etcd-password'),
 	];
-	const reject = (rule) => form.fault('user-passwords', { value: '', rule, example: '' });
-	const setsOwn = switchesOn || users.some(({ name }) => name === ownName);
-	const ownFault = setsOwn && whyUnusablePassword(ownPassword);
-	if (ownFault)
-		form.fault('etcd-password', { value: '', rule: ownFault, example: '' });
-	if (setsOwn && ownName.includes(':') && ownPassword !== '')
-		form.fault('etcd-user', {
+	const reject = (rule) => form.reject('user-passwords', { value: '', rule, example: '' });
+	const setsEtcdPassword = enablesAuth || users.some(({ name }) => name === etcdUser);
+	const passwordProblem = setsEtcdPassword && whyUnusablePassword(etcdPassword);
+	if (passwordProblem)
+		form.reject('etcd-password', { value: '', rule: passwordProblem, example: '' });
+	if (setsEtcdPassword && etcdUser.includes(':') && etcdPassword !== '')
+		form.reject('etcd-user', {
 			value: '',
 			rule: 'has a colon, so etcdctl cannot give it a password',
 			example: '',
@@ -19197,19 +19207,19 @@ const checkUserPasswords = (form, users, { asked, switchesOn }) => {
 		seen.add(name);
 		if (why)
 			reject(`in its line ${line} ${why}`);
-		else if (name === ownName && ownPassword !== '' && password !== ownPassword)
+		else if (name === etcdUser && etcdPassword !== '' && password !== etcdPassword)
 			reject(`in its line ${line} gives etcd-user a password that differs from etcd-password, which would lock this action out; to change it, log in as a second user with root: true and login: password, which an earlier deploy has added`);
 		else if (!user)
 			unused.push(line);
 	}
 	if (unused.length > 0)
 		form.warn(`user-passwords: line ${unused.join(', ')} is not used, because users does not list that name`);
-	const missing = users.filter(({ name, usesPassword }) => usesPassword && name !== ownName && !seen.has(name));
+	const missing = users.filter(({ name, usesPassword }) => usesPassword && name !== etcdUser && !seen.has(name));
 	const names = missing.map(({ name }) => name).join(', ');
 	if (missing.length > 0 && text !== '')
 		reject(`has no line for ${names}, with login: password in users`);
-	else if (missing.length > 0 && asked.mode === 'do')
-		form.fault('user-passwords', (0,table/* emptySecretFault */.e$)(form.secrets, 'user-passwords', `, but ${names} must have one`));
+	else if (missing.length > 0 && requested.mode === 'do')
+		form.reject('user-passwords', (0,table/* emptySecretError */.CM)(form.secrets, 'user-passwords', `, but ${names} must have one`));
 };
 
 // EXTERNAL MODULE: ./src/inputs/yaml-tree.ts
@@ -19233,23 +19243,23 @@ const USER_KEYS = [...users/* PERMISSION_TYPES */.CG, 'root', 'login'];
 const parseUsers = (text) => {
 	if (text.length > MAX_CHARACTERS)
 		return (0,table/* bad */.MB)('', 'is longer than 64 KiB, the limit', '');
-	const { tree, faults: ofYaml } = (0,yaml_tree/* readYamlTree */._)(text);
-	const faults = ofYaml.map(({ line, rule }) => ({
+	const { tree, errors: yamlErrors } = (0,yaml_tree/* readYamlTree */._)(text);
+	const errors = yamlErrors.map(({ line, rule }) => ({
 		value: '',
 		rule: `in its line ${line} ${rule}`,
 		example: '',
 	}));
-	if (tree === undefined || faults.length > 0)
-		return { ok: false, faults };
+	if (tree === undefined || errors.length > 0)
+		return { ok: false, errors };
 	if (tree.kind !== 'mapping')
 		return (0,table/* bad */.MB)('', 'is not a mapping of user names to permissions; check for a space after each colon', USERS_EXAMPLE);
 	if (tree.entries.length > MAX_USERS)
 		return (0,table/* bad */.MB)('', `has ${tree.entries.length} users, and at most ${MAX_USERS} are allowed`, '');
-	const reject = (value, rule, example = '') => void faults.push({ value, rule, example });
-	const users = tree.entries.map((entry) => userOfEntry(entry, reject));
-	return faults.length > 0 ? { ok: false, faults } : (0,table/* good */.uw)(users.sort((a, b) => (a.name < b.name ? -1 : 1)));
+	const reject = (value, rule, example = '') => void errors.push({ value, rule, example });
+	const users = tree.entries.map((entry) => parseUser(entry, reject));
+	return errors.length > 0 ? { ok: false, errors } : (0,table/* good */.uw)(users.sort((a, b) => (a.name < b.name ? -1 : 1)));
 };
-const userOfEntry = ({ key: name, value }, rejectAny) => {
+const parseUser = ({ key: name, value }, rejectAny) => {
 	const reject = (rule, example = '') => rejectAny(name, rule, example);
 	const entries = value.kind === 'mapping' ? value.entries : [];
 	if (!USER_NAME.test(name) || name !== name.trim())
@@ -19260,11 +19270,11 @@ const userOfEntry = ({ key: name, value }, rejectAny) => {
 		else
 			reject(`has a key that is not one of ${USER_KEYS.join(', ')}${(0,table/* didYouMean */.au)(key, USER_KEYS)}`);
 	}
-	const wordAt = (key, omitted) => {
-		const found = entries.find((entry) => entry.key === key)?.value ?? { kind: 'text', text: omitted };
+	const textAt = (key, fallback) => {
+		const found = entries.find((entry) => entry.key === key)?.value ?? { kind: 'text', text: fallback };
 		return found.kind === 'text' ? found.text : '';
 	};
-	const [login, root] = [wordAt('login', 'certificate').toLowerCase(), (0,parse/* parseBoolean */.yG)(wordAt('root', 'false'))];
+	const [login, root] = [textAt('login', 'certificate').toLowerCase(), (0,parse/* parseBoolean */.yG)(textAt('root', 'false'))];
 	const [usesPassword, isRoot] = [login === 'password', root.ok && root.value];
 	if (!usesPassword && login !== 'certificate')
 		reject('has a login that is neither certificate nor password');
@@ -19275,7 +19285,7 @@ const userOfEntry = ({ key: name, value }, rejectAny) => {
 	else if (name === users/* ROOT */.Dl && !isRoot)
 		reject('must have root: true, as etcd requires');
 	const lists = entries.filter(({ key }) => users/* PERMISSION_TYPES */.CG.includes(key));
-	const grants = mergeGrants(lists.flatMap(({ key, value: list }) => prefixesIn(list, (rule, example) => reject(`has in ${key} ${rule}`, example)).map((prefix) => ({
+	const grants = mergeGrants(lists.flatMap(({ key, value: list }) => parseGrantPrefixes(list, (rule, example) => reject(`has in ${key} ${rule}`, example)).map((prefix) => ({
 		right: key,
 		prefix,
 	}))));
@@ -19288,53 +19298,53 @@ const userOfEntry = ({ key: name, value }, rejectAny) => {
 	return { name, usesPassword, isRoot, grants };
 };
 const mergeGrants = (grants) => {
-	const rights = new Map();
+	const permissions = new Map();
 	for (const { prefix, right } of grants)
-		rights.set(prefix, (rights.get(prefix) ?? right) === right ? right : 'readwrite');
-	return [...rights].sort(([a], [b]) => (a < b ? -1 : 1)).map(([prefix, right]) => ({ right, prefix }));
+		permissions.set(prefix, (permissions.get(prefix) ?? right) === right ? right : 'readwrite');
+	return [...permissions].sort(([a], [b]) => (a < b ? -1 : 1)).map(([prefix, right]) => ({ right, prefix }));
 };
 const AS_LIST = '[/a/, /b/]';
 const STAR_IN_YAML = `ends with a star; remove the star, because a prefix already matches every key that starts with it; if the star is part of the keys, write '["PREFIX*"]', including the single quotes`;
-const prefixesIn = (tree, reject) => {
-	const none = (rule, example = '') => (reject(rule, example), []);
+const parseGrantPrefixes = (tree, reject) => {
+	const refuse = (rule, example = '') => (reject(rule, example), []);
 	if (tree.kind === 'mapping')
-		return none('a mapping instead of prefixes', AS_LIST);
+		return refuse('a mapping instead of prefixes', AS_LIST);
 	if (tree.kind === 'list' && tree.items.length > MAX_PREFIXES)
-		return none(`more than ${MAX_PREFIXES} prefixes`);
+		return refuse(`more than ${MAX_PREFIXES} prefixes`);
 	if (tree.kind === 'list' && tree.items.length > 0) {
-		return tree.items.flatMap((item) => item.kind === 'list' ? none('a list inside a list', AS_LIST) : prefixesIn(item, reject));
+		return tree.items.flatMap((item) => item.kind === 'list' ? refuse('a list inside a list', AS_LIST) : parseGrantPrefixes(item, reject));
 	}
 	const text = tree.kind === 'text' ? tree.text : '';
 	if (text === '*')
 		return [''];
 	if (text.length > MAX_CHARACTERS / 8)
-		return none('a text that is too long', AS_LIST);
+		return refuse('a text that is too long', AS_LIST);
 	const parsed = (0,inputs_prefixes/* parsePrefixes */.mC)(text);
 	if (!parsed.ok) {
-		const rule = parsed.faults[0]?.rule;
-		return none(`a prefix that ${rule === inputs_prefixes/* ENDS_WITH_STAR */.bT ? STAR_IN_YAML : rule}`);
+		const rule = parsed.errors[0]?.rule;
+		return refuse(`a prefix that ${rule === inputs_prefixes/* ENDS_WITH_STAR */.bT ? STAR_IN_YAML : rule}`);
 	}
 	const { keys, unclear, hidden } = parsed.value;
 	if (keys.length === 0)
-		return none("an empty prefix or none; for all keys write '*'", AS_LIST);
-	// No keys can tell what is meant here, and a wrong guess would grant too much or too little.
+		return refuse("an empty prefix or none; for all keys write '*'", AS_LIST);
+	// Unlike `restore-keys`, there are no keys to resolve the ambiguity, and a guess could grant too much.
 	const isUnclear = hidden.length > 0 ||
 		unclear.some(({ readings }) => readings.some(({ fit }) => fit === 'possible')) ||
 		(!text.startsWith('[') && keys.some((key) => /[^\s,;]\s\s?\//.test(key)));
 	if (isUnclear) {
 		const next = `make each an item of a list; if it is one, write it as '["PREFIX"]'`;
-		return none(`a value that may be one prefix or several: ${next}`, AS_LIST);
+		return refuse(`a value that may be one prefix or several: ${next}`, AS_LIST);
 	}
 	const { prefixes } = (0,keys_prefixes/* resolvePrefixes */.z)(keys, unclear, () => false);
 	return prefixes.some((prefix) => /\p{C}/u.test(prefix) || Buffer.byteLength(prefix) > MAX_PREFIX_BYTES)
-		? none(`a prefix with an invisible character, or with more than ${MAX_PREFIX_BYTES} bytes`)
+		? refuse(`a prefix with an invisible character, or with more than ${MAX_PREFIX_BYTES} bytes`)
 		: prefixes;
 };
-const readUserInputs = (form, asked) => {
-	const declared = form.askOr('users', parseUsers, []);
-	const authentication = form.askOr('authentication', parse/* parseBoolean */.yG, 'stays');
-	if (asked?.operation !== 'deploy') {
-		const why = asked && `only a deploy sets it, and this is ${(0,operations/* operationName */.Xn)(asked)}`;
+const readUserInputs = (form, requested) => {
+	const declared = form.parseOr('users', parseUsers, []);
+	const authentication = form.parseOr('authentication', parse/* parseBoolean */.yG, 'stays');
+	if (requested?.operation !== 'deploy') {
+		const why = requested && `only a deploy sets it, and this is ${(0,operations/* operationName */.Xn)(requested)}`;
 		// `client-certificates` takes the kind of login from `users`.
 		if (why && form.isSet('users') && !form.isSet('client-certificates'))
 			form.warnUnused('users', why);
@@ -19342,13 +19352,13 @@ const readUserInputs = (form, asked) => {
 			form.warnUnused('authentication', why);
 		return { declared, request: {} };
 	}
-	const own = declared?.find(({ name }) => name === form.text('etcd-user'));
-	if (own && !(own.isRoot && own.usesPassword)) {
+	const etcdUser = declared?.find(({ name }) => name === form.text('etcd-user'));
+	if (etcdUser && !(etcdUser.isRoot && etcdUser.usesPassword)) {
 		const rule = 'is the etcd-user that this action logs in as, so it must have root: true and login: password';
-		form.fault('users', { value: own.name, rule, example: '' });
+		form.reject('users', { value: etcdUser.name, rule, example: '' });
 	}
 	if (declared)
-		checkUserPasswords(form, declared, { asked, switchesOn: authentication === true });
+		checkUserPasswords(form, declared, { asked: requested, switchesOn: authentication === true });
 	return {
 		declared,
 		request: {
@@ -19381,35 +19391,35 @@ const readUserInputs = (form, asked) => {
 
 
 
-const readDefragPolicy = (form, asked) => {
-	const recoverSpace = form.ask('recover-space', parse/* parseBoolean */.yG);
-	if (recoverSpace === true && asked !== undefined && asked.operation !== 'defrag')
+const readDefragPolicy = (form, requested) => {
+	const recoverSpace = form.parse('recover-space', parse/* parseBoolean */.yG);
+	if (recoverSpace === true && requested !== undefined && requested.operation !== 'defrag')
 		form.warnUnused('recover-space', 'only the defrag operation recovers a full database');
 	return (0,inputs_form/* ifComplete */.vJ)({
-		threshold: form.ask('defrag-threshold', parse/* parseDefragThreshold */.ce),
+		threshold: form.parse('defrag-threshold', parse/* parseDefragThreshold */.ce),
 		recoverSpace,
 	});
 };
-const readForceNewCluster = (form, asked, members) => {
-	const member = form.askOr('force-new-cluster', parse/* parseMemberName */.LB, '');
-	const clusterId = form.askOr('confirm', parse/* parseClusterId */.Hy, '');
-	form.askList('gone-members', parse/* parseMemberName */.LB);
+const readForceNewCluster = (form, requested, members) => {
+	const member = form.parseOr('force-new-cluster', parse/* parseMemberName */.LB, '');
+	const clusterId = form.parseOr('confirm', parse/* parseClusterId */.Hy, '');
+	form.parseList('gone-members', parse/* parseMemberName */.LB);
 	if (member === '' || members === undefined)
 		return undefined;
-	if (asked?.operation !== 'deploy') {
+	if (requested?.operation !== 'deploy') {
 		form.warnUnused('force-new-cluster', 'only the deploy operation rebuilds a cluster from a member');
 		return undefined;
 	}
 	const names = members.map(({ name }) => name);
-	// A line without a name gets the one that its member has, which only its host can tell.
-	const areKnown = members.every(({ name, address }) => name !== (0,cluster_member/* defaultMemberName */.f6)(address));
-	if (member !== undefined && areKnown && !names.includes(member)) {
+	// A line without `name=` adopts the existing member's name, which is known only after observation.
+	const areNamesKnown = members.every(({ name, address }) => name !== (0,cluster_member/* defaultMemberName */.f6)(address));
+	if (member !== undefined && areNamesKnown && !names.includes(member)) {
 		const rule = `is not the name of a member in hosts${(0,table/* didYouMean */.au)(member, names)}`;
-		form.fault('force-new-cluster', { value: member, rule, example: names[0] ?? '' });
+		form.reject('force-new-cluster', { value: member, rule, example: names[0] ?? '' });
 	}
 	if (clusterId === '') {
 		const rule = 'is empty, and force-new-cluster needs the ID of the cluster; the plan operation shows it';
-		form.fault('confirm', { value: '', rule, example: 'cdf818194e3a8c32' });
+		form.reject('confirm', { value: '', rule, example: 'cdf818194e3a8c32' });
 	}
 	const gone = (0,restore/* readGoneMembers */.Rm)(form, members);
 	return member && clusterId && gone ? { member, clusterId, gone } : undefined;
@@ -19424,12 +19434,12 @@ const deepFreeze = (value) => {
 };
 const HOUR_MS = 3_600_000;
 const readHealthPolicy = (form) => {
-	const maxLatency = form.askOr('max-latency', (0,parse/* durationUpTo */.TH)(HOUR_MS, '100ms'), 'none');
-	const failOn = form.ask('fail-on', (0,parse/* choiceParser */.X7)('fail-on'));
+	const maxLatency = form.parseOr('max-latency', (0,parse/* durationUpTo */.TH)(HOUR_MS, '100ms'), 'none');
+	const failOn = form.parse('fail-on', (0,parse/* choiceParser */.X7)('fail-on'));
 	const policy = (0,inputs_form/* ifComplete */.vJ)({
-		timeoutMs: form.ask('health-timeout', (0,parse/* durationUpTo */.TH)(24 * HOUR_MS, '60s')),
-		commitProbe: form.ask('commit-probe', (0,parse/* integerParser */.o4)(0, 10_000, '100')),
-		expectClusterId: form.askOr('expect-cluster-id', parse/* parseClusterId */.Hy, ''),
+		timeoutMs: form.parse('health-timeout', (0,parse/* durationUpTo */.TH)(24 * HOUR_MS, '60s')),
+		commitProbe: form.parse('commit-probe', (0,parse/* integerParser */.o4)(0, 10_000, '100')),
+		expectClusterId: form.parseOr('expect-cluster-id', parse/* parseClusterId */.Hy, ''),
 	});
 	if (policy === undefined || maxLatency === undefined || failOn === undefined)
 		return undefined;
@@ -19439,75 +19449,75 @@ const readHealthPolicy = (form) => {
 		...(failOn === 'warning' && { failsOnWarning: true }),
 	};
 };
-const readRollSettings = (form) => {
-	const maxWriteGap = form.askOr('max-write-gap', (0,parse/* durationUpTo */.TH)(HOUR_MS, '2s'), 'none');
-	const canary = form.ask('canary', parse/* parseBoolean */.yG);
+const readRolloutSettings = (form) => {
+	const maxWriteGap = form.parseOr('max-write-gap', (0,parse/* durationUpTo */.TH)(HOUR_MS, '2s'), 'none');
+	const canary = form.parse('canary', parse/* parseBoolean */.yG);
 	if (canary === false && typeof maxWriteGap === 'number') {
 		const rule = 'needs canary to be true; without it, no write gap is measured';
-		form.fault('max-write-gap', { value: form.text('max-write-gap'), rule, example: '' });
+		form.reject('max-write-gap', { value: form.text('max-write-gap'), rule, example: '' });
 	}
 	const settings = (0,inputs_form/* ifComplete */.vJ)({
-		allowDowntime: form.ask('allow-downtime', parse/* parseBoolean */.yG),
-		soakMs: form.ask('soak', (0,parse/* durationUpTo */.TH)(24 * HOUR_MS, '5s', 0)),
+		allowDowntime: form.parse('allow-downtime', parse/* parseBoolean */.yG),
+		soakMs: form.parse('soak', (0,parse/* durationUpTo */.TH)(24 * HOUR_MS, '5s', 0)),
 		canary,
-		beforeMember: form.askOr('before-member', table/* good */.uw, ''),
-		afterMember: form.askOr('after-member', table/* good */.uw, ''),
+		beforeMember: form.parseOr('before-member', table/* good */.uw, ''),
+		afterMember: form.parseOr('after-member', table/* good */.uw, ''),
 	});
 	if (settings === undefined || maxWriteGap === undefined)
 		return undefined;
 	return { ...settings, maxWriteGapMs: maxWriteGap === 'none' ? undefined : maxWriteGap };
 };
 const readSnapshotPolicy = (form) => {
-	const dir = form.ask('snapshot-dir', parse/* parseDirectory */.Bp);
-	const problem = dir === undefined ? undefined : (0,inputs_layout/* placeProblem */.Do)('snapshot-dir', dir);
+	const dir = form.parse('snapshot-dir', parse/* parseDirectory */.Bp);
+	const problem = dir === undefined ? undefined : (0,inputs_layout/* pathProblem */.z9)('snapshot-dir', dir);
 	if (problem !== undefined) {
-		form.fault('snapshot-dir', { value: dir ?? '', rule: problem, example: '/var/backups/etcd' });
+		form.reject('snapshot-dir', { value: dir ?? '', rule: problem, example: '/var/backups/etcd' });
 	}
 	const data = (0,paths/* withoutTrailingSlashes */.A$)(form.text('data-dir'));
 	if (dir !== undefined && data !== '' && (dir === data || dir.startsWith(`${data}/`))) {
 		const rule = 'is inside data-dir, which only etcd may use, and would be lost with it';
-		form.fault('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' });
+		form.reject('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' });
 	}
-	const encryptTo = form.askList('snapshot-encrypt-to', (0,safeguards/* rejectingFallback */.uM)(parse/* parseAgeRecipient */.Ak));
+	const encryptTo = form.parseList('snapshot-encrypt-to', (0,safeguards/* rejectingFallback */.uM)(parse/* parseAgeRecipient */.Ak));
 	if (new Set(encryptTo?.map((recipient) => ['age1pq1', 'age1tagpq1'].some((start) => recipient.startsWith(start)))).size > 1) {
 		// age itself rejects such a mix.
 		const rule = 'mixes post-quantum keys with classic ones, which would make the copy only as safe as a classic key; use keys of one kind';
-		form.fault('snapshot-encrypt-to', { value: '', rule, example: '' });
+		form.reject('snapshot-encrypt-to', { value: '', rule, example: '' });
 	}
-	const isAskedFor = form.isSet('snapshot-encrypt-to') && !form.isStanding('snapshot-encrypt-to');
-	if (isAskedFor && !form.isSet('snapshot-download')) {
+	const isSetForThisRun = form.isSet('snapshot-encrypt-to') && !form.isFromFile('snapshot-encrypt-to');
+	if (isSetForThisRun && !form.isSet('snapshot-download')) {
 		const rule = 'is for the copy on this machine, and there is none without snapshot-download';
-		form.fault('snapshot-encrypt-to', { value: '', rule, example: 'snapshot-download: backups' });
+		form.reject('snapshot-encrypt-to', { value: '', rule, example: 'snapshot-download: backups' });
 	}
 	return (0,inputs_form/* ifComplete */.vJ)({
-		when: form.ask('snapshot', (0,parse/* choiceParser */.X7)('snapshot')),
+		when: form.parse('snapshot', (0,parse/* choiceParser */.X7)('snapshot')),
 		dir,
-		keep: form.askOr('snapshot-keep', (0,parse/* integerParser */.o4)(1, 1000, '5'), cluster_desired/* DEFAULT_KEEP */.oK),
+		keep: form.parseOr('snapshot-keep', (0,parse/* integerParser */.o4)(1, 1000, '5'), cluster_desired/* DEFAULT_KEEP */.oK),
 		...(!form.isSet('snapshot-keep') && { isKeepOmitted: true }),
-		download: form.askOr('snapshot-download', table/* good */.uw, ''),
+		download: form.parseOr('snapshot-download', table/* good */.uw, ''),
 		encryptTo,
-		verify: form.ask('snapshot-verify', (0,parse/* choiceParser */.X7)('snapshot-verify')),
+		verify: form.parse('snapshot-verify', (0,parse/* choiceParser */.X7)('snapshot-verify')),
 	});
 };
 const HOSTS_EXAMPLE = '192.168.1.1, 192.168.1.2, 192.168.1.3';
 const ENDPOINTS_EXAMPLE = 'https://192.168.1.1:2379, https://192.168.1.2:2379, https://192.168.1.3:2379';
 const readEndpoints = (form) => {
-	const endpoints = form.askList('endpoints', parse/* parseEndpoint */.Bk);
-	const twice = endpoints?.filter((url, index) => endpoints.indexOf(url) !== index) ?? [];
-	for (const value of new Set(twice)) {
-		form.fault('endpoints', { value, rule: 'is listed more than once', example: ENDPOINTS_EXAMPLE });
+	const endpoints = form.parseList('endpoints', parse/* parseEndpoint */.Bk);
+	const duplicates = endpoints?.filter((url, index) => endpoints.indexOf(url) !== index) ?? [];
+	for (const value of new Set(duplicates)) {
+		form.reject('endpoints', { value, rule: 'is listed more than once', example: ENDPOINTS_EXAMPLE });
 	}
 	return endpoints;
 };
-const checkHostsOrEndpoints = (form, asked) => {
-	const needs = (0,operations/* operationNeeds */.pn)(asked);
-	if (asked === undefined || needs === undefined)
+const checkHostsOrEndpoints = (form, requested) => {
+	const needs = (0,operations/* operationNeeds */.pn)(requested);
+	if (requested === undefined || needs === undefined)
 		return;
-	const word = (0,operations/* operationName */.Xn)(asked);
+	const word = (0,operations/* operationName */.Xn)(requested);
 	const hosts = (0,list/* listRows */.qs)(form.text('hosts')).length > 0;
 	const endpoints = (0,list/* listRows */.qs)(form.text('endpoints')).length > 0;
-	const rejectHosts = (rule) => form.fault('hosts', { value: '', rule, example: HOSTS_EXAMPLE });
-	const rejectEndpoints = (rule) => form.fault('endpoints', { value: form.text('endpoints'), rule, example: '' });
+	const rejectHosts = (rule) => form.reject('hosts', { value: '', rule, example: HOSTS_EXAMPLE });
+	const rejectEndpoints = (rule) => form.reject('endpoints', { value: form.text('endpoints'), rule, example: '' });
 	if (needs.endpoints) {
 		if (!hosts && !endpoints)
 			rejectHosts(`is empty, and so is endpoints: ${word} needs one of them`);
@@ -19516,17 +19526,17 @@ const checkHostsOrEndpoints = (form, asked) => {
 		return;
 	}
 	if (!hosts) {
-		const holds = form.text('hosts').includes('#') ? 'contains only comments' : 'is empty';
-		rejectHosts(`${holds}: ${word} needs the hosts that become the members, one per line`);
+		const problem = form.text('hosts').includes('#') ? 'contains only comments' : 'is empty';
+		rejectHosts(`${problem}: ${word} needs the hosts that become the members, one per line`);
 	}
 	if (endpoints)
 		rejectEndpoints(`is for health and backup without SSH; ${word} works on hosts`);
 };
-const readOptionalSettings = (form, asked, members) => {
-	const prune = form.ask('prune', parse/* parseBoolean */.yG);
-	const force = readForceNewCluster(form, asked, members);
-	const maxFsync = form.askOr('max-fsync', (0,parse/* durationUpTo */.TH)(HOUR_MS, '20ms'), 'none');
-	const moveData = form.ask('move-data', parse/* parseBoolean */.yG);
+const readOptionalSettings = (form, requested, members) => {
+	const prune = form.parse('prune', parse/* parseBoolean */.yG);
+	const force = readForceNewCluster(form, requested, members);
+	const maxFsync = form.parseOr('max-fsync', (0,parse/* durationUpTo */.TH)(HOUR_MS, '20ms'), 'none');
+	const moveData = form.parse('move-data', parse/* parseBoolean */.yG);
 	return {
 		...(prune === true && { prune }),
 		...(force && { force }),
@@ -19538,41 +19548,41 @@ const readSshAccess = (form, defaults, needs, now) => {
 	const ssh = (0,inputs_ssh/* readSsh */.d4)(form, defaults, needs);
 	(0,inputs_ssh/* checkSshCertificate */.Sn)(form, now);
 	const sshProxy = (0,inputs_ssh/* readProxyCommand */.gR)(form, ssh?.jumps ?? [], needs.targets);
-	return { ssh, sshProxy, waitMs: form.ask('wait-for-hosts', (0,parse/* durationUpTo */.TH)(HOUR_MS, '5m', 0)) ?? 0 };
+	return { ssh, sshProxy, waitMs: form.parse('wait-for-hosts', (0,parse/* durationUpTo */.TH)(HOUR_MS, '5m', 0)) ?? 0 };
 };
 const readDesired = (form, env, now, hasKeyring = false) => {
-	const word = form.ask('operation', (0,parse/* oneOf */.yL)(operations/* OPERATION_VALUES */.zh));
-	const asked = word && (0,operations/* operationAndMode */.SQ)(word, form.isSet('restore-keys'));
-	(0,safeguards/* reportEmptyGuards */.Oz)(form, asked, env);
+	const operationName = form.parse('operation', (0,parse/* oneOf */.yL)(operations/* OPERATION_VALUES */.zh));
+	const requested = operationName && (0,operations/* operationAndMode */.SQ)(operationName, form.isSet('restore-keys'));
+	(0,safeguards/* reportEmptyGuards */.Oz)(form, requested, env);
 	const sshDefaults = (0,inputs_ssh/* readSshDefaults */.Bf)(form);
 	const ports = (0,etcd/* readPorts */.xH)(form);
-	const hosts = (0,inputs_members/* readMembers */.m)(form, asked, sshDefaults, ports);
+	const hosts = (0,inputs_members/* readMembers */.m)(form, requested, sshDefaults, ports);
 	const members = hosts?.members;
-	const optional = readOptionalSettings(form, asked, members);
+	const optional = readOptionalSettings(form, requested, members);
 	const endpoints = readEndpoints(form);
-	checkHostsOrEndpoints(form, asked);
+	checkHostsOrEndpoints(form, requested);
 	const viaSsh = form.text('hosts') !== '';
 	const targets = (hosts ? (0,cluster_desired/* stayingAndLeavingMembers */.KB)(hosts) : []).map((member) => member.ssh);
 	const sshNeeds = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK, hasKeyring };
 	const { ssh, ...connection } = readSshAccess(form, sshDefaults, sshNeeds, now);
 	const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'));
-	const tlsEndpoints = (0,operations/* operationNeeds */.pn)(asked)?.endpoints === true && !viaSsh && hasHttps;
-	const { declared: users, request } = readUserInputs(form, asked);
-	const needs = { asked, tlsEndpoints, env, now, users };
-	const { certificates, ...credentials } = readCertificateInputs(form, needs);
-	checkCaNames(form, { asked, members, certificates, now });
-	const layout = (0,inputs_layout/* readLayout */.T4)(form, asked);
-	const release = (0,etcd/* readRelease */.iJ)(form, asked);
-	const specific = (0,restore/* readOperationSpecificInputs */.Nt)(form, asked, members);
+	const tlsEndpoints = (0,operations/* operationNeeds */.pn)(requested)?.endpoints === true && !viaSsh && hasHttps;
+	const { declared: users, request } = readUserInputs(form, requested);
+	const certificateContext = { requested, tlsEndpoints, env, now, users };
+	const { certificates, ...credentials } = readCertificateInputs(form, certificateContext);
+	checkCaNames(form, { requested, members, certificates, now });
+	const layout = (0,inputs_layout/* readLayout */.T4)(form, requested);
+	const release = (0,etcd/* readRelease */.iJ)(form, requested);
+	const specific = (0,restore/* readOperationSpecificInputs */.Nt)(form, requested, members);
 	const desired = (0,inputs_form/* ifComplete */.vJ)({
-		operation: asked?.operation,
-		mode: asked?.mode,
+		operation: requested?.operation,
+		mode: requested?.mode,
 		members,
 		...(hosts?.leaving && { leaving: hosts.leaving }),
 		...optional,
 		...(0,empty_items/* reportEmptyItems */.A3)(form),
-		...(0,inputs_layout/* readInputsLeftToCluster */.M0)(form, asked),
-		...(0,inputs_layout/* readTlsRequest */.tt)(form, asked),
+		...(0,inputs_layout/* readInputsLeftToCluster */.M0)(form, requested),
+		...(0,inputs_layout/* readTlsRequest */.tt)(form, requested),
 		endpoints,
 		...(0,etcd_login/* readEtcdUser */.S)(form),
 		...request,
@@ -19584,35 +19594,35 @@ const readDesired = (form, env, now, hasKeyring = false) => {
 			user: layout?.serviceUser,
 			members: members ?? [],
 			version: release?.version ?? '',
-			writesUnits: (0,operations/* operationNeeds */.pn)(asked)?.configuresMembers ?? true,
-			goesBack: specific.allowDowngrade === true,
+			writesUnits: (0,operations/* operationNeeds */.pn)(requested)?.configuresMembers ?? true,
+			allowsDowngrade: specific.allowDowngrade === true,
 		}),
 		certificates,
 		health: readHealthPolicy(form),
-		roll: readRollSettings(form),
+		roll: readRolloutSettings(form),
 		snapshot: readSnapshotPolicy(form),
-		defrag: readDefragPolicy(form, asked),
+		defrag: readDefragPolicy(form, requested),
 		...specific,
-		...(0,forge/* readForgeInputs */.F)(form, asked, env),
+		...(0,forge/* readForgeInputs */.F)(form, requested, env),
 	});
 	// This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
-	form.ask('summary', parse/* parseBoolean */.yG);
-	checkSnapshotDownload(form, asked, env);
+	form.parse('summary', parse/* parseBoolean */.yG);
+	checkSnapshotDownload(form, requested, env);
 	(0,inputs_form/* rejectMisplacedSecrets */.l4)(form);
 	(0,inputs_form/* rejectInvalidUtf8 */["in"])(form);
 	return { desired, ...connection, ...credentials };
 };
 const readInputs = (read, env, now, { problems = [], secrets, from = {}, variables = {}, keyring, empty, origins = {}, given = [], cluster, } = {}) => {
-	const form = (0,inputs_form/* openForm */.RL)(read, secrets, empty, Object.keys(origins));
+	const form = (0,inputs_form/* createForm */.DG)(read, secrets, empty, Object.keys(origins));
 	const { desired, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring);
 	if (desired === undefined || problems.length + form.problems.length > 0)
-		throw refusalOfInputs(form, { problems, from, origins });
-	const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) => form.doubts.find(({ input }) => input === name));
+		throw invalidInputsFailure(form, { problems, from, origins });
+	const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) => form.suspected.find(({ input }) => input === name));
 	return Object.freeze({
 		...(missingCa && { missingCa: (0,table/* renderProblem */.yM)(missingCa) }),
 		...(missingKey && { missingKey: (0,table/* renderProblem */.yM)(missingKey) }),
 		desired: deepFreeze(desired),
-		givenPlaces: Object.freeze((0,inputs_layout/* givenPlaces */.EI)(form, desired)),
+		givenPlaces: Object.freeze((0,inputs_layout/* givenPathsAndPorts */.X9)(form, desired)),
 		secrets: (0,inputs_secrets/* gatherSecrets */.b)(form.text, client),
 		commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
 		waitForHostsMs: waitMs,
@@ -19689,7 +19699,7 @@ const withNumericDate = (given) => {
 };
 const VAGUE_TIME = /^(?:now|(?:today|yesterday)(?: .{1,20})?|.{1,20} ago|\d\d?:\d\d(?::\d\d)?(?: ?[a-z]{1,5})?|\d\d?[./]\d\d?[./]\d{2,4}(?: .{1,20})?)$/i;
 const parseRestoreTime = (text) => {
-	const [, year, month, day, hour, minute, second = '00', half, zone, zoneName] = TIME.exec(withNumericDate(text)) ?? [];
+	const [, year, month, day, hour, minute, second = '00', amOrPm, zone, zoneName] = TIME.exec(withNumericDate(text)) ?? [];
 	if (VAGUE_TIME.test(text))
 		return (0,table/* bad */.MB)(text, 'is not a full time; give year, month, day, time of day and zone', TIME_EXAMPLE);
 	if (year === undefined)
@@ -19701,9 +19711,9 @@ const parseRestoreTime = (text) => {
 	if (zone === undefined)
 		return (0,table/* bad */.MB)(text, 'has no time zone; add Z for UTC, or an offset', TIME_EXAMPLE);
 	// 15:00 PM can mean only one thing, and 15:00 AM cannot.
-	if (half !== undefined && Number(hour) > (half.toUpperCase() === 'PM' ? 23 : 12))
+	if (amOrPm !== undefined && Number(hour) > (amOrPm.toUpperCase() === 'PM' ? 23 : 12))
 		return (0,table/* bad */.MB)(text, 'is not a valid date and time', TIME_EXAMPLE);
-	const hours = half === undefined ? hour : String((Number(hour) % 12) + (half.toUpperCase() === 'PM' ? 12 : 0));
+	const hours = amOrPm === undefined ? hour : String((Number(hour) % 12) + (amOrPm.toUpperCase() === 'PM' ? 12 : 0));
 	const local = `${year}-${month}-${day}T${hours.padStart(2, '0')}:${minute}:${second}`;
 	const offset = /^[+-]/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : 'Z';
 	const time = new Date(`${local}${offset}`);
@@ -19767,43 +19777,43 @@ const parseAgeIdentities = (text) => {
 		: (0,table/* bad */.MB)(text, 'has an identity that is cut off or mistyped', '');
 };
 const readGoneMembers = (form, members) => {
-	const gone = form.askList('gone-members', parse/* parseMemberName */.LB);
+	const gone = form.parseList('gone-members', parse/* parseMemberName */.LB);
 	for (const { name } of members.filter((member) => gone?.includes(member.name))) {
 		const rule = 'is also listed in hosts; remove that line if the host is gone';
-		form.fault('gone-members', { value: name, rule, example: '' });
+		form.reject('gone-members', { value: name, rule, example: '' });
 	}
 	return gone;
 };
 const readKeyPrefixes = (form, { operation }, overwrite) => {
-	const list = form.askOr('restore-keys', prefixes/* parsePrefixes */.mC, { keys: [], unclear: [], hidden: [] });
+	const list = form.parseOr('restore-keys', prefixes/* parsePrefixes */.mC, { keys: [], unclear: [], hidden: [] });
 	if (list === undefined)
 		return { keys: undefined };
 	const { keys, unclear, hidden } = list;
 	if (keys.length === 0 && (operation === 'restore-keys' || overwrite === true)) {
 		const rule = 'has no prefix; list the keys to restore, or restore the whole cluster with the restore operation, ' +
 			'without restore-keys and restore-overwrite';
-		form.fault('restore-keys', { value: '', rule, example: prefixes/* PREFIX_EXAMPLE */.kx });
+		form.reject('restore-keys', { value: '', rule, example: prefixes/* PREFIX_EXAMPLE */.kx });
 	}
 	if (hidden.length > 0)
 		form.warn(`restore-keys has ${(0,table/* quoted */.TL)(hidden.join(' '))} after a #, so it is part of a comment; ` +
 			'write each prefix on its own line (in YAML with |, not with >)');
 	return { keys, ...(unclear.length > 0 && { unclear }) };
 };
-const readRestore = (form, asked, members) => {
+const readRestore = (form, requested, members) => {
 	if (!form.isSet('restore-from')) {
 		const rule = 'is empty: a restore needs a file on this machine, latest, a time or the name of a snapshot';
-		form.fault('restore-from', { value: '', rule, example: 'latest' });
+		form.reject('restore-from', { value: '', rule, example: 'latest' });
 	}
 	const dir = (0,paths/* withoutTrailingSlashes */.A$)(form.text('snapshot-dir'));
-	const overwrite = form.ask('restore-overwrite', parse/* parseBoolean */.yG);
-	const leases = form.askOr('restore-leases', (0,parse/* choiceParser */.X7)('restore-leases'), undefined);
-	form.askOr('snapshot-identity', parseAgeIdentities, []);
+	const overwrite = form.parse('restore-overwrite', parse/* parseBoolean */.yG);
+	const leases = form.parseOr('restore-leases', (0,parse/* choiceParser */.X7)('restore-leases'), undefined);
+	form.parseOr('snapshot-identity', parseAgeIdentities, []);
 	return (0,inputs_form/* ifComplete */.vJ)({
-		from: form.askOr('restore-from', (text) => parseRestoreFrom(text, dir, external_node_fs_.existsSync), undefined),
-		confirm: form.askOr('confirm', parse/* parseClusterId */.Hy, ''),
+		from: form.parseOr('restore-from', (text) => parseRestoreFrom(text, dir, external_node_fs_.existsSync), undefined),
+		confirm: form.parseOr('confirm', parse/* parseClusterId */.Hy, ''),
 		gone: readGoneMembers(form, members),
-		allowUnhashed: form.ask('allow-unhashed-snapshot', parse/* parseBoolean */.yG),
-		...readKeyPrefixes(form, asked, overwrite),
+		allowUnhashed: form.parse('allow-unhashed-snapshot', parse/* parseBoolean */.yG),
+		...readKeyPrefixes(form, requested, overwrite),
 		overwrite,
 		...(leases && { leases }),
 	});
@@ -19811,38 +19821,38 @@ const readRestore = (form, asked, members) => {
 const readDestroy = (form, { mode }, members) => {
 	if (mode === 'do' && !form.isSet('confirm')) {
 		const rule = 'is empty, and destroy needs the ID of the cluster; the plan-destroy operation shows it';
-		form.fault('confirm', { value: '', rule, example: 'cdf818194e3a8c32' });
+		form.reject('confirm', { value: '', rule, example: 'cdf818194e3a8c32' });
 	}
 	return (0,inputs_form/* ifComplete */.vJ)({
-		confirm: form.askOr('confirm', parse/* parseClusterId */.Hy, ''),
+		confirm: form.parseOr('confirm', parse/* parseClusterId */.Hy, ''),
 		gone: readGoneMembers(form, members),
-		removeData: form.ask('remove-data', parse/* parseBoolean */.yG),
+		removeData: form.parse('remove-data', parse/* parseBoolean */.yG),
 	});
 };
 const YEAR_MS = 366 * 86_400_000;
 const readMaxSnapshotAge = (form) => {
 	if (form.isSet('max-snapshot-age') && form.isSet('endpoints')) {
 		const rule = 'needs hosts instead of endpoints, because the snapshots are on the hosts';
-		form.fault('max-snapshot-age', { value: '', rule, example: '' });
+		form.reject('max-snapshot-age', { value: '', rule, example: '' });
 	}
-	return form.askOr('max-snapshot-age', (0,parse/* durationUpTo */.TH)(YEAR_MS, '48h'), undefined);
+	return form.parseOr('max-snapshot-age', (0,parse/* durationUpTo */.TH)(YEAR_MS, '48h'), undefined);
 };
 const checkBackupByEndpoints = (form) => {
 	if (!form.isSet('snapshot-download')) {
 		const rule = 'is empty: with endpoints, the snapshot is stored only in that directory on this machine';
-		form.fault('snapshot-download', { value: '', rule, example: 'backups' });
+		form.reject('snapshot-download', { value: '', rule, example: 'backups' });
 	}
 	if (form.text('snapshot-verify').trim() === 'restore') {
 		const rule = "needs hosts instead of endpoints, because the test restore runs on the member's host";
-		form.fault('snapshot-verify', { value: 'restore', rule, example: 'digest' });
+		form.reject('snapshot-verify', { value: 'restore', rule, example: 'digest' });
 	}
 	for (const input of ['snapshot-keep', 'remove-old-data'])
 		if (form.isSet(input))
 			form.warnUnused(input, 'a backup with endpoints deletes nothing');
 };
 const readReboot = (form) => (0,inputs_form/* ifComplete */.vJ)({
-	when: form.ask('reboot-when', (0,parse/* choiceParser */.X7)('reboot-when')),
-	timeoutMs: form.ask('reboot-timeout', (0,parse/* durationUpTo */.TH)(24 * 3_600_000, '15m')),
+	when: form.parse('reboot-when', (0,parse/* choiceParser */.X7)('reboot-when')),
+	timeoutMs: form.parse('reboot-timeout', (0,parse/* durationUpTo */.TH)(24 * 3_600_000, '15m')),
 });
 const SAME_INPUTS_AS = { 'restore-keys': 'restore', status: 'health' };
 const warnOfUnusedInputs = (form, operation) => {
@@ -19850,29 +19860,31 @@ const warnOfUnusedInputs = (form, operation) => {
 		const { type, usedBy } = (0,table/* specOf */.rI)(input);
 		if (usedBy.some((user) => (SAME_INPUTS_AS[user] ?? user) === operation))
 			continue;
-		const isSet = type === 'boolean' ? form.ask(input, parse/* parseBoolean */.yG) : !['', (0,table/* defaultOf */.HA)(input)].includes(form.text(input));
+		const isSet = type === 'boolean'
+			? form.parse(input, parse/* parseBoolean */.yG)
+			: !['', (0,table/* defaultOf */.HA)(input)].includes(form.text(input));
 		if (isSet)
 			form.warnUnused(input, `only the ${usedBy[0]} operation uses it`);
 	}
 };
-const readOperationSpecificInputs = (form, asked, members = []) => {
-	if (asked === undefined)
+const readOperationSpecificInputs = (form, requested, members = []) => {
+	if (requested === undefined)
 		return {};
-	const operation = SAME_INPUTS_AS[asked.operation] ?? asked.operation;
+	const operation = SAME_INPUTS_AS[requested.operation] ?? requested.operation;
 	warnOfUnusedInputs(form, operation);
 	if (operation === 'backup' && form.isSet('endpoints'))
 		checkBackupByEndpoints(form);
-	const restore = operation === 'restore' && readRestore(form, asked, members);
-	const destroy = operation === 'destroy' && readDestroy(form, asked, members);
+	const restore = operation === 'restore' && readRestore(form, requested, members);
+	const destroy = operation === 'destroy' && readDestroy(form, requested, members);
 	const reboot = readReboot(form);
 	const maxSnapshotAgeMs = operation === 'health' && readMaxSnapshotAge(form);
-	const allowV2Loss = form.ask('allow-v2-loss', parse/* parseBoolean */.yG);
-	const cancelRestore = operation === 'deploy' && form.ask('cancel-restore', parse/* parseBoolean */.yG);
-	const allowDowngrade = operation === 'deploy' && form.ask('allow-downgrade', parse/* parseBoolean */.yG);
+	const allowV2Loss = form.parse('allow-v2-loss', parse/* parseBoolean */.yG);
+	const cancelRestore = operation === 'deploy' && form.parse('cancel-restore', parse/* parseBoolean */.yG);
+	const allowDowngrade = operation === 'deploy' && form.parse('allow-downgrade', parse/* parseBoolean */.yG);
 	const stopAfter = operation === 'deploy' || operation === 'restore'
-		? form.askOr('stop-after', parse/* parseStopAfter */.oc, undefined)
+		? form.parseOr('stop-after', parse/* parseStopAfter */.oc, undefined)
 		: undefined;
-	const removeOldDataMs = operation === 'backup' && form.askOr('remove-old-data', (0,parse/* durationUpTo */.TH)(10 * YEAR_MS, '30d'), undefined);
+	const removeOldDataMs = operation === 'backup' && form.parseOr('remove-old-data', (0,parse/* durationUpTo */.TH)(10 * YEAR_MS, '30d'), undefined);
 	return {
 		...(allowV2Loss && { allowV2Loss }),
 		...(cancelRestore && { cancelRestore }),
@@ -19896,7 +19908,7 @@ const readOperationSpecificInputs = (form, asked, members = []) => {
 /* harmony export */   Oz: function() { return /* binding */ reportEmptyGuards; },
 /* harmony export */   uM: function() { return /* binding */ rejectingFallback; }
 /* harmony export */ });
-/* unused harmony exports GUARDS, unexpandedVariableOf */
+/* unused harmony exports GUARD_INPUTS, unexpandedVariableOf */
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
 /* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34233);
 /* harmony import */ var _source_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(70756);
@@ -19905,27 +19917,32 @@ const readOperationSpecificInputs = (form, asked, members = []) => {
 
 
 
-const GUARDS = ['restore-keys', 'expect-plan', 'snapshot-encrypt-to', 'expect-cluster-id'];
+const GUARD_INPUTS = [
+	'restore-keys',
+	'expect-plan',
+	'snapshot-encrypt-to',
+	'expect-cluster-id',
+];
 const unexpandedVariableOf = (input) => (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .variableOf */ .Qn)(input, 'UNEXPANDED_');
-const reportEmptyGuards = (form, asked, env) => {
+const reportEmptyGuards = (form, requested, env) => {
 	const risks = {
-		'restore-keys': asked?.operation === 'restore' && 'the whole cluster would be replaced',
-		'expect-plan': asked?.mode === 'do' && _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[asked.operation].locks && 'any plan would be applied',
+		'restore-keys': requested?.operation === 'restore' && 'the whole cluster would be replaced',
+		'expect-plan': requested?.mode === 'do' && _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[requested.operation].locks && 'any plan would be applied',
 		'snapshot-encrypt-to': form.isSet('snapshot-download') && 'the copy would not be encrypted',
 		'expect-cluster-id': 'any cluster would be accepted',
 	};
-	for (const input of GUARDS) {
+	for (const input of GUARD_INPUTS) {
 		if (!risks[input])
 			continue;
 		const rule = `is given, but empty, so ${risks[input]}; if that is what you want, omit it`;
 		const variable = form.isSet(input) ? undefined : emptyVariableOf(input, env);
 		if (variable !== undefined)
 			form.warn(`${input} (${variable}) ${rule}`);
-		// Scripts that pass every flag leave this one empty until the cluster exists, and get a warning already.
+		// Scripts leave this flag empty until the cluster exists, and an empty flag already causes a warning.
 		if (input === 'expect-cluster-id')
 			continue;
 		if (form.isGivenEmpty(input) || hasOnlyEmptyItems(form.text(input)))
-			form.fault(input, { value: '', rule, example: '' });
+			form.reject(input, { value: '', rule, example: '' });
 	}
 };
 const emptyVariableOf = (input, env) => {
@@ -19952,9 +19969,9 @@ const FALLBACK_RULE = 'is the fallback for an empty value; check that the variab
 /* harmony export */   $h: function() { return /* binding */ repeatUntilStable; },
 /* harmony export */   Jr: function() { return /* binding */ pemLayers; },
 /* harmony export */   Oe: function() { return /* binding */ passwordLinesIn; },
-/* harmony export */   ai: function() { return /* binding */ whyNoPem; },
 /* harmony export */   mE: function() { return /* binding */ cleanPem; },
 /* harmony export */   pI: function() { return /* binding */ decodeLayers; },
+/* harmony export */   qW: function() { return /* binding */ whyNotPem; },
 /* harmony export */   xF: function() { return /* binding */ MAX_PASSWORD_LINES; },
 /* harmony export */   yQ: function() { return /* binding */ decodePercentEscapes; }
 /* harmony export */ });
@@ -19999,7 +20016,7 @@ const decodePercentEscapes = (text) => {
 	const isForm = /BEGIN\+[A-Z]/.test(text);
 	return (isForm ? text.replaceAll('+', ' ') : text).replace(/(?:%[0-9A-F]{2})+/gi, (bytes) => Buffer.from(bytes.replaceAll('%', ''), 'hex').toString('utf8'));
 };
-const whyNoPem = (text) => COMMON_MISTAKES.find(([matches]) => matches(text))?.[1];
+const whyNotPem = (text) => COMMON_MISTAKES.find(([matches]) => matches(text))?.[1];
 const COMMON_MISTAKES = [
 	[
 		(text) => /^PuTTY-User-Key-File-\d/.test(text),
@@ -20075,7 +20092,7 @@ const isNotRepeatedKey = (block, index, all) => !/BEGIN [A-Z0-9 ]*PRIVATE KEY-/.
 const cleanPuttyLines = (text) => `${text
 	.replaceAll('\r', '')
 	.split('\n')
-	.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutTail */ .fj)((0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutHead */ .NM)(line, /[\s"'>|]/), /[\s"']/))
+	.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .trimEndMatching */ .ff)((0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .trimStartMatching */ .Ww)(line, /[\s"'>|]/), /[\s"']/))
 	.filter((line) => line !== '')
 	.join('\n')}\n`;
 const MAX_PASSWORD_LINES = 1000;
@@ -20127,17 +20144,17 @@ const normalBaseUrl = (text) => {
 	return parsed.ok ? parsed.value : '';
 };
 const secretTexts = (read) => {
-	const forms = [..._table_js__WEBPACK_IMPORTED_MODULE_6__/* .HIDDEN_INPUTS */ .pv].map(read).flatMap((given) => [...(0,_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .pemLayers */ .Jr)(given), (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .cleanPem */ .mE)(given)]);
+	const encodings = [..._table_js__WEBPACK_IMPORTED_MODULE_6__/* .MASKED_INPUTS */ .wx].map(read).flatMap((given) => [...(0,_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .pemLayers */ .Jr)(given), (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .cleanPem */ .mE)(given)]);
 	// A key in the wrong input is still a secret.
-	const strays = _table_js__WEBPACK_IMPORTED_MODULE_6__/* .INPUT_NAMES */ .Qh.filter((input) => !_table_js__WEBPACK_IMPORTED_MODULE_6__/* .HIDDEN_INPUTS */ .pv.has(input))
+	const misplacedKeys = _table_js__WEBPACK_IMPORTED_MODULE_6__/* .INPUT_NAMES */ .Qh.filter((input) => !_table_js__WEBPACK_IMPORTED_MODULE_6__/* .MASKED_INPUTS */ .wx.has(input))
 		.map(read)
-		.filter(_looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .holdsPrivateKey */ .jc);
+		.filter(_looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .containsPrivateKey */ .S7);
 	const passwords = [
 		...(0,_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .passwordLinesIn */ .Oe)(read('user-passwords')).map(({ password }) => password),
 		...(0,_mirror_js__WEBPACK_IMPORTED_MODULE_2__/* .mirrorSecretsIn */ .Ut)(read('download-base-url')),
 	];
 	return [
-		...new Set([...forms, ...passwords, ...(0,_restore_js__WEBPACK_IMPORTED_MODULE_3__/* .ageIdentitiesIn */ .V_)(read('snapshot-identity')), ...strays].map((text) => text.trim())),
+		...new Set([...encodings, ...passwords, ...(0,_restore_js__WEBPACK_IMPORTED_MODULE_3__/* .ageIdentitiesIn */ .V_)(read('snapshot-identity')), ...misplacedKeys].map((text) => text.trim())),
 	].filter((text) => text.length >= MIN_LENGTH);
 };
 const makeUnprintable = (fields) => {
@@ -20230,33 +20247,33 @@ const PLUGIN = 'PLUGIN_';
 const pluginVariables = (name) => [
 	...new Set([(0,table/* variableOf */.Qn)(name, PLUGIN), `${PLUGIN}${name.toUpperCase()}`]),
 ];
-const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|PLANS_FOR|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/;
+const NON_INPUT_VARIABLE = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|PLANS_FOR|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/;
 const collectInputTexts = (options) => {
 	const { env, fallbacks = {} } = options;
-	const noticed = startNoticing(options);
-	const { problems, blanks, hostsParts } = noticed;
-	const { texts: given, variables } = textsOfRun(options, noticed);
-	const { file, cluster } = fileAndCluster(options, inputReaderFor(given), problems);
-	const { texts: described, origins } = textsOfCluster({ file, cluster, given, env }, noticed);
-	const written = { ...described, ...given };
+	const collector = createCollector(options);
+	const { problems, blanks, hostsParts } = collector;
+	const { texts: given, variables } = readInvocationTexts(options, collector);
+	const { file, cluster } = loadFileAndCluster(options, inputReaderFor(given), problems);
+	const { texts: fromFile, origins } = readClusterTexts({ file, cluster, given, env }, collector);
+	const explicit = { ...fromFile, ...given };
 	const flagOrInput = options.commandLine.flags.has('hosts') ? '--hosts' : 'hosts';
-	const hosts = (0,hosts_text/* hostsAsList */.G)(hostsParts.length > 0 ? hostsParts : [{ text: written.hosts ?? '' }], {
+	const hosts = (0,hosts_text/* hostsAsList */.G)(hostsParts.length > 0 ? hostsParts : [{ text: explicit.hosts ?? '' }], {
 		label: origins.hosts === undefined ? flagOrInput : `${origins.hosts}: hosts`,
-		given: inputReaderFor(written),
+		given: inputReaderFor(explicit),
 		readFile: options.readFile,
 	});
 	problems.push(...hosts.problems);
-	written.hosts = hosts.text;
-	const known = { read: inputReaderFor(written), cluster };
+	explicit.hosts = hosts.text;
+	const known = { read: inputReaderFor(explicit), cluster };
 	const from = {};
-	const foundText = (name) => {
+	const fallbackText = (name) => {
 		const found = fallbacks[name]?.(known);
 		if (found !== undefined)
 			from[name] = found.path;
 		return found?.text;
 	};
 	const texts = Object.fromEntries(table/* INPUT_NAMES */.Qh.map((name) => {
-		const text = written[name] ?? foundText(name) ?? table/* DEFAULTS */.zY.get(name) ?? '';
+		const text = explicit[name] ?? fallbackText(name) ?? table/* DEFAULTS */.zY.get(name) ?? '';
 		return [name, RUNNER_PATHS.has(name) ? (0,tilde/* expandTilde */.X)(text.trim(), env) : text];
 	}));
 	const read = inputReaderFor(texts);
@@ -20272,7 +20289,7 @@ const collectInputTexts = (options) => {
 			...blanks.map(({ warning }) => warning),
 			...singleRunWarnings(origins, read),
 			...unknownVariables(env, table/* VARIABLE_PREFIX */.qz, table/* variableOf */.Qn)
-				.filter((name) => !NO_INPUT.test(name))
+				.filter((name) => !NON_INPUT_VARIABLE.test(name))
 				.map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
 		],
 		file,
@@ -20284,11 +20301,11 @@ const collectInputTexts = (options) => {
 const singleRunWarnings = (origins, read) => [...clusters_file/* DISCOURAGED_IN_FILE */.OD]
 	.filter(([name]) => name in origins && !['', 'false'].includes(read(name).toLowerCase()))
 	.map(([name, effect]) => `${origins[name]}: ${name} is meant for a single run, but in this file it ${effect}; remove it, and pass it to the run that needs it`);
-const startNoticing = ({ commandLine, readFile }) => {
-	const problems = commandLine.faults.map(({ word, rule }) => problemWithoutValue(word || 'the command line', rule));
+const createCollector = ({ commandLine, readFile }) => {
+	const problems = commandLine.errors.map(({ argument, rule }) => problemWithoutValue(argument || 'the command line', rule));
 	const blanks = [];
 	const hostsParts = [];
-	const fileText = (name, label, path) => {
+	const readInputFile = (name, label, path) => {
 		try {
 			const text = readFile(path);
 			if (text.trim() === '')
@@ -20303,20 +20320,20 @@ const startNoticing = ({ commandLine, readFile }) => {
 			return '';
 		}
 	};
-	return { problems, blanks, hostsParts, fileText };
+	return { problems, blanks, hostsParts, readInputFile };
 };
-const textsOfRun = ({ env, commandLine, plugin }, noticed) => {
-	const { problems, blanks, hostsParts, fileText } = noticed;
+const readInvocationTexts = ({ env, commandLine, plugin }, collector) => {
+	const { problems, blanks, hostsParts, readInputFile } = collector;
 	const flagText = (name, value) => {
 		if (value.startsWith('@'))
-			return fileText(name, `--${name}`, (0,tilde/* expandTilde */.X)(value.slice(1), env));
-		if (table/* WHOLE_FILES */.SS.has(name) && looksLikePath(value)) {
+			return readInputFile(name, `--${name}`, (0,tilde/* expandTilde */.X)(value.slice(1), env));
+		if (table/* FILE_CONTENT_INPUTS */.jY.has(name) && looksLikePath(value)) {
 			problems.push(pathWithoutAt(`--${name}`, `--${name} @FILE`));
 			return '';
 		}
 		if (value.trim() === '')
 			blanks.push({ name, warning: `--${name} is given, but empty` });
-		const isSecret = table/* HIDDEN_INPUTS */.pv.has(name) ? value !== '' : (0,mirror/* holdsMirrorLogin */.JT)(name, value);
+		const isSecret = table/* MASKED_INPUTS */.wx.has(name) ? value !== '' : (0,mirror/* containsMirrorLogin */.We)(name, value);
 		if (isSecret)
 			problems.push(secretOnCommandLine(name));
 		if (name === 'hosts')
@@ -20327,11 +20344,11 @@ const textsOfRun = ({ env, commandLine, plugin }, noticed) => {
 		const value = env[variable];
 		// GitLab's variables of type File: the value is the path of a file that is named as the variable.
 		return value && (0,external_node_path_.isAbsolute)(value) && (0,external_node_path_.basename)(value) === variable
-			? fileText(name, variable, value)
+			? readInputFile(name, variable, value)
 			: value;
 	};
 	const variables = {};
-	const ownVariable = (name) => {
+	const etcdDeployVariable = (name) => {
 		// In a hook, this variable describes the member, and must not upgrade a cluster that the hook works on.
 		if (name === 'version' && env['ETCD_DEPLOY_STEP'])
 			return undefined;
@@ -20347,16 +20364,16 @@ const textsOfRun = ({ env, commandLine, plugin }, noticed) => {
 			return flags.map((value) => flagText(name, value)).join('\n');
 		const input = env[`INPUT_${name.toUpperCase()}`];
 		if (input === undefined)
-			return pluginSetting(name) ?? ownVariable(name);
+			return pluginSetting(name) ?? etcdDeployVariable(name);
 		return input.trim() !== '' || table/* DEFAULTED_BY_RUNNER */.ek.has(name) ? input : undefined;
 	};
 	const texts = Object.fromEntries(table/* INPUT_NAMES */.Qh.map((name) => [name, textOf(name)]).filter(([, text]) => text !== undefined));
 	return { texts, variables };
 };
-const fileAndCluster = ({ env, readFile, where, ...chosen }, read, problems) => {
+const loadFileAndCluster = ({ env, readFile, where, ...chosen }, read, problems) => {
 	if (chosen.cluster !== undefined)
 		return { file: chosen.file, cluster: chosen.cluster };
-	if ((0,table/* isFleetWord */.N7)(read('operation')))
+	if ((0,table/* isFleetOperation */.kh)(read('operation')))
 		return { file: undefined, cluster: undefined };
 	const request = {
 		config: (0,tilde/* expandTilde */.X)(read('config'), env),
@@ -20368,7 +20385,7 @@ const fileAndCluster = ({ env, readFile, where, ...chosen }, read, problems) => 
 	problems.push(...(file?.problems ?? []));
 	if (file === undefined || file.clusters.length === 0)
 		return { file, cluster: undefined };
-	const choice = (0,chosen_cluster/* clusterOfName */.hd)(file, request.cluster);
+	const choice = (0,chosen_cluster/* selectCluster */.Nu)(file, request.cluster);
 	if ('problem' in choice)
 		problems.push(choice.problem);
 	return { file, cluster: 'cluster' in choice ? choice.cluster : undefined };
@@ -20377,12 +20394,12 @@ const ALTERNATIVE = {
 	hosts: 'endpoints',
 	endpoints: 'hosts',
 };
-const textsOfCluster = ({ file, cluster, given, env }, { problems, fileText }) => {
+const readClusterTexts = ({ file, cluster, given, env }, { problems, readInputFile }) => {
 	const texts = {};
 	const origins = {};
 	if (file === undefined || cluster === undefined)
 		return { texts, origins };
-	const besideFile = (written) => {
+	const resolveFromFile = (written) => {
 		const path = (0,tilde/* expandTilde */.X)(written.trim(), env);
 		return (0,external_node_path_.isAbsolute)(path) ? path : (0,external_node_path_.join)((0,external_node_path_.dirname)(file.path), path);
 	};
@@ -20391,15 +20408,15 @@ const textsOfCluster = ({ file, cluster, given, env }, { problems, fileText }) =
 			continue;
 		origins[name] = `${file.path}:${line}`;
 		const label = `${origins[name]}: ${name}`;
-		const paths = (0,chosen_cluster/* filesNamedBy */.Si)(text).map(besideFile);
+		const paths = (0,chosen_cluster/* referencedFiles */.Rc)(text).map(resolveFromFile);
 		if ((0,chosen_cluster/* isForPullRequest */.wx)(env) && paths.some(chosen_cluster/* leavesCheckout */.$l))
 			problems.push(problemWithoutValue(label, 'refers to a file outside the checkout, which is not allowed in a pull request'));
-		else if (table/* WHOLE_FILES */.SS.has(name) && looksLikePath(text))
+		else if (table/* FILE_CONTENT_INPUTS */.jY.has(name) && looksLikePath(text))
 			problems.push(pathWithoutAt(label, "'@FILE'"));
 		else if (paths.length > 0)
-			texts[name] = paths.map((path) => fileText(name, label, path)).join('\n');
+			texts[name] = paths.map((path) => readInputFile(name, label, path)).join('\n');
 		else
-			texts[name] = RUNNER_PATHS.has(name) ? besideFile(text) : text;
+			texts[name] = RUNNER_PATHS.has(name) ? resolveFromFile(text) : text;
 	}
 	return { texts, origins };
 };
@@ -20522,7 +20539,7 @@ const cleanKnownHosts = (given) => {
 	if (isUsableKnownHosts(given) && !hasJoinedLines(given))
 		return given;
 	const inside = (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_10__/* .decodeLayers */ .pI)(given, hasHostKey).at(-1) ?? given;
-	const lines = splitJoinedLines((0,_text_js__WEBPACK_IMPORTED_MODULE_12__/* .withoutEnds */ .$b)(inside, /[\s"'\ufeff]/));
+	const lines = splitJoinedLines((0,_text_js__WEBPACK_IMPORTED_MODULE_12__/* .trimMatching */ .il)(inside, /[\s"'\ufeff]/));
 	if (isUsableKnownHosts(lines))
 		return lines;
 	const listed = splitJoinedLines((0,_list_js__WEBPACK_IMPORTED_MODULE_6__/* .listLines */ .i4)(inside)
@@ -20544,33 +20561,33 @@ const splitJoinedLines = (text) => hasJoinedLines(text)
 		.replace(/[,;\uff0c\uff1b\u3001]? (?=\S+ (?:ssh-|ecdsa-sha2-|sk-)[\w@.-]{1,60} AAAA)/g, '\n')
 	: text;
 const readSshDefaults = (form) => ({
-	user: form.ask('ssh-user', _parse_host_js__WEBPACK_IMPORTED_MODULE_8__/* .parseLoginName */ .O5),
-	port: form.ask('ssh-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_9__/* .portParser */ .di)('22')),
+	user: form.parse('ssh-user', _parse_host_js__WEBPACK_IMPORTED_MODULE_8__/* .parseLoginName */ .O5),
+	port: form.parse('ssh-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_9__/* .portParser */ .di)('22')),
 });
-const readSsh = (form, defaults, needs) => {
-	const hostKeyChecking = form.ask('ssh-host-key-checking', (0,_parse_js__WEBPACK_IMPORTED_MODULE_9__/* .choiceParser */ .X7)('ssh-host-key-checking'));
-	const partial = form.askList('ssh-jump', _parse_host_js__WEBPACK_IMPORTED_MODULE_8__/* .parseSshTarget */ .vW);
+const readSsh = (form, defaults, context) => {
+	const hostKeyChecking = form.parse('ssh-host-key-checking', (0,_parse_js__WEBPACK_IMPORTED_MODULE_9__/* .choiceParser */ .X7)('ssh-host-key-checking'));
+	const partial = form.parseList('ssh-jump', _parse_host_js__WEBPACK_IMPORTED_MODULE_8__/* .parseSshTarget */ .vW);
 	const jumps = partial?.map((jump) => (0,_members_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveTarget */ .u)(jump, defaults)).filter((jump) => jump !== undefined);
 	if (jumps !== undefined)
 		reportRepeatedJumpHost(form, jumps);
-	checkLoginKey(form, needs);
+	checkLoginKey(form, context);
 	checkSudoPassword(form);
-	if (hostKeyChecking === 'accept-new' && needs.needed) {
+	if (hostKeyChecking === 'accept-new' && context.needed) {
 		form.warn('ssh-host-key-checking is accept-new: the key of a host that is not in ssh-known-hosts is accepted unchecked, ' +
 			'whoever answers; add the lines that this run prints to ssh-known-hosts, and switch back to strict');
 	}
-	const strict = hostKeyChecking === 'strict' && needs.needed;
+	const strict = hostKeyChecking === 'strict' && context.needed;
 	const knownHosts = cleanKnownHosts(form.text('ssh-known-hosts'));
-	checkKnownHosts(form, knownHosts, { targets: strict ? [...(jumps ?? []), ...needs.targets] : [], strict });
+	checkKnownHosts(form, knownHosts, { targets: strict ? [...(jumps ?? []), ...context.targets] : [], strict });
 	return (0,_form_js__WEBPACK_IMPORTED_MODULE_5__/* .ifComplete */ .vJ)({ knownHosts, hostKeyChecking, jumps });
 };
 const reportRepeatedJumpHost = (form, jumps) => {
-	const places = jumps.map(({ host, port }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .knownHostsName */ .on)(host, port));
-	const twice = places.find((place, index) => places.indexOf(place) !== index);
-	if (twice === undefined)
+	const names = jumps.map(({ host, port }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .knownHostsName */ .on)(host, port));
+	const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+	if (duplicate === undefined)
 		return;
 	const rule = 'is listed twice; list each jump host once, in order';
-	form.fault('ssh-jump', { value: twice, rule, example: 'admin@bastion.example.com' });
+	form.reject('ssh-jump', { value: duplicate, rule, example: 'admin@bastion.example.com' });
 };
 const checkLoginKey = (form, { needed, agent, hasKeyring }) => {
 	const text = form.text('ssh-private-key');
@@ -20579,25 +20596,28 @@ const checkLoginKey = (form, { needed, agent, hasKeyring }) => {
 		if (!needed || hasKeyring || (agent !== undefined && agent !== ''))
 			return;
 		const noAgent = ', and there is no SSH agent either (SSH_AUTH_SOCK is not set)';
-		const fault = (0,_table_js__WEBPACK_IMPORTED_MODULE_11__/* .emptySecretFault */ .e$)(form.secrets, 'ssh-private-key', noAgent);
+		const error = (0,_table_js__WEBPACK_IMPORTED_MODULE_11__/* .emptySecretError */ .CM)(form.secrets, 'ssh-private-key', noAgent);
 		if (form.isSet('ssh-passphrase') || form.isSet('ssh-certificate'))
-			form.fault('ssh-private-key', fault);
+			form.reject('ssh-private-key', error);
 		else
-			form.doubt('ssh-private-key', { ...fault, rule: `${fault.rule}; ignore this if the hosts need no key` });
+			form.suspect('ssh-private-key', {
+				...error,
+				rule: `${error.rule}; ignore this if the hosts need no key`,
+			});
 		return;
 	}
 	const key = (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_10__/* .cleanPem */ .mE)(text);
 	const check = (0,_ssh_private_key_js__WEBPACK_IMPORTED_MODULE_3__/* .checkPrivateKey */ .f)(key, form.text('ssh-passphrase'));
 	if (check.ok)
 		return;
-	const mistake = check.kind === 'no-key' ? (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_10__/* .whyNoPem */ .ai)(key) : undefined;
+	const mistake = check.kind === 'no-key' ? (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_10__/* .whyNotPem */ .qW)(key) : undefined;
 	const rule = mistake ?? `cannot be used: ${check.problem}; ${check.next}`;
-	form.fault('ssh-private-key', { value: text, rule, example });
+	form.reject('ssh-private-key', { value: text, rule, example });
 };
 const MAX_SUDO_PASSWORD_BYTES = 254;
 const checkSudoPassword = (form) => {
 	const value = form.text('sudo-password');
-	const reject = (rule) => form.fault('sudo-password', { value, rule, example: '' });
+	const reject = (rule) => form.reject('sudo-password', { value, rule, example: '' });
 	if (Buffer.byteLength(value) > MAX_SUDO_PASSWORD_BYTES)
 		reject(`is longer than ${MAX_SUDO_PASSWORD_BYTES} bytes`);
 	else if (/\p{Cc}/u.test(value))
@@ -20605,24 +20625,24 @@ const checkSudoPassword = (form) => {
 };
 const KNOWN_HOSTS_EXAMPLE = '192.168.1.1 ssh-ed25519 AAAAC3Nza...';
 const checkKnownHosts = (form, text, { targets, strict }) => {
-	const note = (value, rule) => form.fault('ssh-known-hosts', { value, rule, example: KNOWN_HOSTS_EXAMPLE });
+	const reject = (value, rule) => form.reject('ssh-known-hosts', { value, rule, example: KNOWN_HOSTS_EXAMPLE });
 	if (text === '') {
 		if (strict) {
-			note('', `is empty, so the hosts cannot be verified: ${form.secrets.emptyBecause}; ` +
+			reject('', `is empty, so the hosts cannot be verified: ${form.secrets.emptyBecause}; ` +
 				'give the lines that ssh-keyscan prints for them, after comparing the fingerprints');
 		}
 		return;
 	}
 	const { entries, authorities, problems } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .parseKnownHosts */ .uJ)(text);
 	for (const rule of describeInvalidLines(text, problems, entries.length + authorities.length))
-		note('', rule);
+		reject('', rule);
 	if (problems.length > 0)
 		return;
 	const unknown = targets.filter(({ host, port }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .knownKeyTypes */ .C2)(entries, host, port).length === 0);
 	for (const { host, port } of distinctHosts(unknown)) {
 		const authority = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .certAuthorityLineNumber */ .bY)(authorities, host, port);
 		const scan = port === 22 ? (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ssh-keyscan ${host}` : (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ssh-keyscan -p ${port} ${host}`;
-		note('', `has no line for ${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .knownHostsName */ .on)(host, port)}${authority === undefined ? '' : ` but the certificate authority in line ${authority} (certificates of hosts are not supported)`}` +
+		reject('', `has no line for ${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .knownHostsName */ .on)(host, port)}${authority === undefined ? '' : ` but the certificate authority in line ${authority} (certificates of hosts are not supported)`}` +
 			`, so that host would be refused: add what "${scan}" prints, ` +
 			'after comparing the fingerprint on the host');
 	}
@@ -20643,10 +20663,10 @@ const INPUT = 'ssh-proxy-command';
 const EXAMPLE = 'ssh -W %h:%p gateway.example.com';
 const readProxyCommand = (form, jumps, targets) => {
 	const command = form.text(INPUT).trim();
-	const fault = (value, rule) => form.fault(INPUT, { value, rule, example: EXAMPLE });
+	const reject = (value, rule) => form.reject(INPUT, { value, rule, example: EXAMPLE });
 	const unknown = (0,_ssh_dial_js__WEBPACK_IMPORTED_MODULE_1__/* .unknownTokens */ .RV)(command);
 	for (const token of unknown) {
-		fault(token, 'is unknown: use %h (host), %p (port), %r (login), and %% for a percent sign');
+		reject(token, 'is unknown: use %h (host), %p (port), %r (login), and %% for a percent sign');
 	}
 	if (command === '' || unknown.length > 0)
 		return command;
@@ -20654,12 +20674,12 @@ const readProxyCommand = (form, jumps, targets) => {
 	const reached = jumps.length > 0 ? jumps.slice(0, 1) : targets;
 	const unsafe = [...new Set(reached.flatMap((target) => (0,_ssh_dial_js__WEBPACK_IMPORTED_MODULE_1__/* .unsafeTokenValues */ .C3)(command, target)))];
 	for (const word of unsafe)
-		fault(word, 'cannot be filled in: a shell could read it as more than one word');
+		reject(word, 'cannot be filled in: a shell could read it as more than one word');
 	if (unsafe.length > 0)
 		return command;
-	const places = new Set(reached.map(({ host, port }) => `${host} ${port}`)).size;
-	if (new Set(reached.map((target) => (0,_ssh_dial_js__WEBPACK_IMPORTED_MODULE_1__/* .proxyCommandFor */ .dR)(command, target))).size < places) {
-		fault(command, `is the same for several of the ${places} hosts, and would reach the wrong one: add %h, and %p if the ports differ`);
+	const hostCount = new Set(reached.map(({ host, port }) => `${host} ${port}`)).size;
+	if (new Set(reached.map((target) => (0,_ssh_dial_js__WEBPACK_IMPORTED_MODULE_1__/* .proxyCommandFor */ .dR)(command, target))).size < hostCount) {
+		reject(command, `is the same for several of the ${hostCount} hosts, and would reach the wrong one: add %h, and %p if the ports differ`);
 	}
 	return command;
 };
@@ -20669,8 +20689,8 @@ const checkSshCertificate = (form, now) => {
 	const given = form.text('ssh-certificate');
 	if (given === '')
 		return;
-	const fault = (rule) => {
-		form.fault('ssh-certificate', {
+	const reject = (rule) => {
+		form.reject('ssh-certificate', {
 			value: given,
 			rule,
 			example: 'ssh-ed25519-cert-v01@openssh.com AAAAIHNza...',
@@ -20678,16 +20698,16 @@ const checkSshCertificate = (form, now) => {
 	};
 	const certificate = (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_4__/* .readSshCertificate */ .e)(cleanSshCertificate(given));
 	if (certificate === undefined) {
-		return fault(/(?:^|\s)(?:ssh-|ecdsa-sha2-)[\w-]+ AAAA/.test(given)
+		return reject(/(?:^|\s)(?:ssh-|ecdsa-sha2-)[\w-]+ AAAA/.test(given)
 			? 'is a public key without a certificate; give the file that ends in "-cert.pub"'
 			: 'is not an OpenSSH certificate for an Ed25519, ECDSA or RSA key; use the contents of the file that ends in "-cert.pub"');
 	}
-	const useless = (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_4__/* .whySshCertificateUnusable */ .dt)(certificate, now);
-	if (useless !== undefined)
-		fault(`${useless}; have a new one signed`);
+	const problem = (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_4__/* .whySshCertificateUnusable */ .dt)(certificate, now);
+	if (problem !== undefined)
+		reject(`${problem}; have a new one signed`);
 	const key = (0,_ssh_private_key_js__WEBPACK_IMPORTED_MODULE_3__/* .checkPrivateKey */ .f)((0,_secret_text_js__WEBPACK_IMPORTED_MODULE_10__/* .cleanPem */ .mE)(form.text('ssh-private-key')), form.text('ssh-passphrase'));
 	if (key.ok && !key.key.key.getPublicSSH().equals(certificate.key)) {
-		fault('does not match ssh-private-key; set a key and its own certificate');
+		reject('does not match ssh-private-key; set a key and its own certificate');
 	}
 };
 
@@ -20778,38 +20798,38 @@ const TYPING_ERRORS = [
 	[/^ *[\w.-]+\uff1a/, 'has a wide colon, and YAML accepts only ":"'],
 	[/^```/, 'is the fence of a Markdown block; delete it'],
 ];
-const faultsByPattern = (text, patterns) => text.split(/\r\n?|\n/).flatMap((line, index) => {
+const errorsByPattern = (text, patterns) => text.split(/\r\n?|\n/).flatMap((line, index) => {
 	const [, rule] = patterns.find(([pattern]) => pattern.test(line)) ?? [];
 	return rule === undefined ? [] : [{ line: index + 1, rule }];
 });
-const unusualSpacesIn = (text) => faultsByPattern(text, [UNUSUAL_SPACE]);
+const unusualSpacesIn = (text) => errorsByPattern(text, [UNUSUAL_SPACE]);
 const CONFLICT = 'has a merge conflict marker; resolve the conflict, and remove the markers';
 const mergeConflictsIn = (text) => {
-	const starts = faultsByPattern(text, [[/^<{7}(?: |$)/, CONFLICT]]);
-	return starts.length > 0 ? starts : faultsByPattern(text, [[/^(?:={7}|>{7}|\|{7})(?: |$)/, CONFLICT]]);
+	const starts = errorsByPattern(text, [[/^<{7}(?: |$)/, CONFLICT]]);
+	return starts.length > 0 ? starts : errorsByPattern(text, [[/^(?:={7}|>{7}|\|{7})(?: |$)/, CONFLICT]]);
 };
-const explainYamlErrors = (text, errors, lineAt) => {
-	const typingErrors = faultsByPattern(text, TYPING_ERRORS);
+const explainYamlErrors = (text, yamlErrors, lineAt) => {
+	const typingErrors = errorsByPattern(text, TYPING_ERRORS);
 	if (typingErrors.length > 0)
 		return typingErrors;
 	const rules = new Map();
 	let first;
-	for (const error of errors) {
+	for (const error of yamlErrors) {
 		const rule = VALUE_RULES[error.code];
 		if (rule !== undefined)
 			rules.set(lineAt(error.pos[0]), rule);
 		else if (first === undefined || lineAt(error.pos[0]) < lineAt(first.pos[0]))
 			first = error;
 	}
-	const faults = [...rules].map(([line, rule]) => ({ line, rule }));
+	const errors = [...rules].map(([line, rule]) => ({ line, rule }));
 	if (first !== undefined && !rules.has(lineAt(first.pos[0])))
-		faults.push(structureFault(text, first, errors, lineAt));
-	return faults.sort((a, b) => a.line - b.line);
+		errors.push(structureError(text, first, yamlErrors, lineAt));
+	return errors.sort((a, b) => a.line - b.line);
 };
-const structureFault = (text, { code, message, pos }, errors, lineAt) => {
+const structureError = (text, { code, message, pos }, yamlErrors, lineAt) => {
 	const line = lineAt(pos[0]);
 	// A key that is indented too far continues the value above it, which is where the parser reports it.
-	const joined = errors.find((other) => other.code === 'MULTILINE_IMPLICIT_KEY' && other.pos[0] === pos[0]);
+	const joined = yamlErrors.find((other) => other.code === 'MULTILINE_IMPLICIT_KEY' && other.pos[0] === pos[0]);
 	if (code === 'BLOCK_AS_IMPLICIT_KEY' && joined !== undefined)
 		return {
 			line: lineAt(joined.pos[1]),
@@ -20853,16 +20873,16 @@ const readYamlTree = (text, { isLenient = false } = {}) => {
 	const plain = text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n');
 	const conflicts = (0,_yaml_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .mergeConflictsIn */ .NG)(plain);
 	if (conflicts.length > 0)
-		return { tree: undefined, faults: conflicts };
+		return { tree: undefined, errors: conflicts };
 	const document = parseDocument(plain, options);
 	const lineAt = (offset) => Math.max(1, lineCounter.linePos(offset).line);
 	const tags = document.warnings.filter(({ code }) => code === 'TAG_RESOLVE_FAILED' && !isLenient);
-	const errors = [...document.errors, ...tags];
-	if (errors.length > 0)
-		return { tree: undefined, faults: (0,_yaml_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .explainYamlErrors */ .Ul)(plain, errors, lineAt) };
-	const walk = { lineAt, isLenient, anchors: new Map(), faults: [], size: 0 };
+	const yamlErrors = [...document.errors, ...tags];
+	if (yamlErrors.length > 0)
+		return { tree: undefined, errors: (0,_yaml_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .explainYamlErrors */ .Ul)(plain, yamlErrors, lineAt) };
+	const walk = { lineAt, isLenient, anchors: new Map(), errors: [], size: 0 };
 	const tree = treeOfNode(document.contents, 1, 0, walk);
-	return { tree: walk.size > MAX_EXPANDED ? undefined : tree, faults: walk.faults };
+	return { tree: walk.size > MAX_EXPANDED ? undefined : tree, errors: walk.errors };
 };
 const treeOfNode = (node, lineAbove, depth, walk) => {
 	const { isAlias, isMap, isSeq } = (0,_etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_0__/* .yaml */ .o)();
@@ -20876,7 +20896,7 @@ const treeOfNode = (node, lineAbove, depth, walk) => {
 	let tree = { kind: 'nothing', line };
 	const maxDepth = walk.isLenient ? MAX_LENIENT_DEPTH : _yaml_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_DEPTH */ .lr;
 	if (depth > maxDepth) {
-		walk.faults.push({ line, rule: `is nested more than ${maxDepth} deep` });
+		walk.errors.push({ line, rule: `is nested more than ${maxDepth} deep` });
 	}
 	else if (isMap(node)) {
 		tree = { kind: 'mapping', line, entries: entriesOfMap(node, line, depth, walk) };
@@ -20899,10 +20919,10 @@ const treeOfAlias = ({ source }, line, walk) => {
 	const anchor = walk.anchors.get(source);
 	walk.size += anchor?.size ?? 0;
 	if (anchor === undefined) {
-		walk.faults.push({ line, rule: 'has an alias without an anchor above it; put a value with * in quotes' });
+		walk.errors.push({ line, rule: 'has an alias without an anchor above it; put a value with * in quotes' });
 	}
 	else if (walk.size > MAX_EXPANDED) {
-		walk.faults.push({
+		walk.errors.push({
 			line,
 			rule: 'has an alias that expands the file to more than 16 MiB, the limit',
 		});
@@ -20919,12 +20939,12 @@ const entriesOfMap = (map, lineAbove, depth, walk) => {
 		const earlier = key.kind === 'text' && !walk.isLenient ? entries.get(key.text) : undefined;
 		if (key.kind !== 'text') {
 			if (walk.size <= MAX_EXPANDED)
-				walk.faults.push({ line, rule: 'has a key that is not a string' });
+				walk.errors.push({ line, rule: 'has a key that is not a string' });
 		}
 		else if (key.text === '<<')
 			merged.push(...(value.kind === 'list' ? value.items : [value]));
 		else if (earlier)
-			walk.faults.push({ line, rule: `repeats the key of line ${earlier.line}; keep one` });
+			walk.errors.push({ line, rule: `repeats the key of line ${earlier.line}; keep one` });
 		else
 			entries.set(key.text, { key: key.text, line, value });
 	}
@@ -20935,7 +20955,7 @@ const entriesOfMap = (map, lineAbove, depth, walk) => {
 					entries.set(entry.key, entry);
 		}
 		else if (walk.size <= MAX_EXPANDED) {
-			walk.faults.push({ line: source.line, rule: 'is given to <<, which takes only mappings' });
+			walk.errors.push({ line: source.line, rule: 'is given to <<, which takes only mappings' });
 		}
 	}
 	return [...entries.values()];
@@ -21040,7 +21060,7 @@ const runAndParse = async (run, { argv, timeoutMs }, read) => {
 		return read(await run(argv, timeoutMs));
 	}
 	catch (error) {
-		return { ok: false, reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutStop */ .f6)((0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .errorSentence */ .O8)(error)) };
+		return { ok: false, reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutPeriod */ .Kx)((0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .errorSentence */ .O8)(error)) };
 	}
 };
 const UNREACHABLE_REVISION = '9223372036854775807';
@@ -21273,7 +21293,7 @@ const gatewayReader = (agent, endpoint, login) => {
 			return { ok: true, value: read(await post(path, body, timeoutMs)) };
 		}
 		catch (error) {
-			return { ok: false, reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutStop */ .f6)((0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .errorSentence */ .O8)(error)) };
+			return { ok: false, reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutPeriod */ .Kx)((0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .errorSentence */ .O8)(error)) };
 		}
 	};
 	return {
@@ -21535,7 +21555,7 @@ const etcdctlWriter = ({ run, access }) => {
 const writeFailure = (probe, cause) => new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({
 	what: 'cannot write a key',
 	where: (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_8__/* .describeEndpoint */ .N2)(probe),
-	why: (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .withoutStop */ .f6)((0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause)),
+	why: (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .withoutPeriod */ .Kx)((0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause)),
 	state: 'the keys written so far expire with their lease',
 	// The gateway of 3.6 leaves out the prefix "etcdserver:".
 	next: /(?:^|etcdserver: )permission denied/.test((0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause))
@@ -23713,8 +23733,8 @@ const daysUntil = (date, now) => Math.floor((date.getTime() - now.getTime()) / _
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ed: function() { return /* binding */ issueForRequest; },
+/* harmony export */   I9: function() { return /* binding */ isMarkedShared; },
 /* harmony export */   R6: function() { return /* binding */ signingRequest; },
-/* harmony export */   SI: function() { return /* binding */ saysShared; },
 /* harmony export */   i1: function() { return /* binding */ clientSubject; },
 /* harmony export */   rh: function() { return /* binding */ generateKey; },
 /* harmony export */   sO: function() { return /* binding */ DAY_MS; },
@@ -23752,7 +23772,7 @@ const issueCertificate = (authority, template) => {
 	return (0,_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .writePem */ .I6)('CERTIFICATE', (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .sequence */ .K2)(toBeSigned, authority.signatureAlgorithm(), (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .bits */ .Lz)(signature))));
 };
 const SHARED_COMMENT = (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .ia5 */ .cm)('etcd-deploy: certificate-mode shared');
-const saysShared = ({ extensions }) => (0,_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .extensionValue */ .Nd)(extensions, _der_js__WEBPACK_IMPORTED_MODULE_6__/* .EXTENSION */ .Ys.comment)?.equals((0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .encodeDer */ .qH)(SHARED_COMMENT)) ?? false;
+const isMarkedShared = ({ extensions }) => (0,_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .extensionValue */ .Nd)(extensions, _der_js__WEBPACK_IMPORTED_MODULE_6__/* .EXTENSION */ .Ys.comment)?.equals((0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .encodeDer */ .qH)(SHARED_COMMENT)) ?? false;
 const allExtensions = (authority, template) => [
 	...requestedExtensions(template),
 	encodeExtension(_der_js__WEBPACK_IMPORTED_MODULE_6__/* .EXTENSION */ .Ys.subjectKeyIdentifier, false, (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .octets */ .tu)((0,_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .keyIdentifierOf */ .om)(template.publicKey))),
@@ -23883,8 +23903,8 @@ const EXTENSION_REQUEST = '1.2.840.113549.1.9.14';
 const signingRequest = ({ subject, sans, usages = MEMBER_USAGES }, { publicKey, privateKeyPem }) => {
 	const key = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createPrivateKey)(privateKeyPem());
 	const { digest, algorithm } = (0,_authority_js__WEBPACK_IMPORTED_MODULE_4__/* .signatureScheme */ .E)(key);
-	const asked = (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .sequence */ .K2)(...requestedExtensions({ subject, sans, publicKey, usages }));
-	const info = (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .derInteger */ .i5)(Buffer.from([0])), (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .encodeName */ .aA)(subject), (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .decodeDer */ .IY)(publicKey.export({ type: 'spki', format: 'der' })), (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .explicit */ .pc)(0, (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .oid */ .jq)(EXTENSION_REQUEST), (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .set */ .hZ)(asked))));
+	const extensions = (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .sequence */ .K2)(...requestedExtensions({ subject, sans, publicKey, usages }));
+	const info = (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .derInteger */ .i5)(Buffer.from([0])), (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .encodeName */ .aA)(subject), (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .decodeDer */ .IY)(publicKey.export({ type: 'spki', format: 'der' })), (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .explicit */ .pc)(0, (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .oid */ .jq)(EXTENSION_REQUEST), (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .set */ .hZ)(extensions))));
 	const signature = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.sign)(digest, (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .encodeDer */ .qH)(info), key);
 	return (0,_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .writePem */ .I6)('CERTIFICATE REQUEST', (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .sequence */ .K2)(info, algorithm(), (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .bits */ .Lz)(signature))));
 };
@@ -23996,7 +24016,7 @@ const reviewCertificate = ({ pem, caPem, trustedPem = caPem, wanted, now, renewB
 		...reviewValidity(found, issuer, now, renewBeforeMs),
 		...(found.isCa === true ? ['is a CA certificate, which no member may use'] : []),
 		...reviewSans(found.sans, wanted),
-		...((0,_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .saysShared */ .SI)(found) && !wanted.isShared ? ['is for all members, expected one of its own'] : []),
+		...((0,_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .isMarkedShared */ .I9)(found) && !wanted.isShared ? ['is for all members, expected one of its own'] : []),
 		...reviewUsages(found, usages),
 		...encodingOrConstraintProblems(found, { certificatePem: pem, caPem: trustedPem, at: now, usages }),
 		...reviewSubjectAndKey(found, wanted),
@@ -24042,8 +24062,8 @@ const reviewSans = (found, { sans, subject }) => {
 	];
 };
 const canonicalNames = ({ dns, ips }) => {
-	const sorted = (0,_der_js__WEBPACK_IMPORTED_MODULE_2__/* .splitSansByKind */ .DS)([...dns, ...ips]);
-	return [...sorted.dns, ...sorted.ips];
+	const byKind = (0,_der_js__WEBPACK_IMPORTED_MODULE_2__/* .splitSansByKind */ .DS)([...dns, ...ips]);
+	return [...byKind.dns, ...byKind.ips];
 };
 const reviewUsages = (found, wanted) => wanted.filter((usage) => !(0,_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .allowsUsage */ .Y_)(found, usage)).map((usage) => `lacks the extended key usage ${usage}`);
 const readSignedCertificate = (printed, { issuer, request, publicKey, now, renewBeforeMs }) => {
@@ -24080,11 +24100,11 @@ const readSignedCertificate = (printed, { issuer, request, publicKey, now, renew
 /* harmony export */   Eh: function() { return /* binding */ expiresSoon; },
 /* harmony export */   FF: function() { return /* binding */ droppedCaNames; },
 /* harmony export */   H_: function() { return /* binding */ daysLeft; },
-/* harmony export */   L1: function() { return /* binding */ bundleHolds; },
 /* harmony export */   L6: function() { return /* binding */ sameCaBundle; },
 /* harmony export */   NM: function() { return /* binding */ issuerIn; },
 /* harmony export */   Rn: function() { return /* binding */ caNames; },
 /* harmony export */   Z8: function() { return /* binding */ isTrustedBy; },
+/* harmony export */   _g: function() { return /* binding */ bundleContains; },
 /* harmony export */   o$: function() { return /* binding */ otherCasInAll; },
 /* harmony export */   qW: function() { return /* binding */ isFromSameAuthority; },
 /* harmony export */   qf: function() { return /* binding */ trustedCasAbove; }
@@ -24114,7 +24134,7 @@ const issuerIn = (leafPem, caPem) => {
 };
 const isFromSameAuthority = (leafPem, { caPem, issuerPem = caPem }, trustedPem) => issuerIn(leafPem, issuerPem) !== undefined ||
 	(0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(trustedPem).some(({ pem }) => isTrustedBy(leafPem, pem) && isTrustedBy(issuerPem + caPem, pem));
-const bundleHolds = (bundlePem, pem) => {
+const bundleContains = (bundlePem, pem) => {
 	const [certificate] = (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(pem);
 	return (certificate !== undefined &&
 		(0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(bundlePem).some(({ x509 }) => x509.fingerprint256 === certificate.x509.fingerprint256));
@@ -24128,7 +24148,7 @@ const casMissingFrom = (before, after) => {
 const trustedCasAbove = (ca, knownPem, trustedPem) => (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(trustedPem).filter(({ pem }) => isTrustedBy(ca.pem + knownPem + trustedPem, pem));
 const otherCasInAll = (bundles, pem) => {
 	const [first = '', ...others] = bundles.filter((bundle) => (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(bundle).length > 0);
-	return casMissingFrom(first, pem).filter((ca) => others.every((other) => bundleHolds(other, ca.pem)));
+	return casMissingFrom(first, pem).filter((ca) => others.every((other) => bundleContains(other, ca.pem)));
 };
 const hasIssued = (ca, { x509 }) => x509.checkIssued(ca.x509) && x509.verify(ca.x509.publicKey);
 const daysLeft = (pem, now) => {
@@ -24360,59 +24380,6 @@ const unknownCriticalExtensions = (ca) => ca.extensions
 	}
 	return GO_EXTENSIONS.includes(id) ? [] : [id];
 });
-
-
-/***/ }),
-
-/***/ 59252:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Z: function() { return /* binding */ detectPlace; }
-/* harmony export */ });
-/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
-/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _ci_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52243);
-/* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27549);
-/* harmony import */ var _ci_run_url_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(5629);
-/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
-
-
-
-
-
-
-const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) => {
-	const agentSocket = env['SSH_AUTH_SOCK'];
-	if (system === 'github') {
-		// The runner's own folder for the job, which it empties.
-		const tempDir = env['RUNNER_TEMP'] || (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)((0,node_os__WEBPACK_IMPORTED_MODULE_0__.tmpdir)(), 'etcd-deploy');
-		const cacheDir = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(env['RUNNER_TOOL_CACHE'] || tempDir, 'etcd-deploy');
-		const actor = env['GITHUB_ACTOR'] ?? '';
-		return { runUrl: (0,_ci_run_url_js__WEBPACK_IMPORTED_MODULE_5__/* .githubRunUrl */ .G)(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir };
-	}
-	// The cache is in the user's home, because another user could create a predictable folder in /tmp first.
-	const cacheDir = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(env['XDG_CACHE_HOME'] || (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)('~/.cache', env), 'etcd-deploy');
-	return {
-		runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
-		actor: firstVariableSet(env, [
-			'GITLAB_USER_LOGIN',
-			'CI_PIPELINE_AUTHOR',
-			'DRONE_COMMIT_AUTHOR',
-			'BUILD_USER_ID',
-			'USER',
-		]),
-		agentSocket,
-		cacheDir,
-		tempDir: (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(cacheDir, 'temp'),
-		...((0,_ci_port_js__WEBPACK_IMPORTED_MODULE_3__/* .isStartedAtTerminal */ .hv)(env) && { isAtTerminal: true }),
-		resultsDir: (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
-			(system !== 'command-line' || (0,_ci_port_js__WEBPACK_IMPORTED_MODULE_3__/* .isInCi */ ._F)(env) || (0,_ci_files_js__WEBPACK_IMPORTED_MODULE_2__/* .holdsResults */ .bx)(startedIn) ? startedIn : undefined),
-	};
-};
-const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').find((value) => value !== '') ?? '';
 
 
 /***/ }),
@@ -24668,7 +24635,7 @@ const planAgain = (operation) => {
 	const word = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationName */ .Xn)({ operation, mode: 'plan' });
 	return {
 		next: `run the ${word} operation again, review it, and give its plan-digest`,
-		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(word),
+		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .advisedRun */ .oF)(word),
 	};
 };
 const PLAN_NOT_APPROVED = 'plan-not-approved';
@@ -24845,7 +24812,7 @@ const casInUse = (host) => {
 		const ca = (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_3__/* .chainExpiry */ .Vm)(certificate.text, caPem)?.ca;
 		if (ca === undefined)
 			return [];
-		if ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleHolds */ .L1)(caPem, ca.pem))
+		if ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleContains */ ._g)(caPem, ca.pem))
 			return { ca, path: caPath, isInCaFile: true };
 		// The forecast of a renewed certificate still has the old text.
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!('names' in certificate), { ca, path: certificate.path, isInCaFile: false });
@@ -30315,7 +30282,7 @@ const failureDetails = ({ member, serviceName, status, journal, isOfCrash, }) =>
 const quoteOutput = (text, cut) => {
 	const lines = text
 		.split('\n')
-		.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .inert */ .tJ)(stripColours(line)).trimEnd())
+		.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .escapeForLog */ .zB)(stripColours(line)).trimEnd())
 		.filter((line) => line !== '');
 	return lines.length === 0
 		? ['  | (no output)']
@@ -30605,7 +30572,7 @@ const errorParts = (error, redact) => {
 	const known = new Map(masked(problemsByText(error)));
 	const hosts = masked((0,failure/* errorChain */.eB)(error).flatMap((one) => (one instanceof failure/* Failure */.HR && one.facts.hosts) || []));
 	const causes = (error instanceof failure/* Failure */.HR && masked(error.facts.causes)) || [{ text: why }];
-	const items = [...(parts?.items ?? []), ...each].map((text) => known.get(text) ?? { what: (0,failure/* withoutStop */.f6)(text) });
+	const items = [...(parts?.items ?? []), ...each].map((text) => known.get(text) ?? { what: (0,failure/* withoutPeriod */.Kx)(text) });
 	return {
 		what: parts?.what ?? what,
 		where,
@@ -33295,6 +33262,59 @@ const evidenceSection = ({ upgradeEvidence }) => upgradeEvidence === undefined
 
 /***/ }),
 
+/***/ 58830:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   p: function() { return /* binding */ detectEnvironment; }
+/* harmony export */ });
+/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
+/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var _ci_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52243);
+/* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27549);
+/* harmony import */ var _ci_run_url_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(5629);
+/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
+
+
+
+
+
+
+const detectEnvironment = (system, env, resultsDir = '', cwd = process.cwd()) => {
+	const agentSocket = env['SSH_AUTH_SOCK'];
+	if (system === 'github') {
+		// The runner empties this directory after the job.
+		const tempDir = env['RUNNER_TEMP'] || (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)((0,node_os__WEBPACK_IMPORTED_MODULE_0__.tmpdir)(), 'etcd-deploy');
+		const cacheDir = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(env['RUNNER_TOOL_CACHE'] || tempDir, 'etcd-deploy');
+		const actor = env['GITHUB_ACTOR'] ?? '';
+		return { runUrl: (0,_ci_run_url_js__WEBPACK_IMPORTED_MODULE_5__/* .githubRunUrl */ .G)(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir };
+	}
+	// The cache is in the user's home, because another user could create a predictable path in /tmp first.
+	const cacheDir = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(env['XDG_CACHE_HOME'] || (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)('~/.cache', env), 'etcd-deploy');
+	return {
+		runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
+		actor: firstVariableSet(env, [
+			'GITLAB_USER_LOGIN',
+			'CI_PIPELINE_AUTHOR',
+			'DRONE_COMMIT_AUTHOR',
+			'BUILD_USER_ID',
+			'USER',
+		]),
+		agentSocket,
+		cacheDir,
+		tempDir: (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(cacheDir, 'temp'),
+		...((0,_ci_port_js__WEBPACK_IMPORTED_MODULE_3__/* .isStartedAtTerminal */ .hv)(env) && { isAtTerminal: true }),
+		resultsDir: (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
+			(system !== 'command-line' || (0,_ci_port_js__WEBPACK_IMPORTED_MODULE_3__/* .isInCi */ ._F)(env) || (0,_ci_files_js__WEBPACK_IMPORTED_MODULE_2__/* .containsResults */ .Ms)(cwd) ? cwd : undefined),
+	};
+};
+const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').find((value) => value !== '') ?? '';
+
+
+/***/ }),
+
 /***/ 38941:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -33819,7 +33839,7 @@ const abortedRunFailure = (signal, error, progress) => {
 		where: abort.where,
 		why: at,
 		state: knownState ?? unchangedState,
-		...((0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .stepIn */ .eC)(facts && isRestore ? facts : abort) ?? _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .RESUME */ .IY),
+		...((0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .nextStepOf */ .Vt)(facts && isRestore ? facts : abort) ?? _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .RESUME */ .IY),
 		each,
 		kinds: facts?.kinds,
 		advice: facts?.advice,
@@ -33880,7 +33900,7 @@ const removePublicDirs = async (tempDir) => {
 const STALE_MS = 24 * 3_600_000;
 const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 	const kinds = [
-		{ folder: cacheDir, prefix: _runner_archive_js__WEBPACK_IMPORTED_MODULE_3__/* .PARTIALS */ .tf },
+		{ folder: cacheDir, prefix: _runner_archive_js__WEBPACK_IMPORTED_MODULE_3__/* .PARTIAL_PREFIX */ .Zj },
 		{ folder: tempDir, prefix: PUBLIC_DIR_PREFIX },
 	];
 	for (const { folder, prefix } of kinds) {
@@ -34077,7 +34097,7 @@ const adviceForDown = ({ inputs, progress: { verdict } }, down) => {
 	if (down.some(({ kind }) => kind === 'refused')) {
 		return {
 			next: 'mount the disk and start the service there; if the disk is permanently lost, the plan operation shows what to do for each host',
-			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .runOf */ .ng)('plan'),
+			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .advisedRun */ .oF)('plan'),
 		};
 	}
 	const allStopped = down.length > 0 && down.every(({ kind }) => kind === 'stopped');
@@ -34092,13 +34112,13 @@ const adviceForDown = ({ inputs, progress: { verdict } }, down) => {
 	if (verdict.members.length > 0 && !down.every(isListed) && wouldDeployStart(down, verdict))
 		return {
 			next: 'the deploy operation adds the hosts that are not voters yet, and starts the members that are stopped',
-			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .runOf */ .ng)('deploy'),
+			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .advisedRun */ .oF)('deploy'),
 		};
 	const start = (0,_host_site_js__WEBPACK_IMPORTED_MODULE_7__/* .systemctlOn */ .I1)('start', down.map(({ site }) => site));
 	return wouldDeployStart(down, verdict)
 		? {
 			next: `the deploy operation starts ${down.length === 1 ? 'it' : 'them'} (or ${start})`,
-			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .runOf */ .ng)('deploy'),
+			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .advisedRun */ .oF)('deploy'),
 		}
 		: { next: `run ${start}: deploy starts no member while an alarm is raised or the members' data differs` };
 };
@@ -35800,7 +35820,7 @@ const requireMemberList = async (desired, sites) => {
 	throw (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .failureBeforeAnyChange */ .IZ)({
 		what: 'no member returned the member list',
 		next: 'run the health operation, which shows the state of each member',
-		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .runOf */ .ng)('health'),
+		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .advisedRun */ .oF)('health'),
 		...(0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .listOfProblems */ .wV)(answers.flatMap((answer, index) => answer.ok ? [] : { where: sites[index].member, what: answer.reason })),
 	});
 };
@@ -36832,21 +36852,21 @@ const getExecOutput = async (name, ...rest) => {
 	const exec = await __webpack_require__.e(/* import() */ 260).then(__webpack_require__.bind(__webpack_require__, 81260));
 	return exec.getExecOutput(`"${path.replaceAll('"', '\\"')}"`, ...rest);
 };
-const PASSED_ON = ['PATH', 'HOME', 'TMPDIR', 'LANG', 'LC_ALL'];
+const INHERITED_VARIABLES = ['PATH', 'HOME', 'TMPDIR', 'LANG', 'LC_ALL'];
 const KILL_AFTER_S = 2;
 const TIMED_OUT = [124, 137];
 const TIMEOUT_FAILED = 125;
-const childEnvironment = (env) => Object.fromEntries(PASSED_ON.flatMap((name) => {
+const childEnvironment = (env) => Object.fromEntries(INHERITED_VARIABLES.flatMap((name) => {
 	const value = env[name];
 	return value === undefined ? [] : [[name, value]];
 }));
-const runEtcdctlHere = async (argv, timeoutMs, login) => {
+const runLocalEtcdctl = async (argv, timeoutMs, login) => {
 	const program = argv[0] ?? '';
-	// @actions/exec cannot end a process that hangs; coreutils' timeout does it from inside.
+	// @actions/exec cannot kill a process that hangs, so coreutils' timeout does.
 	const limit = ['-k', String(KILL_AFTER_S), String(Math.ceil(timeoutMs / 1000))];
-	const words = login ? (0,access/* withTimeToLogIn */.s)(argv) : argv;
+	const args = login ? (0,access/* withTimeToLogIn */.s)(argv) : argv;
 	const startedAt = Date.now();
-	const { exitCode, stdout, stderr } = await getExecOutput('timeout', [...limit, ...words], {
+	const { exitCode, stdout, stderr } = await getExecOutput('timeout', [...limit, ...args], {
 		silent: true,
 		ignoreReturnCode: true,
 		env: etcdctlEnvironment(login),
@@ -36867,9 +36887,9 @@ const etcdctlEnvironment = (login) => ({
 	...childEnvironment(process.env),
 	...(login && { ETCDCTL_USER: login.user, ETCDCTL_PASSWORD: login.password() }),
 });
-const attachEtcdctlHere = ([program = '', ...words], login, signal) => new Promise((resolve, reject) => {
+const attachLocalEtcdctl = ([program = '', ...args], login, signal) => new Promise((resolve, reject) => {
 	signal.throwIfAborted();
-	const child = (0,external_node_child_process_.spawn)(program, words, { stdio: 'inherit', env: etcdctlEnvironment(login) });
+	const child = (0,external_node_child_process_.spawn)(program, args, { stdio: 'inherit', env: etcdctlEnvironment(login) });
 	signal.addEventListener('abort', () => child.kill(), { once: true });
 	child.once('exit', (code, name) => resolve(code ?? 128 + external_node_os_.constants.signals[name]));
 	child.once('error', (cause) => reject(new failure/* Failure */.HR({ what: `cannot run ${program}`, why: cause.message, cause })));
@@ -36885,9 +36905,9 @@ const unfinishedFailure = (argv, why) => new failure/* Failure */.HR({
 });
 const messageOfThrown = (error) => (error instanceof Error ? error.message : String(error));
 const programOnPath = async (name, searchPath) => {
-	for (const folder of (searchPath ?? '').split(external_node_path_.delimiter)) {
-		const candidate = (0,external_node_path_.join)(folder, name);
-		if ((0,external_node_path_.isAbsolute)(folder) && (await isProgram(candidate)))
+	for (const directory of (searchPath ?? '').split(external_node_path_.delimiter)) {
+		const candidate = (0,external_node_path_.join)(directory, name);
+		if ((0,external_node_path_.isAbsolute)(directory) && (await isProgram(candidate)))
 			return candidate;
 	}
 	return undefined;
@@ -36914,8 +36934,8 @@ const requireTools = async (tools, searchPath) => {
 		next: `install ${[...new Set(missing.map((tool) => PACKAGES[tool]))].join(' and ')} on this machine, or correct its PATH`,
 	});
 };
-const whyNoEtcdctl = async (path, tool = 'etcdctl') => {
-	const { code, stdout, stderr } = await runEtcdctlHere([path, 'version'], VERSION_TIMEOUT_MS);
+const whyToolUnusable = async (path, tool = 'etcdctl') => {
+	const { code, stdout, stderr } = await runLocalEtcdctl([path, 'version'], VERSION_TIMEOUT_MS);
 	if (/^(etcd[cu]tl) version: \d/m.exec(stdout)?.[1] === tool)
 		return undefined;
 	const output = (0,src_text/* visibleLine */.P8)(`${stderr}\n${stdout}`);
@@ -36932,9 +36952,9 @@ const etcdctlFromArchive = async (archive, cacheDir, tool = 'etcdctl') => {
 			next: `give a whole etcd release as archive, or install ${tool} on this machine`,
 		});
 	}
-	return (0,runner_archive/* withPartialFile */.UB)(cacheDir, async (folder, keep) => {
-		await (0,promises_.mkdir)(folder, { mode: 0o700 });
-		await runTar(archive.path, ['-xzf', archive.path, '-C', folder, '--no-same-owner', '--', member]);
+	return (0,runner_archive/* withPartialFile */.UB)(cacheDir, async (directory, keep) => {
+		await (0,promises_.mkdir)(directory, { mode: 0o700 });
+		await runTar(archive.path, ['-xzf', archive.path, '-C', directory, '--no-same-owner', '--', member]);
 		return keep(archive.sha256, tool, member);
 	});
 };
@@ -37040,8 +37060,8 @@ const withRunnerTools = async (run, work) => {
 		const clients = new Map(desired.endpoints.map((url) => [url, (0,token_client/* tokenClient */.P3)(url, client, user)]));
 		return await (0,files/* withSecretFile */.NN)(secrets.clientKey, run.environment.tempDir, (keyFile) => {
 			const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile };
-			const etcdctlAs = (login) => ([, ...args], timeoutMs) => runEtcdctlHere((0,as_member/* withClientFiles */.rv)([binary, ...args], files), timeoutMs, login);
-			const attach = (args) => attachEtcdctlHere((0,as_member/* withClientFiles */.rv)([binary, ...args], files), user, run.signal);
+			const etcdctlAs = (login) => ([, ...args], timeoutMs) => runLocalEtcdctl((0,as_member/* withClientFiles */.rv)([binary, ...args], files), timeoutMs, login);
+			const attach = (args) => attachLocalEtcdctl((0,as_member/* withClientFiles */.rv)([binary, ...args], files), user, run.signal);
 			return work({ etcdctl: etcdctlAs(user), etcdctlAs, attach, clients, tempDir, served });
 		}).finally(async () => (0,expiry/* recordCertificateExpiry */.K2)(run, await served));
 	}
@@ -37051,13 +37071,13 @@ const withRunnerTools = async (run, work) => {
 };
 const findSnapshotReader = async (run) => {
 	const binary = await findTool(run, (0,data/* snapshotTool */.xz)(run.inputs.desired.release.version || release/* RECOMMENDED */.Q$));
-	return ([, ...args], timeoutMs) => runEtcdctlHere([binary, ...args], timeoutMs);
+	return ([, ...args], timeoutMs) => runLocalEtcdctl([binary, ...args], timeoutMs);
 };
 const findTool = (run, tool) => run.group(`Find ${tool}`, async () => {
 	const path = process.env['PATH'];
 	await requireTools(['timeout'], path);
 	const found = await programOnPath(tool, path);
-	const unusable = found && (await whyNoEtcdctl(found, tool));
+	const unusable = found && (await whyToolUnusable(found, tool));
 	if (found !== undefined && unusable === undefined) {
 		run.ci.info(`using ${found}`);
 		return found;
@@ -37405,13 +37425,13 @@ const withLocatedMembers = (initialRun, work, withoutRoot) => {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  yP: function() { return /* binding */ PARTIAL; },
-  tf: function() { return /* binding */ PARTIALS; },
+  Ms: function() { return /* binding */ OWN_PARTIAL_PREFIX; },
+  Zj: function() { return /* binding */ PARTIAL_PREFIX; },
   CT: function() { return /* binding */ obtainArchive; },
   UB: function() { return /* binding */ withPartialFile; }
 });
 
-// UNUSED EXPORTS: MIN_ARCHIVE_BYTES, archiveFolder, findCached, removeUnfinishedCacheFiles, sha256OfFile, whyNoArchive
+// UNUSED EXPORTS: MIN_ARCHIVE_BYTES, archiveDirectory, findCached, removeUnfinishedCacheFiles, sha256OfFile, whyNotArchive
 
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
@@ -37626,21 +37646,21 @@ const tryDownload = async (url, path, route, { limits, onProgress, signal }) => 
 			socketTimeout: 2 * limits.stallMs,
 		}));
 	};
-	const stopper = new AbortController();
-	const timer = setTimeout(() => stopper.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs);
+	const controller = new AbortController();
+	const timer = setTimeout(() => controller.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs);
 	let bytes = 0;
-	let before = 0;
+	let bytesAtLastCheck = 0;
 	const speedCheck = setInterval(() => {
-		if (bytes - before < limits.minBytes)
-			stopper.abort(slowDownloadError(bytes - before, limits));
-		before = bytes;
+		if (bytes - bytesAtLastCheck < limits.minBytes)
+			controller.abort(slowDownloadError(bytes - bytesAtLastCheck, limits));
+		bytesAtLastCheck = bytes;
 	}, limits.windowMs);
 	// AbortSignal.any is missing before Node 20.3.
-	const cancel = () => stopper.abort(signal?.reason);
+	const cancel = () => controller.abort(signal?.reason);
 	if (signal?.aborted)
 		cancel();
 	signal?.addEventListener('abort', cancel);
-	const stop = stopper.signal;
+	const stop = controller.signal;
 	try {
 		const response = await httpGet(newClient, url, route, stop);
 		timer.refresh();
@@ -37734,7 +37754,7 @@ const sha256OfFile = async (path, signal) => {
 	return hash.digest('hex');
 };
 const MIN_ARCHIVE_BYTES = 1_000_000;
-const whyNoArchive = async (path) => {
+const whyNotArchive = async (path) => {
 	const handle = await (0,promises_.open)(path, 'r');
 	try {
 		const { size } = await handle.stat();
@@ -37751,9 +37771,9 @@ const whyNoArchive = async (path) => {
 		await handle.close();
 	}
 };
-const archiveFolder = (cacheDir, sha256) => (0,external_node_path_.join)(cacheDir, sha256);
+const archiveDirectory = (cacheDir, sha256) => (0,external_node_path_.join)(cacheDir, sha256);
 const findCached = async (cacheDir, sha256, fileName, signal) => {
-	const path = (0,external_node_path_.join)(archiveFolder(cacheDir, sha256), fileName);
+	const path = (0,external_node_path_.join)(archiveDirectory(cacheDir, sha256), fileName);
 	if (!(await (0,promises_.stat)(path).catch(() => undefined))?.isFile())
 		return undefined;
 	if ((await sha256OfFile(path, signal)) === sha256)
@@ -37761,25 +37781,25 @@ const findCached = async (cacheDir, sha256, fileName, signal) => {
 	await (0,promises_.rm)(path, { force: true });
 	return undefined;
 };
-const PARTIALS = '.partial-';
-const PARTIAL = `${PARTIALS}${(0,external_node_crypto_.randomUUID)()}-`;
-const removeUnfinishedCacheFiles = async (cacheDir, partial) => {
+const PARTIAL_PREFIX = '.partial-';
+const OWN_PARTIAL_PREFIX = `${PARTIAL_PREFIX}${(0,external_node_crypto_.randomUUID)()}-`;
+const removeUnfinishedCacheFiles = async (cacheDir, prefix) => {
 	// An empty or shorter prefix would match the files of other processes.
-	if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial))
+	if (!/^\.partial-[0-9a-f-]{36}-$/.test(prefix))
 		return [];
-	const left = (await readdir(cacheDir).catch(() => [])).filter((name) => name.startsWith(partial));
-	for (const name of left)
+	const names = (await readdir(cacheDir).catch(() => [])).filter((name) => name.startsWith(prefix));
+	for (const name of names)
 		await rm(join(cacheDir, name), { recursive: true, force: true });
-	return left;
+	return names;
 };
 const withPartialFile = async (cacheDir, work) => {
-	await makeCacheFolder(cacheDir);
-	const path = (0,external_node_path_.join)(cacheDir, `${PARTIAL}${(0,external_node_crypto_.randomUUID)()}`);
+	await makeCacheDirectory(cacheDir);
+	const path = (0,external_node_path_.join)(cacheDir, `${OWN_PARTIAL_PREFIX}${(0,external_node_crypto_.randomUUID)()}`);
 	try {
 		return await work(path, async (sha256, fileName, inside = '') => {
-			const folder = archiveFolder(cacheDir, sha256);
-			await makeCacheFolder(folder);
-			const kept = (0,external_node_path_.join)(folder, fileName);
+			const directory = archiveDirectory(cacheDir, sha256);
+			await makeCacheDirectory(directory);
+			const kept = (0,external_node_path_.join)(directory, fileName);
 			await (0,promises_.rename)((0,external_node_path_.join)(path, inside), kept);
 			return kept;
 		});
@@ -37788,13 +37808,13 @@ const withPartialFile = async (cacheDir, work) => {
 		await (0,promises_.rm)(path, { recursive: true, force: true });
 	}
 };
-const makeCacheFolder = async (folder) => {
+const makeCacheDirectory = async (directory) => {
 	try {
-		await (0,promises_.mkdir)(folder, { recursive: true, mode: 0o700 });
+		await (0,promises_.mkdir)(directory, { recursive: true, mode: 0o700 });
 	}
 	catch (cause) {
 		throw new failure/* Failure */.HR({
-			what: `cannot create the cache directory ${folder} on this machine`,
+			what: `cannot create the cache directory ${directory} on this machine`,
 			why: cause.code ?? String(cause),
 			next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a directory that this user may write',
 			cause,
@@ -37811,11 +37831,11 @@ const verifyLocalArchive = async ({ release, arch, isForTools, warn, signal, }) 
 			next: 'give the path of a release archive; {version} in it stands for X.Y.Z, {arch} for amd64, arm64, ppc64le or s390x',
 		});
 	}
-	const wrong = await whyNoArchive(path);
-	if (wrong) {
+	const problem = await whyNotArchive(path);
+	if (problem) {
 		throw new failure/* Failure */.HR({
 			what: `archive: ${path} cannot be used`,
-			why: wrong,
+			why: problem,
 			next: `give etcd-v${release.version}-linux-${arch}.tar.gz as it was published`,
 		});
 	}
@@ -37878,8 +37898,8 @@ const obtainFromMirror = async (options) => {
 			});
 		});
 		if (sha256 !== expected.sha256) {
-			const wrong = await whyNoArchive(partial);
-			throw digestFailure((0,releases_release/* publicUrl */.x6)(url), sha256, expected, wrong);
+			const problem = await whyNotArchive(partial);
+			throw digestFailure((0,releases_release/* publicUrl */.x6)(url), sha256, expected, problem);
 		}
 		return { path: await keep(sha256, fileName), sha256, origin: 'download' };
 	});
@@ -37996,33 +38016,33 @@ const endpointAgent = (endpoint, client) => (0,_cluster_member_js__WEBPACK_IMPOR
 
 
 
-const writePrivately = async (folder, files, warn) => {
-	const made = [];
+const writePrivately = async (directory, files, warn) => {
+	const temporaryPaths = [];
 	let handle;
 	try {
-		await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.mkdir)(folder, { recursive: true, mode: 0o700 });
-		handle = await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.open)(folder, node_fs__WEBPACK_IMPORTED_MODULE_1__.constants.O_RDONLY | node_fs__WEBPACK_IMPORTED_MODULE_1__.constants.O_DIRECTORY | node_fs__WEBPACK_IMPORTED_MODULE_1__.constants.O_NOFOLLOW);
-		await requirePrivateFolder(folder, handle);
+		await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.mkdir)(directory, { recursive: true, mode: 0o700 });
+		handle = await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.open)(directory, node_fs__WEBPACK_IMPORTED_MODULE_1__.constants.O_RDONLY | node_fs__WEBPACK_IMPORTED_MODULE_1__.constants.O_DIRECTORY | node_fs__WEBPACK_IMPORTED_MODULE_1__.constants.O_NOFOLLOW);
+		await requirePrivateDirectory(directory, handle);
 		const keys = Object.keys(files).filter((name) => name.endsWith('.key'));
-		await (0,_git_js__WEBPACK_IMPORTED_MODULE_6__/* .ignoreInGit */ .es)(folder, keys.flatMap((name) => [name, `.${name}.*`]), warn);
+		await (0,_git_js__WEBPACK_IMPORTED_MODULE_6__/* .ignoreInGit */ .es)(directory, keys.flatMap((name) => [name, `.${name}.*`]), warn);
 		const inside = `/proc/self/fd/${handle.fd}`;
-		const placed = [];
+		const renames = [];
 		for (const [name, text] of Object.entries(files)) {
 			const partial = `${inside}/.${name}.${(0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomUUID)()}`;
-			made.push(partial);
+			temporaryPaths.push(partial);
 			await writeNewPrivateFile(partial, text);
-			placed.push([partial, `${inside}/${name}`]);
+			renames.push([partial, `${inside}/${name}`]);
 		}
 		// A rename replaces an existing file or link, and does not follow the link.
-		for (const [from, to] of placed)
+		for (const [from, to] of renames)
 			await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.rename)(from, to);
-		(0,_durable_js__WEBPACK_IMPORTED_MODULE_4__/* .syncDirectories */ .X1)(folder);
+		(0,_durable_js__WEBPACK_IMPORTED_MODULE_4__/* .syncDirectories */ .X1)(directory);
 	}
 	catch (cause) {
-		for (const path of made)
+		for (const path of temporaryPaths)
 			await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.rm)(path, { force: true }).catch(() => undefined);
 		throw new _failure_js__WEBPACK_IMPORTED_MODULE_5__/* .Failure */ .HR({
-			what: `cannot write to ${folder} on this machine`,
+			what: `cannot write to ${directory} on this machine`,
 			why: (0,_failure_js__WEBPACK_IMPORTED_MODULE_5__/* .errorClause */ .Y7)(cause),
 			next: 'choose a directory that belongs to the user who runs this, or one that does not exist yet',
 			cause,
@@ -38032,11 +38052,11 @@ const writePrivately = async (folder, files, warn) => {
 		await handle?.close();
 	}
 };
-const requirePrivateFolder = async (path, folder) => {
-	const own = await folder.stat();
-	if (own.uid !== process.getuid?.())
+const requirePrivateDirectory = async (path, handle) => {
+	const stats = await handle.stat();
+	if (stats.uid !== process.getuid?.())
 		throw new Error('it belongs to another user');
-	if (isWritableByOthers(own))
+	if (isWritableByOthers(stats))
 		throw new Error('others may write there');
 	for (let below = path; below !== (0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(below); below = (0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(below)) {
 		const above = await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.lstat)(`${(0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(below)}/.`);
@@ -38066,7 +38086,7 @@ const encryptStream = async (recipients, plain) => {
 		encrypter.addRecipient(recipient);
 	return encrypter.encrypt(plain);
 };
-const withSecretFile = async (text, fallbackFolder, work) => {
+const withSecretFile = async (text, fallbackDir, work) => {
 	if (process.platform !== 'linux') {
 		throw new _failure_js__WEBPACK_IMPORTED_MODULE_5__/* .Failure */ .HR({
 			what: 'cannot pass a private key to etcdctl',
@@ -38074,7 +38094,7 @@ const withSecretFile = async (text, fallbackFolder, work) => {
 			next: 'run this on Linux',
 		});
 	}
-	const handle = await openUnlinkedFile(['/dev/shm', fallbackFolder]);
+	const handle = await openUnlinkedFile(['/dev/shm', fallbackDir]);
 	try {
 		await handle.writeFile(text);
 		return await work(`/proc/${process.pid}/fd/${handle.fd}`);
@@ -38085,10 +38105,10 @@ const withSecretFile = async (text, fallbackFolder, work) => {
 		await handle.close();
 	}
 };
-const openUnlinkedFile = async (folders) => {
+const openUnlinkedFile = async (directories) => {
 	const reasons = [];
-	for (const folder of folders) {
-		const path = (0,node_path__WEBPACK_IMPORTED_MODULE_3__.join)(folder, `.etcd-deploy-${(0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomUUID)()}`);
+	for (const directory of directories) {
+		const path = (0,node_path__WEBPACK_IMPORTED_MODULE_3__.join)(directory, `.etcd-deploy-${(0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomUUID)()}`);
 		try {
 			const handle = await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.open)(path, 'wx+', 0o600);
 			try {
@@ -38102,7 +38122,7 @@ const openUnlinkedFile = async (folders) => {
 			}
 		}
 		catch (error) {
-			reasons.push(`${folder} (${error.code ?? String(error)})`);
+			reasons.push(`${directory} (${error.code ?? String(error)})`);
 		}
 	}
 	throw new _failure_js__WEBPACK_IMPORTED_MODULE_5__/* .Failure */ .HR({
@@ -38202,8 +38222,8 @@ const startLocalCommand = async (command, { env, cwd = env['GITHUB_WORKSPACE'] |
 		['sh', '-e', '-c', command],
 	];
 	let why = '';
-	for (const [program, ...words] of shells) {
-		const child = (0,node_child_process__WEBPACK_IMPORTED_MODULE_0__.spawn)(program, words, { cwd, env, detached: true, stdio: ['pipe', 'pipe', 'pipe'] });
+	for (const [program, ...args] of shells) {
+		const child = (0,node_child_process__WEBPACK_IMPORTED_MODULE_0__.spawn)(program, args, { cwd, env, detached: true, stdio: ['pipe', 'pipe', 'pipe'] });
 		// A command need not read its stdin.
 		child.stdin.on('error', () => { });
 		const error = await new Promise((resolve) => {
@@ -38266,7 +38286,7 @@ const waitForCommand = async ({ ended, stop }, { timeoutMs, signal: cancel }) =>
 	cancel?.throwIfAborted();
 	return `it did not end within ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(timeoutMs)}`;
 };
-const HARMLESS = new Set([
+const SAFE_VARIABLES = new Set([
 	'PATH',
 	'HOME',
 	'USER',
@@ -38328,8 +38348,8 @@ const HARMLESS = new Set([
 const NETWORK = /^(?:(?:https?|all|no)_proxy|ssl_cert_(?:file|dir)|ssh_auth_sock|xdg_\w+)$/i;
 const CREDENTIALS = /^(?:AWS|GOOGLE|CLOUDSDK|GCLOUD|GCP|AZURE|ARM|TUNNEL|CLOUDFLARED?|VAULT|BAO|STEP|TELEPORT|TSH|BOUNDARY)_|^STEPPATH$/;
 const filterEnvironment = (env, passes) => Object.fromEntries(Object.entries(env).flatMap(([name, value]) => value !== undefined && passes(name) ? [[name, value]] : []));
-const safeEnvironment = (env) => filterEnvironment(env, (name) => HARMLESS.has(name));
-const environmentWithCredentials = (env) => filterEnvironment(env, (name) => HARMLESS.has(name) || NETWORK.test(name) || CREDENTIALS.test(name));
+const safeEnvironment = (env) => filterEnvironment(env, (name) => SAFE_VARIABLES.has(name));
+const environmentWithCredentials = (env) => filterEnvironment(env, (name) => SAFE_VARIABLES.has(name) || NETWORK.test(name) || CREDENTIALS.test(name));
 const MAX_REASON_LENGTH = 300;
 const runHook = async (command, hook) => {
 	hook.signal?.throwIfAborted();
@@ -38339,10 +38359,10 @@ const runHook = async (command, hook) => {
 		throw hookFailure(hook, error.message);
 	});
 	shell.stdin.end();
-	const last = logLines(shell, hook);
+	const lastLine = logLines(shell, hook);
 	const failure = await waitForCommand(shell, hook);
 	if (failure !== '')
-		throw hookFailure(hook, `${failure}${reasonSuffix(last())}`);
+		throw hookFailure(hook, `${failure}${reasonSuffix(lastLine())}`);
 };
 const hookEnvironment = (env, { member, endpoint, step, version }) => ({
 	...safeEnvironment(env),
@@ -38376,9 +38396,9 @@ const runSigner = async (command, signing) => {
 	const { request, holder: of, days, env = process.env } = signing;
 	const [name, variable] = 'member' in of ? [of.member, 'ETCD_DEPLOY_MEMBER'] : [of.client, 'ETCD_DEPLOY_CLIENT'];
 	signing.signal.throwIfAborted();
-	const about = { [variable]: name, ETCD_DEPLOY_CERTIFICATE_DAYS: String(days) };
+	const variables = { [variable]: name, ETCD_DEPLOY_CERTIFICATE_DAYS: String(days) };
 	const shell = await startLocalCommand(command, {
-		env: { ...environmentWithCredentials(env), ...about },
+		env: { ...environmentWithCredentials(env), ...variables },
 	}).catch((error) => {
 		throw signerFailure(name, error.message);
 	});
@@ -38395,8 +38415,8 @@ const runSigner = async (command, signing) => {
 		throw signerFailure(name, 'it printed more than 1 MiB');
 	if (failure === '')
 		return printed;
-	const words = (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(stderr.trim());
-	throw signerFailure(name, words === '' ? failure : `${failure}; it printed: ${words}`);
+	const errorOutput = (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(stderr.trim());
+	throw signerFailure(name, errorOutput === '' ? failure : `${failure}; it printed: ${errorOutput}`);
 };
 const signerFailure = (name, why, next) => new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
 	what: 'ca-sign-command returned no usable certificate',
@@ -40964,7 +40984,7 @@ const notRootFailure = (context, user, output) => context.sudo
 		next: 'log in as a user that has sudo, or as the real root',
 	});
 const noCommandsFailure = (context, user, { why, said }) => {
-	const quoted = (0,failure/* withoutStop */.f6)((0,src_text/* visibleLine */.P8)(said));
+	const quoted = (0,failure/* withoutPeriod */.Kx)((0,src_text/* visibleLine */.P8)(said));
 	return new failure/* Failure */.HR({
 		what: 'the login works, but runs no commands',
 		where: context.where,
@@ -41920,7 +41940,7 @@ const stripControls = (line) => line.replace(/\p{Cc}/gu, ' ');
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ promptOfProcess; },
+/* harmony export */   K: function() { return /* binding */ processPrompt; },
 /* harmony export */   v: function() { return /* binding */ askYesOrNo; }
 /* harmony export */ });
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
@@ -41937,7 +41957,7 @@ const stripControls = (line) => line.replace(/\p{Cc}/gu, ' ');
 
 
 
-const promptOfProcess = () => {
+const processPrompt = () => {
 	const { stdin, stdout, stderr, env } = process;
 	if ((0,_ci_port_js__WEBPACK_IMPORTED_MODULE_2__/* .isInCi */ ._F)(env) || !stdin.isTTY)
 		return undefined;
@@ -41957,7 +41977,7 @@ const openControllingTerminal = () => {
 		return new node_tty__WEBPACK_IMPORTED_MODULE_1__.WriteStream((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.openSync)('/dev/tty', 'w'));
 	}
 	catch {
-		// The process has none, as under setsid.
+		// The process has no controlling terminal, as under setsid.
 		return undefined;
 	}
 };
@@ -41996,7 +42016,7 @@ const pause = async (ms, signal) => {
 		await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(ms, undefined, signal ? { signal } : {});
 	}
 	catch (error) {
-		// Node's AbortError hides the reason, which is the sentence people need.
+		// Node's AbortError hides the reason, which has the message for the user.
 		signal?.throwIfAborted();
 		throw error;
 	}
@@ -42049,7 +42069,7 @@ const formatByteProgress = (bytes, total) => total === undefined || total === 0
 	: `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
 const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
 const fileTimestamp = (at) => at.toISOString().replace(/[-:]|\.\d+/g, '');
-const sumOfUnits = (text, worth) => {
+const sumOfUnits = (text, factors) => {
 	if (text === '')
 		return undefined;
 	// The sticky flag makes each part begin where the previous one ended.
@@ -42057,9 +42077,9 @@ const sumOfUnits = (text, worth) => {
 	let total = 0;
 	while (part.lastIndex < text.length) {
 		const [, number, unit = ''] = part.exec(text) ?? [];
-		if (number === undefined || !Object.hasOwn(worth, unit))
+		if (number === undefined || !Object.hasOwn(factors, unit))
 			return undefined;
-		total += Number(number) * (worth[unit] ?? 0);
+		total += Number(number) * (factors[unit] ?? 0);
 	}
 	return total;
 };
@@ -42103,9 +42123,9 @@ const formatAge = (ms) => {
 const EVERY_MS = 1000;
 const makeActivityReporter = (report, { now = () => performance.now(), everyMs = EVERY_MS } = {}) => {
 	const entries = new Map();
-	const doing = () => [...entries.values()].map(({ text }) => text).join('; ');
+	const describe = () => [...entries.values()].map(({ text }) => text).join('; ');
 	return {
-		doing,
+		describe,
 		set: (text, key = '') => {
 			const known = entries.get(key);
 			if (known)
@@ -42121,7 +42141,7 @@ const makeActivityReporter = (report, { now = () => performance.now(), everyMs =
 				if (entries.size === 0)
 					report(title, now() - began);
 				else
-					report(doing(), now() - since);
+					report(describe(), now() - since);
 			}, everyMs);
 			timer.unref();
 			try {
@@ -42188,10 +42208,10 @@ const pollUntil = async (observe, isDone, { timeoutMs, everyMs, signal, onWaitin
 	}
 };
 const pollEach = (items, isDone, pollOptions) => {
-	let left = items;
+	let remaining = items;
 	const observe = async () => {
-		const done = await Promise.all(left.map(isDone));
-		return (left = left.filter((_, index) => !done[index]));
+		const done = await Promise.all(remaining.map(isDone));
+		return (remaining = remaining.filter((_, index) => !done[index]));
 	};
 	return pollUntil(observe, ({ length }) => length === 0, pollOptions);
 };
@@ -42223,7 +42243,7 @@ const wrapperFor = async (stream, env) => {
 			.split('\n')
 			.flatMap((line) => wrapLine(line, columns, wrapAnsi));
 		// Wrapping can move a host's `::` to the start of a line, where it would be a workflow command.
-		return (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .inert */ .tJ)(lines.join('\n'));
+		return (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .escapeForLog */ .zB)(lines.join('\n'));
 	};
 };
 const VERBATIM = [
@@ -42248,9 +42268,9 @@ const wrapLine = (line, columns, breakLines) => {
 		return [line];
 	const lead = LEAD.exec(line)[0];
 	const units = joinEquations((0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .unbreakableUnits */ .cb)(line.slice(lead.length)));
-	// The library gets stand-ins, because it would break inside a unit, and normalizes Unicode in paths.
-	const standIns = units.map((unit) => unit.replace(/\s/g, '_') || '_').join(' ');
-	const rowsAfter = (indent) => breakLines(standIns, Math.max(columns - indent, MIN_TEXT_COLUMNS)).split('\n');
+	// The library gets placeholders, because it would break inside a unit, and normalizes Unicode in paths.
+	const placeholders = units.map((unit) => unit.replace(/\s/g, '_') || '_').join(' ');
+	const rowsAfter = (indent) => breakLines(placeholders, Math.max(columns - indent, MIN_TEXT_COLUMNS)).split('\n');
 	if (rowsAfter(lead.length).length === 1)
 		return [line];
 	// In a plan, the continuation of an entry without a bullet would look like the next entry.
@@ -42269,4 +42289,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -42,7 +42,7 @@ const firstUnused = (name, isUsed = isTaken) => {
 const writeNewFiles = (files, changed) => {
 	const created = [];
 	const create = (path, content, mode) => {
-		// The file is noted before it is filled, so that a full disk leaves no half of a key behind.
+		// Record the file before writing its content, so that a partial key is removed if the disk is full.
 		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, '', { flag: 'wx', mode });
 		created.push(path);
 		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, content, { flag: 'r+' });
@@ -76,7 +76,7 @@ const writeNewFiles = (files, changed) => {
 	if (changed === undefined)
 		return;
 	try {
-		// It gets its new text in one step, and a symbolic link to it stays one.
+		// Replace the file atomically. Resolving the path first preserves a symbolic link to it.
 		const path = (0,_git_js__WEBPACK_IMPORTED_MODULE_4__/* .realPath */ .Ye)(changed.path);
 		const draft = firstUnused(`${path}.new`);
 		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path), { recursive: true });
@@ -119,8 +119,8 @@ var wrap = __webpack_require__(85215);
 var init_dialog = __webpack_require__(67024);
 // EXTERNAL MODULE: ./src/init/files.ts
 var init_files = __webpack_require__(73649);
-// EXTERNAL MODULE: ./src/init/key-notes.ts
-var key_notes = __webpack_require__(61729);
+// EXTERNAL MODULE: ./src/init/key-records.ts
+var key_records = __webpack_require__(37802);
 // EXTERNAL MODULE: ./src/init/log-in.ts
 var log_in = __webpack_require__(17538);
 // EXTERNAL MODULE: external "node:fs"
@@ -160,13 +160,13 @@ const addCluster = (file, name, values, wave) => {
 	const before = (0,clusters_file/* parseClustersFile */.JG)(file.path, file.text);
 	const text = withEntry(file.text, name, { wave, ...entry });
 	const after = (0,clusters_file/* parseClustersFile */.JG)(file.path, text);
-	// A file without clusters has a problem that the new one fixes.
+	// Problems that disappear are ignored: a file without clusters is invalid until the first one is added.
 	if (after.problems.length > 0 && before.problems.length > 0)
 		throw (0,table/* inputFailure */.vQ)(before.problems);
 	const cluster = after.clusters.at(-1);
 	const isSame = after.problems.length === 0 &&
-		(0,external_node_util_.isDeepStrictEqual)(after.clusters.slice(0, -1).map(meaningOf), before.clusters.map(meaningOf)) &&
-		Object.entries(values).every(([key, value]) => cluster && meaningOf(cluster).texts[key] === value);
+		(0,external_node_util_.isDeepStrictEqual)(after.clusters.slice(0, -1).map(comparable), before.clusters.map(comparable)) &&
+		Object.entries(values).every(([key, value]) => cluster && comparable(cluster).texts[key] === value);
 	if (cluster?.name === name && isSame)
 		return { text, cluster };
 	throw new src_failure/* Failure */.HR({
@@ -175,7 +175,7 @@ const addCluster = (file, name, values, wave) => {
 		next: 'write another file with --config, and copy the cluster from there',
 	});
 };
-const meaningOf = ({ name, wave, values }) => ({
+const comparable = ({ name, wave, values }) => ({
 	name,
 	wave,
 	texts: Object.fromEntries([...values].map(([key, { text }]) => [key, text])),
@@ -187,9 +187,9 @@ const withEntry = (text, name, entry) => {
 	const index = pairs.findIndex(({ key }) => isScalar(key) && key.value === 'clusters');
 	const clusters = pairs[index]?.value;
 	if (isMap(clusters) && clusters.flow)
-		return intoFlow(text, clusters, { [name]: entry });
+		return insertIntoFlowMap(text, clusters, { [name]: entry });
 	if (isMap(top) && top.flow)
-		return intoFlow(text, top, { clusters: { [name]: entry } });
+		return insertIntoFlowMap(text, top, { clusters: { [name]: entry } });
 	const lineStart = (offset) => text.slice(0, offset).lastIndexOf('\n') + 1;
 	const columnOf = ({ range: [start] }) => text.slice(lineStart(start), start).replace('\uFEFF', '').length;
 	const margin = pairs[0] ? columnOf(pairs[0].key) : 0;
@@ -197,7 +197,7 @@ const withEntry = (text, name, entry) => {
 	const indent = first ? columnOf(first.key) - margin : 2;
 	const next = index < 0 ? undefined : pairs[index + 1];
 	const limit = next ? lineStart(next.key.range[0]) : (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length);
-	const head = index < 0 ? text.slice(0, limit) : withoutLastRemarks(text.slice(0, limit), margin + indent);
+	const head = index < 0 ? text.slice(0, limit) : withoutTrailingComments(text.slice(0, limit), margin + indent);
 	const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
 	const lines = stringify({ clusters: { [name]: entry } }, { indent, lineWidth: 0, singleQuote: true })
 		.split('\n')
@@ -206,15 +206,15 @@ const withEntry = (text, name, entry) => {
 	const gap = /^\uFEFF?$/.test(head) || head.endsWith('\n') ? '' : lineEnd;
 	return `${head}${gap}${lines.join('')}${text.slice(head.length)}`;
 };
-const withoutLastRemarks = (text, column) => {
+const withoutTrailingComments = (text, column) => {
 	const lines = text.split(/(?<=\n)/);
 	const last = lines.findLastIndex((line) => {
-		const words = line.trimStart();
-		return words !== '' && !(words.startsWith('#') && line.length - words.length <= column);
+		const content = line.trimStart();
+		return content !== '' && !(content.startsWith('#') && line.length - content.length <= column);
 	});
 	return lines.slice(0, last + 1).join('');
 };
-const intoFlow = (text, map, addition) => {
+const insertIntoFlowMap = (text, map, addition) => {
 	const last = map.items.at(-1);
 	const at = last ? (last.value ?? last.key).range[1] : map.range[0] + 1;
 	return `${text.slice(0, at)}${last ? ', ' : ''}${JSON.stringify(addition).slice(1, -1)}${text.slice(at)}`;
@@ -261,7 +261,7 @@ const workflowPaths = (deploy) => {
 	const beside = (purpose) => (0,external_node_path_.format)({ dir, name: `${name}-${purpose}`, ext });
 	return { deploy, plan: beside('plan'), health: beside('health'), backup: beside('backup') };
 };
-const hasMirrorLogin = (inputs) => (0,mirror/* holdsMirrorLogin */.JT)('download-base-url', inputs['download-base-url'] ?? '');
+const hasMirrorLogin = (inputs) => (0,mirror/* containsMirrorLogin */.We)('download-base-url', inputs['download-base-url'] ?? '');
 const secretInputs = (inputs, job) => [
 	'ssh-private-key',
 	...(job === 'changes' && inputs['ca-cert'] && !inputs['ca-sign-command'] ? ['ca-key'] : []),
@@ -271,12 +271,12 @@ const secretInputs = (inputs, job) => [
 	...(hasMirrorLogin(inputs) ? ['download-base-url'] : []),
 ];
 const toYaml = (value, collectionStyle = 'flow') => (0,yaml/* yaml */.o)().stringify(value, { lineWidth: 0, singleQuote: true, flowCollectionPadding: false, collectionStyle });
-const inline = (value) => toYaml(value).trimEnd();
+const inlineYaml = (value) => toYaml(value).trimEnd();
 const indented = (texts) => texts.map((text) => text.replace(/^/gm, '  '));
 const environmentLines = ({ environment, server }, { id }) => {
 	if (server === 'gitea')
 		return [];
-	const name = inline(id === 'deploy' ? environment : readOnlyEnvironment(environment));
+	const name = inlineYaml(id === 'deploy' ? environment : readOnlyEnvironment(environment));
 	// A server that does not know `deployment` rejects the whole workflow.
 	return id === 'deploy' || server !== 'github.com'
 		? [`environment: ${name}`]
@@ -291,7 +291,7 @@ const renderJob = (settings, all, spec) => {
 		cluster,
 		...spec.inputs,
 		// Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
-		...Object.fromEntries(clusters_file/* RUN_BESIDE_SECRETS */.$C.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
+		...Object.fromEntries(clusters_file/* COMMAND_INPUTS */.GP.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
 		...Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${secretName(settings, name)} }}`])),
 	};
 	const inputLines = toYaml(inputs, 'block')
@@ -315,7 +315,7 @@ const renderJob = (settings, all, spec) => {
 	const body = [
 		`name: ${spec.name ?? id}`,
 		...lines,
-		`runs-on: ${inline(runsOn.includes(',') ? runsOn.split(/, */) : runsOn)}`,
+		`runs-on: ${inlineYaml(runsOn.includes(',') ? runsOn.split(/, */) : runsOn)}`,
 		`timeout-minutes: ${minutes}`,
 		...environmentLines(settings, spec),
 		'permissions:',
@@ -344,10 +344,10 @@ const clusterPaths = (settings) => [
 	fromRoot(settings, settings.configPath),
 	fromRoot(settings, (0,external_node_path_.join)(settings.configPath, '..', settings.cluster)),
 ];
-const branchFilter = ({ branches }) => `  branches: ${inline(branches)}`;
+const branchFilter = ({ branches }) => `  branches: ${inlineYaml(branches)}`;
 const pathFilter = (settings) => {
 	const [file, directory] = clusterPaths(settings);
-	return `  paths: ${inline([file, `${directory}/**`])}`;
+	return `  paths: ${inlineYaml([file, `${directory}/**`])}`;
 };
 const ON_PULL_REQUEST = 'pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code';
 const mergeTrigger = ({ server }) => server === 'gitea'
@@ -411,7 +411,7 @@ const deployWorkflow = (settings) => {
 const planWorkflow = (settings) => {
 	// A required check must report on every pull request, and have a name that no other job has.
 	const isRequired = settings.ci === 'github-review';
-	const isDue = isRequired
+	const shouldRun = isRequired
 		? "(steps.merge.outputs.changed || steps.merge.outcome == 'failure')"
 		: "steps.merge.outcome != 'skipped'";
 	return {
@@ -437,7 +437,7 @@ const planWorkflow = (settings) => {
 				permissions: ['pull-requests: write # to post the plan'],
 				checkout: [LATEST_COMMIT, "fetch-depth: 0 # includes the pull request's branch"],
 				before: [isRequired ? mergeAndCompareStep(clusterPaths(settings)) : MERGE_STEP],
-				condition: `\${{ !cancelled() && ${isDue} }} # a conflict must withdraw the old plan`,
+				condition: `\${{ !cancelled() && ${shouldRun} }} # a conflict must withdraw the old plan`,
 				inputs: {
 					config: external_node_path_.posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
 					...(isRequired && { 'expect-plan': 'pull-request' }),
@@ -451,7 +451,7 @@ const planWorkflow = (settings) => {
 const SCHEDULES = {
 	health: {
 		about: 'Checks the cluster and the age of its backups every 15 minutes.',
-		// GitHub drops the most runs at the start of an hour.
+		// GitHub most often drops scheduled runs at the start of an hour.
 		cron: '7,22,37,52 * * * *',
 		minutes: 10,
 	},
@@ -524,17 +524,17 @@ const workflowFiles = (request, inputs) => {
 
 
 
-const usualConfigPath = (folder, root) => {
-	const path = (0,external_node_path_.join)(folder, clusters_file/* CLUSTERS_FILE */.ZW);
-	return folder === root || (0,external_node_fs_.existsSync)(path) ? path : usualConfigPath((0,external_node_path_.dirname)(folder), root);
+const defaultConfigPath = (directory, root) => {
+	const path = (0,external_node_path_.join)(directory, clusters_file/* CLUSTERS_FILE */.ZW);
+	return directory === root || (0,external_node_fs_.existsSync)(path) ? path : defaultConfigPath((0,external_node_path_.dirname)(directory), root);
 };
 const ORIGIN = 'refs/remotes/origin/';
 const readRemotes = async (root, print) => {
 	const usual = ['main', 'master'];
-	const urls = (0,git/* repositoryRoot */.Hn)(root) === undefined ? '' : await (0,git/* askGit */.gG)(root, 'remote', '--verbose');
+	const urls = (0,git/* repositoryRoot */.Hn)(root) === undefined ? '' : await (0,git/* queryGit */.x6)(root, 'remote', '--verbose');
 	if (urls === undefined)
 		print(`Warning: git cannot read ${root}, so init assumes that its default branch is main or master`);
-	const head = urls === undefined ? '' : await (0,git/* askGit */.gG)(root, 'symbolic-ref', `${ORIGIN}HEAD`);
+	const head = urls === undefined ? '' : await (0,git/* queryGit */.x6)(root, 'symbolic-ref', `${ORIGIN}HEAD`);
 	return {
 		branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usual,
 		host: !urls ? 'none' : /\bgithub\.com[:/]/i.test(urls) ? 'github.com' : 'other',
@@ -545,7 +545,7 @@ const readConfig = (path) => {
 		return { path, text: '', encoding: 'utf8' };
 	let bytes;
 	try {
-		// This refuses what is too large, or no text.
+		// Throws for a file that is too large or binary.
 		(0,inputs_source/* readTextFile */.Gu)(path);
 		bytes = (0,external_node_fs_.readFileSync)(path);
 	}
@@ -585,7 +585,7 @@ const inheritedInputs = (path, name, env) => {
 	const { cluster } = addCluster(readConfig(path), name, { hosts: '' });
 	const source = (0,inputs_source/* collectInputTexts */.DD)({
 		env: { HOME: env['HOME'] },
-		commandLine: { flags: new Map(), faults: [] },
+		commandLine: { flags: new Map(), errors: [] },
 		plugin: false,
 		readFile: inputs_source/* readTextFile */.Gu,
 		file: { path, clusters: [cluster], problems: [] },
@@ -604,7 +604,7 @@ const splitUses = (uses) => {
 	const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? [];
 	return { server, repository, ref };
 };
-const schemaAddress = ({ uses, root, configPath }) => {
+const schemaUrl = ({ uses, root, configPath }) => {
 	const schema = 'docs/clusters.schema.json';
 	if (uses.startsWith('./'))
 		return (0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), (0,external_node_path_.join)(root, uses, schema));
@@ -613,7 +613,7 @@ const schemaAddress = ({ uses, root, configPath }) => {
 		? `${server}${repository}/raw/${ref}/${schema}`
 		: `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`;
 };
-const pageAddress = ({ uses }, page) => {
+const manualPageUrl = ({ uses }, page) => {
 	if (uses.startsWith('./'))
 		return (0,external_node_path_.join)(uses, 'docs', page);
 	const { server, repository, ref } = splitUses(uses);
@@ -621,31 +621,31 @@ const pageAddress = ({ uses }, page) => {
 		? `${server}${repository}/src/${ref}/docs/${page}`
 		: `https://github.com/${repository}/blob/${ref}/docs/${page}`;
 };
-const describeInRepository = (request, inputs) => {
+const repositoryFiles = (request, inputs) => {
 	const { cluster, configPath, inherited, cwd } = request;
-	const folder = (0,external_node_path_.dirname)(configPath);
+	const directory = (0,external_node_path_.dirname)(configPath);
 	const files = [];
 	const values = {};
 	for (const name of new Set(['hosts', 'version', ...clusters_file/* FILE_KEYS */.AH])) {
 		const given = inputs[name]?.trim();
-		const text = given && (0,mirror/* holdsMirrorLogin */.JT)(name, given) ? (0,release/* publicUrl */.x6)((0,parse/* parseHttpUrl */.f$)(given)?.href ?? '') : given;
-		// A certificate for the person's own key is of no use to anybody else.
-		if (text === undefined || name === 'ssh-certificate' || clusters_file/* RUN_BESIDE_SECRETS */.$C.includes(name))
+		const text = given && (0,mirror/* containsMirrorLogin */.We)(name, given) ? (0,release/* publicUrl */.x6)((0,parse/* parseHttpUrl */.f$)(given)?.href ?? '') : given;
+		// A certificate for the user's personal key is of no use to anybody else.
+		if (text === undefined || name === 'ssh-certificate' || clusters_file/* COMMAND_INPUTS */.GP.includes(name))
 			continue;
 		if (text === (inherited[name] ?? table/* DEFAULTS */.zY.get(name)))
 			continue;
 		const file = text && PUBLIC_FILES[name];
 		if (file)
-			files.push({ path: (0,external_node_path_.join)(folder, cluster, file), text: `${text}\n`, isPrivate: false });
+			files.push({ path: (0,external_node_path_.join)(directory, cluster, file), text: `${text}\n`, isPrivate: false });
 		const isRelative = text !== '' && (0,table/* specOf */.rI)(name).type === 'local-path' && !(0,external_node_path_.isAbsolute)(text);
 		values[name] = file
 			? `@${cluster}/${file}`
 			: isRelative
-				? (0,external_node_path_.relative)(folder, (0,external_node_path_.resolve)(cwd, text)) || '.'
+				? (0,external_node_path_.relative)(directory, (0,external_node_path_.resolve)(cwd, text)) || '.'
 				: text;
 	}
 	const old = readConfig(configPath);
-	const text = old.text || `# yaml-language-server: $schema=${schemaAddress(request)}\n`;
+	const text = old.text || `# yaml-language-server: $schema=${schemaUrl(request)}\n`;
 	return { config: { ...old, text: addCluster({ ...old, text }, cluster, values, request.wave).text }, files };
 };
 
@@ -676,7 +676,7 @@ var hosts_text = __webpack_require__(98102);
 
 
 
-const hostsOfAnswer = (answer, inputs, resolvePath) => {
+const parseHostsAnswer = (answer, inputs, resolvePath) => {
 	const part = answer.startsWith('@') ? readHostsFile(resolvePath(answer.slice(1))) : { text: answer };
 	const hosts = (0,hosts_text/* hostsAsList */.G)([part], { label: 'hosts', given: (0,inputs_source/* inputReaderFor */.$k)(inputs), readFile: inputs_source/* readTextFile */.Gu });
 	if (hosts.problems.length > 0)
@@ -755,13 +755,13 @@ const askJobSettings = async ({ flags }, { cluster, root, remotes, others }, dia
 	const givenCi = flags.get('ci')?.at(-1);
 	const isKnownGitea = detectServer(root, flags.get('uses')?.at(-1) ?? '', remotes) === 'gitea';
 	let ci = await askCi(givenCi, dialog, isKnownGitea ? ON_GITEA : ON_GITHUB);
-	const askFor = (flag, text, pattern, form) => (0,init_dialog/* askQuestion */.e$)(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
+	const askFor = (flag, text, pattern, expected) => (0,init_dialog/* askQuestion */.e$)(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
 		text,
 		given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
 		suggested: command_line_arguments/* INIT_FLAGS */.jQ[flag].default,
 		check: (answer) => {
 			if (!pattern.test(answer))
-				throw new src_failure/* Failure */.HR({ what: `${flag} must be ${form}` });
+				throw new src_failure/* Failure */.HR({ what: `${flag} must be ${expected}` });
 		},
 	});
 	const uses = await askFor('uses', 'Repository and version of this action', /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/, 'OWNER/REPO@REF');
@@ -836,8 +836,8 @@ const askWave = async ({ flags }, others, dialog) => {
 
 
 const parseInputs = (texts, env) => (0,read/* readInputs */.Ko)((name) => (texts[name] ?? table/* DEFAULTS */.zY.get(name) ?? '').trim(), env, new Date(), {
-	secrets: table/* BY_VARIABLE */.Jm,
-	// The login finds its own keys, so a passphrase or a certificate needs no `ssh-private-key`.
+	secrets: table/* GENERIC_WORDING */.h8,
+	// `init` finds its own SSH keys, so a passphrase or a certificate needs no `ssh-private-key`.
 	keyring: () => undefined,
 });
 const parseForSurvey = (texts, env) => parseInputs({
@@ -847,64 +847,66 @@ const parseForSurvey = (texts, env) => parseInputs({
 	'client-certificates': '',
 	'ca-key': texts['ca-cert'] ? (texts['ca-key'] ?? '') : '',
 }, env);
-const readInitRequest = async (commandLine, around) => {
-	const { dialog, env, cwd } = around;
-	const { cluster: name, config, ...flagged } = readGivenInputs(commandLine, around);
-	if (dialog.prompt === undefined && !flagged.hosts)
+const readInitRequest = async (commandLine, environment) => {
+	const { dialog, env, cwd } = environment;
+	const { cluster: name, config, ...flagInputs } = readGivenInputs(commandLine, environment);
+	if (dialog.prompt === undefined && !flagInputs.hosts)
 		throw new src_failure/* Failure */.HR({
 			what: 'init cannot ask questions without a terminal',
 			next: 'add --hosts ADDRESS,ADDRESS,ADDRESS',
 		});
-	const place = await askCluster(commandLine, { name, config }, around);
-	const { inherited } = place;
-	const hosts = await askHosts(flagged.hosts, { ...inherited, ...flagged }, around);
-	const usual = (await around.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...inherited, ...flagged, hosts })))?.stops.at(-1);
+	const location = await askCluster(commandLine, { name, config }, environment);
+	const { inherited } = location;
+	const hosts = await askHosts(flagInputs.hosts, { ...inherited, ...flagInputs }, environment);
+	const lastHost = (await environment.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...inherited, ...flagInputs, hosts })))?.hops.at(-1);
 	const user = await (0,init_dialog/* askQuestion */.e$)(dialog, {
 		text: 'SSH user (root, or one with sudo)',
-		given: flagged['ssh-user'],
-		suggested: inherited['ssh-user'] ?? usual?.target.user ?? (0,table/* defaultOf */.HA)('ssh-user'),
+		given: flagInputs['ssh-user'],
+		suggested: inherited['ssh-user'] ?? lastHost?.target.user ?? (0,table/* defaultOf */.HA)('ssh-user'),
 		check: (answer) => {
 			const parsed = (0,parse_host/* parseLoginName */.O5)(answer);
 			if (!parsed.ok)
-				throw faultsFailure('ssh-user', parsed.faults);
+				throw parseFailure('ssh-user', parsed.errors);
 		},
 	});
-	const keyFile = flagged['ssh-private-key'] || !dialog.prompt ? undefined : await askKeyFile(around, usual?.identityFiles);
-	const typed = { ...flagged, hosts, 'ssh-user': user };
+	const keyFile = flagInputs['ssh-private-key'] || !dialog.prompt
+		? undefined
+		: await askKeyFile(environment, lastHost?.identityFiles);
+	const answered = { ...flagInputs, hosts, 'ssh-user': user };
 	// The host keys in `defaults` must not replace those of ~/.ssh/known_hosts.
-	const read = (0,inputs_source/* inputReaderFor */.$k)({ ...inherited, 'ssh-known-hosts': '', ...typed });
-	const login = await around.findLogin?.(read, keyFile, { ...around, prompt: dialog.prompt });
+	const read = (0,inputs_source/* inputReaderFor */.$k)({ ...inherited, 'ssh-known-hosts': '', ...answered });
+	const login = await environment.findLogin?.(read, keyFile, { ...environment, prompt: dialog.prompt });
 	for (const warning of login?.warnings ?? [])
 		dialog.print(`Warning: ${warning}`);
-	// A runner has no ~/.ssh/config, so the file must have the route.
+	// A runner has no ~/.ssh/config, so the route must be written to the cluster file.
 	const routed = ['hosts', 'ssh-jump', 'ssh-proxy-command'].filter((name) => login?.texts[name]);
 	if (routed.length > 0)
 		dialog.print(`${routed.join(' and ')}: as in ~/.ssh/config.`);
-	const given = { ...typed, ...login?.texts };
-	(0,secrets/* secretTexts */.V)((name) => given[name] ?? '').forEach(around.keepSecret);
-	const [first] = parseForSurvey(forLogin(given, inherited), env).desired.members;
-	const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
+	const given = { ...answered, ...login?.texts };
+	(0,secrets/* secretTexts */.V)((name) => given[name] ?? '').forEach(environment.keepSecret);
+	const [first] = parseForSurvey(withInheritedLogin(given, inherited), env).desired.members;
+	const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
 		? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
 		: []);
-	const others = existingClusters(place.configPath);
+	const others = existingClusters(location.configPath);
 	const wave = await askWave(commandLine, others, dialog);
-	const remotes = await readRemotes(place.root, dialog.print);
-	const jobs = await askJobSettings(commandLine, { ...place, remotes, others }, dialog);
+	const remotes = await readRemotes(location.root, dialog.print);
+	const jobs = await askJobSettings(commandLine, { ...location, remotes, others }, dialog);
 	return {
 		given,
 		login,
-		inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
-		...place,
+		inputFiles: { ...Object.fromEntries(flagFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
+		...location,
 		home: (0,tilde/* expandTilde */.X)('~', env),
 		branches: remotes.branches,
 		wave,
 		...jobs,
-		...(await askPaths(commandLine, { ...place, ...jobs, address: first?.address ?? '' }, around)),
+		...(await askPaths(commandLine, { ...location, ...jobs, address: first?.address ?? '' }, environment)),
 	};
 };
-const askHosts = async (given, inputs, around) => {
-	const convert = (answer) => hostsOfAnswer(answer, inputs, (path) => absolutePath(path, around));
-	const answer = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
+const askHosts = async (given, inputs, environment) => {
+	const convert = (answer) => parseHostsAnswer(answer, inputs, (path) => absolutePath(path, environment));
+	const answer = await (0,init_dialog/* askQuestion */.e$)(environment.dialog, {
 		text: 'Addresses of the hosts, with commas, or @INVENTORY',
 		kind: 'list',
 		given,
@@ -913,44 +915,44 @@ const askHosts = async (given, inputs, around) => {
 	});
 	const { text, warnings } = convert(answer);
 	for (const warning of warnings)
-		around.dialog.print(`Warning: ${warning}`);
+		environment.dialog.print(`Warning: ${warning}`);
 	return text;
 };
-const forLogin = (given, inherited) => ({
+const withInheritedLogin = (given, inherited) => ({
 	...Object.fromEntries(Object.entries(inherited).filter(([name]) => /^(?:ssh-|etcd-user$|client-cert$)/.test(name))),
 	...given,
 	'ssh-known-hosts': [inherited['ssh-known-hosts'], given['ssh-known-hosts']].filter(Boolean).join('\n'),
 });
-const askCluster = async ({ flags }, given, around) => {
-	const cwd = (0,git/* realPath */.Ye)(around.cwd);
+const askCluster = async ({ flags }, given, environment) => {
+	const cwd = (0,git/* realPath */.Ye)(environment.cwd);
 	const root = (0,git/* repositoryRoot */.Hn)(cwd) ?? cwd;
-	const configPath = given.config ? (0,external_node_path_.resolve)(cwd, given.config) : usualConfigPath(cwd, root);
+	const configPath = given.config ? (0,external_node_path_.resolve)(cwd, given.config) : defaultConfigPath(cwd, root);
 	if ((0,external_node_path_.relative)(root, configPath).startsWith('..'))
 		throw new src_failure/* Failure */.HR({
 			what: `${configPath} is outside the repository ${root}, so no workflow could read it`,
 			next: 'choose a file inside it (--config)',
 		});
 	const others = clusterNamesIn(configPath);
-	const ofEnvironment = /^etcd-(\w[\w.-]*)$/.exec(flags.get('environment')?.at(-1) ?? '')?.[1];
-	const cluster = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
+	const nameInEnvironment = /^etcd-(\w[\w.-]*)$/.exec(flags.get('environment')?.at(-1) ?? '')?.[1];
+	const cluster = await (0,init_dialog/* askQuestion */.e$)(environment.dialog, {
 		text: 'Name of the cluster, such as production',
 		given: given.name,
-		suggested: (0,init_files/* firstUnused */.Nr)(ofEnvironment ?? 'main', (name) => others.some((one) => one.toLowerCase() === name.toLowerCase())),
+		suggested: (0,init_files/* firstUnused */.Nr)(nameInEnvironment ?? 'main', (name) => others.some((one) => one.toLowerCase() === name.toLowerCase())),
 		check: (name) => checkNewName(name, others),
 	});
-	const inherited = inheritedInputs(configPath, cluster, around.env);
+	const inherited = inheritedInputs(configPath, cluster, environment.env);
 	return { cluster, inherited, cwd, root, configPath };
 };
 const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
 	const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(command_line_arguments/* INIT_FLAGS */.jQ, name)));
 	const source = (0,inputs_source/* collectInputTexts */.DD)({
 		env,
-		commandLine: { flags, faults: commandLine.faults },
+		commandLine: { flags, errors: commandLine.errors },
 		plugin: false,
 		readFile: inputs_source/* readTextFile */.Gu,
 	});
 	(0,secrets/* secretTexts */.V)(source.read).forEach(keepSecret);
-	const isChanged = (name) => (source.read(name) || (table/* DEFAULT_PLACES */.zu[name] ?? '')) !== (0,table/* defaultOf */.HA)(name);
+	const isChanged = (name) => (source.read(name) || (table/* NEW_CLUSTER_DEFAULTS */.vI[name] ?? '')) !== (0,table/* defaultOf */.HA)(name);
 	const unusable = [
 		['--json', commandLine.json, 'it makes no report'],
 		['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
@@ -972,33 +974,33 @@ const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
 	for (const warning of source.warnings)
 		dialog.print(`Warning: ${warning}`);
 	const names = table/* INPUT_NAMES */.Qh.filter((name) => flags.has(name) || name in source.variables || isChanged(name));
-	const isForOneRun = (name) => !(0,clusters_file/* isFileKey */.eF)(name) && !table/* HIDDEN_INPUTS */.pv.has(name) && !['operation', 'cluster', 'config'].includes(name);
+	const isForOneRun = (name) => !(0,clusters_file/* isFileKey */.eF)(name) && !table/* MASKED_INPUTS */.wx.has(name) && !['operation', 'cluster', 'config'].includes(name);
 	for (const name of names.filter(isForOneRun))
 		dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`);
 	return Object.fromEntries(names.map((name) => [name, source.read(name)]));
 };
-const faultsFailure = (input, faults) => new src_failure/* Failure */.HR({
-	what: faults
-		.map((fault) => (0,table/* renderProblem */.yM)({
-		...fault,
+const parseFailure = (input, errors) => new src_failure/* Failure */.HR({
+	what: errors
+		.map((error) => (0,table/* renderProblem */.yM)({
+		...error,
 		input,
-		value: fault.secret || (0,looks_secret/* looksSecret */.n0)(fault.value) ? table/* SECRET */.bB : fault.value,
+		value: error.secret || (0,looks_secret/* looksSecret */.n0)(error.value) ? table/* SECRET */.bB : error.value,
 	}))
 		.join('\n  '),
 });
 const checkHostsAnswer = (text) => {
-	const { values, faults } = (0,list/* parseList */.E1)(text, parse_host/* parseHostLine */.O2);
-	if (faults.length > 0)
-		throw faultsFailure('hosts', faults);
+	const { values, errors } = (0,list/* parseList */.E1)(text, parse_host/* parseHostLine */.O2);
+	if (errors.length > 0)
+		throw parseFailure('hosts', errors);
 	if (values.length === 0)
 		throw new src_failure/* Failure */.HR({ what: 'hosts is empty (example: 192.168.1.1, 192.168.1.2, 192.168.1.3)' });
-	// The file that init writes would no longer show them.
+	// An empty item is an error here, because the file that `init` writes would hide it from later runs.
 	const empty = (0,empty_items/* describeEmptyItems */.nQ)('hosts', text);
 	if (empty !== undefined)
 		throw new src_failure/* Failure */.HR({ what: `hosts is incomplete: ${empty}`, next: empty_items/* EMPTY_ITEM_ADVICE */.B2 });
-	const twice = values.find(({ address }, index) => values.findIndex((one) => one.address === address) < index);
-	if (twice)
-		throw new src_failure/* Failure */.HR({ what: `${twice.address} is listed more than once` });
+	const duplicate = values.find(({ address }, index) => values.findIndex((one) => one.address === address) < index);
+	if (duplicate)
+		throw new src_failure/* Failure */.HR({ what: `${duplicate.address} is listed more than once` });
 	if (values.some(({ leaves }) => leaves))
 		throw new src_failure/* Failure */.HR({
 			what: 'init describes a cluster as it is',
@@ -1008,19 +1010,22 @@ const checkHostsAnswer = (text) => {
 const absolutePath = (path, { env, cwd }) => (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env));
 const AGENT = 'agent';
 const NO_KEY = 'none';
-const askKeyFile = async (around, named = []) => {
-	const hasAgent = Boolean(around.env['SSH_AUTH_SOCK']);
+const askKeyFile = async (environment, identityFiles = []) => {
+	const hasAgent = Boolean(environment.env['SSH_AUTH_SOCK']);
 	const isPath = (answer) => answer !== NO_KEY && !(hasAgent && answer === AGENT);
-	const usual = [...named, ...['ed25519', 'ecdsa', 'rsa'].map((type) => `~/.ssh/id_${type}`)].find((path) => (0,external_node_fs_.existsSync)(absolutePath(path, around)));
-	const answer = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
+	const firstExisting = [
+		...identityFiles,
+		...['ed25519', 'ecdsa', 'rsa'].map((type) => `~/.ssh/id_${type}`),
+	].find((path) => (0,external_node_fs_.existsSync)(absolutePath(path, environment)));
+	const answer = await (0,init_dialog/* askQuestion */.e$)(environment.dialog, {
 		text: 'File of the private key that you log in with, or none',
-		suggested: hasAgent ? AGENT : (usual ?? ''),
+		suggested: hasAgent ? AGENT : (firstExisting ?? ''),
 		check: (path) => {
 			if (isPath(path))
-				checkKeyFile(absolutePath(path, around));
+				checkKeyFile(absolutePath(path, environment));
 		},
 	});
-	return isPath(answer) ? absolutePath(answer, around) : undefined;
+	return isPath(answer) ? absolutePath(answer, environment) : undefined;
 };
 const checkKeyFile = (path) => {
 	let text;
@@ -1039,20 +1044,20 @@ const checkKeyFile = (path) => {
 	if (!key.ok && key.kind !== 'needs-passphrase')
 		throw new src_failure/* Failure */.HR({ what: 'cannot use that file', why: key.problem });
 };
-const askPaths = async ({ flags }, { root, cluster, ci, server, address, }, around) => {
-	const { dialog, cwd, env } = around;
+const askPaths = async ({ flags }, { root, cluster, ci, server, address, }, environment) => {
+	const { dialog, cwd, env } = environment;
 	const directory = workflowDirectory({ root, server });
-	const usual = (0,external_node_path_.join)(root, directory, `etcd-${cluster}.yml`);
+	const defaultPath = (0,external_node_path_.join)(root, directory, `etcd-${cluster}.yml`);
 	// The server runs only YAML files in that directory, so a bare name means a file there.
-	const workflowAt = (path) => /^[\w-]+$/.test(path) ? (0,external_node_path_.join)((0,external_node_path_.dirname)(usual), `${path}.yml`) : absolutePath(path, around);
-	const inTheWay = (path) => ci === 'none' ? undefined : Object.values(workflowPaths(workflowAt(path))).find(init_files/* isTaken */.Ck);
-	const suggested = (0,external_node_path_.relative)((0,git/* realPath */.Ye)(cwd), usual);
+	const workflowAt = (path) => /^[\w-]+$/.test(path) ? (0,external_node_path_.join)((0,external_node_path_.dirname)(defaultPath), `${path}.yml`) : absolutePath(path, environment);
+	const findTakenPath = (path) => ci === 'none' ? undefined : Object.values(workflowPaths(workflowAt(path))).find(init_files/* isTaken */.Ck);
+	const suggested = (0,external_node_path_.relative)((0,git/* realPath */.Ye)(cwd), defaultPath);
 	const workflow = await (0,init_dialog/* askQuestion */.e$)(dialog, {
-		text: `${(0,external_node_path_.basename)(inTheWay(usual) ?? usual)} exists. Another name for the workflow that deploys`,
-		given: flags.get('workflow')?.at(-1) ?? (inTheWay(usual) ? undefined : suggested),
+		text: `${(0,external_node_path_.basename)(findTakenPath(defaultPath) ?? defaultPath)} exists. Another name for the workflow that deploys`,
+		given: flags.get('workflow')?.at(-1) ?? (findTakenPath(defaultPath) ? undefined : suggested),
 		suggested,
 		check: (path) => {
-			const taken = inTheWay(path);
+			const taken = findTakenPath(path);
 			if (taken)
 				throw new src_failure/* Failure */.HR({
 					what: `${taken} exists, and init does not overwrite files`,
@@ -1061,24 +1066,24 @@ const askPaths = async ({ flags }, { root, cluster, ci, server, address, }, arou
 		},
 	});
 	const workflowPath = workflowAt(workflow);
-	if (ci !== 'none' && (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)) !== (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(usual)))
+	if (ci !== 'none' && (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)) !== (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(defaultPath)))
 		dialog.print(`Warning: the server looks for this repository's workflows only in ${directory}`);
-	const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', around);
+	const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', environment);
 	const keys = await (0,init_dialog/* askQuestion */.e$)(dialog, {
 		text: 'Directory for keys, outside the repository',
 		given: flags.get('keys-dir')?.at(-1),
 		suggested: (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(configDir, 'etcd-deploy', address)),
-		check: (path) => checkKeysDir(absolutePath(path, around), workflowPath),
+		check: (path) => checkKeysDir(absolutePath(path, environment), workflowPath),
 	});
-	return { workflowPath, keysDir: absolutePath(keys, around) };
+	return { workflowPath, keysDir: absolutePath(keys, environment) };
 };
-const checkKeysDir = (folder, workflowPath) => {
+const checkKeysDir = (directory, workflowPath) => {
 	const project = /^(.+)\/\.\w+\/workflows$/.exec((0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)))?.[1];
-	const root = (0,git/* repositoryRoot */.Hn)(folder) ?? project;
-	if (root === undefined || !(0,paths/* isWithin */.UO)((0,git/* realPath */.Ye)(folder), root))
+	const root = (0,git/* repositoryRoot */.Hn)(directory) ?? project;
+	if (root === undefined || !(0,paths/* isWithin */.UO)((0,git/* realPath */.Ye)(directory), root))
 		return;
 	throw new src_failure/* Failure */.HR({
-		what: `${folder} is inside the repository ${root}, where keys could be committed`,
+		what: `${directory} is inside the repository ${root}, where keys could be committed`,
 		next: 'choose a directory outside it (--keys-dir)',
 	});
 };
@@ -1112,11 +1117,11 @@ const createSshKey = (type, comment) => {
 const keyFiles = ({ keysDir, given }, { inputs, isNewCluster }, keyType) => {
 	const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined;
 	return Object.entries({
-		[key_notes/* KEY_FILE_NAMES */._Q['ssh-known-hosts']]: inputs['ssh-known-hosts'],
-		[key_notes/* KEY_FILE_NAMES */._Q['ca-cert']]: inputs['ca-cert'],
-		[key_notes/* KEY_FILE_NAMES */._Q['ca-key']]: given['ca-key'] ? undefined : inputs['ca-key'],
-		[key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']]: sshKey?.privateKey,
-		[`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`]: sshKey?.publicKey,
+		[key_records/* KEY_FILE_NAMES */._Q['ssh-known-hosts']]: inputs['ssh-known-hosts'],
+		[key_records/* KEY_FILE_NAMES */._Q['ca-cert']]: inputs['ca-cert'],
+		[key_records/* KEY_FILE_NAMES */._Q['ca-key']]: given['ca-key'] ? undefined : inputs['ca-key'],
+		[key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']]: sshKey?.privateKey,
+		[`${key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`]: sshKey?.publicKey,
 	}).flatMap(([name, text]) => text ? [{ path: (0,external_node_path_.join)(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : []);
 };
 const KEYS_EXPOSED = 'Anyone who can push a branch can read the SSH key and the CA key.';
@@ -1132,7 +1137,7 @@ const pathsToCommit = (request, publicFiles) => {
 };
 const ignoredFilesWarning = async ({ cwd }, files) => {
 	const paths = files.map(({ path }) => (0,external_node_path_.relative)(cwd, path));
-	const ignored = await (0,git/* askGit */.gG)(cwd, '-c', 'core.quotePath=false', 'check-ignore', '--', ...paths);
+	const ignored = await (0,git/* queryGit */.x6)(cwd, '-c', 'core.quotePath=false', 'check-ignore', '--', ...paths);
 	if (!ignored)
 		return [];
 	return [
@@ -1152,16 +1157,16 @@ const keysAdvice = ({ keysDir, home, server }, { isNewCluster }, setup) => [
 		? [`Warning: Gitea and Forgejo have no environments. ${KEYS_EXPOSED}`]
 		: []),
 ];
-const terminalSteps = (request, findings, clusters) => {
+const terminalSteps = (request, survey, clusters) => {
 	const { cluster, configPath, cwd } = request;
-	const isFound = configPath.endsWith(clusters_file/* CLUSTERS_FILE */.ZW) && !(0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), cwd).startsWith('..');
-	const commands = clusters_file/* RUN_BESIDE_SECRETS */.$C.filter((name) => request.given[name]);
-	const words = [
+	const isConfigDiscovered = configPath.endsWith(clusters_file/* CLUSTERS_FILE */.ZW) && !(0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), cwd).startsWith('..');
+	const commands = clusters_file/* COMMAND_INPUTS */.GP.filter((name) => request.given[name]);
+	const args = [
 		...(clusters > 1 ? [cluster] : []),
-		...(isFound ? [] : [`--config=${(0,external_node_path_.relative)(cwd, configPath)}`]),
+		...(isConfigDiscovered ? [] : [`--config=${(0,external_node_path_.relative)(cwd, configPath)}`]),
 		...commands.map((name) => `--${name}=${request.given[name]}`),
 	];
-	const command = (operation) => `  ${(0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...words]}`}`;
+	const command = (operation) => `  ${(0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...args]}`}`;
 	const notStored = [
 		...(request.given['sudo-password'] && !request.inputFiles['sudo-password']
 			? [
@@ -1172,7 +1177,7 @@ const terminalSteps = (request, findings, clusters) => {
 			? [`The mirror's login was not stored. Set ${(0,table/* variableOf */.Qn)('download-base-url')} to the full URL.`]
 			: []),
 	];
-	if (!findings.isNewCluster)
+	if (!survey.isNewCluster)
 		return ['To check the cluster:', command('status'), ...notStored].join('\n');
 	return [
 		'To create the cluster from this terminal and check it:',
@@ -1191,13 +1196,13 @@ const terminalSteps = (request, findings, clusters) => {
 
 
 
-const setupFile = (request, findings, files) => {
+const setupFile = (request, survey, files) => {
 	const { cluster, keysDir, root, home, server } = request;
 	const steps = [
-		...(findings.isNewCluster
-			? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, findings) }]
+		...(survey.isNewCluster
+			? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, survey) }]
 			: []),
-		...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, findings, files.keys)),
+		...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, survey, files.keys)),
 		...lastSteps(request, files),
 	];
 	const lines = steps.flatMap(({ text, commands = [] }, index) => [
@@ -1214,20 +1219,20 @@ const setupFile = (request, findings, files) => {
 };
 const secretFiles = (request, { inputs }, keys) => {
 	const { keysDir, inputFiles, home } = request;
-	const fileNames = key_notes/* KEY_FILE_NAMES */._Q;
-	const known = (input) => keys.find(({ path }) => path === (0,external_node_path_.join)(keysDir, fileNames[input] ?? input))?.path ??
+	const fileNames = key_records/* KEY_FILE_NAMES */._Q;
+	const knownPath = (input) => keys.find(({ path }) => path === (0,external_node_path_.join)(keysDir, fileNames[input] ?? input))?.path ??
 		(input === 'ssh-private-key' ? undefined : inputFiles[input]);
 	return {
 		inputs,
-		pathOf: (input) => shellPath(known(input) ?? `PATH/TO/${input}`, home),
-		advice: secretInputs(inputs, 'changes').every(known)
+		pathOf: (input) => shellPath(knownPath(input) ?? `PATH/TO/${input}`, home),
+		advice: secretInputs(inputs, 'changes').every(knownPath)
 			? []
-			: ['Replace PATH/TO/... with your own files; see', pageAddress(request, 'secrets.md')],
+			: ['Replace PATH/TO/... with your own files; see', manualPageUrl(request, 'secrets.md')],
 	};
 };
 const gitHubSteps = (request, { inputs, pathOf, advice }) => {
 	const { environment, ci } = request;
-	const fill = (name, secrets) => [
+	const environmentCommands = (name, secrets) => [
 		(0,advised_command/* shell */.vf) `gh api --silent --method PUT ${`repos/{owner}/{repo}/environments/${name}`}`,
 		...secrets.map((input) => `${(0,advised_command/* shell */.vf) `gh secret set ${secretName(request, input)} --env ${name}`} <${pathOf(input)}`),
 	];
@@ -1235,8 +1240,8 @@ const gitHubSteps = (request, { inputs, pathOf, advice }) => {
 		{
 			text: ['Store the secrets. This replaces existing secrets with the same names.', ...advice],
 			commands: [
-				...fill(environment, secretInputs(inputs, 'changes')),
-				...fill(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
+				...environmentCommands(environment, secretInputs(inputs, 'changes')),
+				...environmentCommands(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
 			],
 		},
 		{
@@ -1247,7 +1252,7 @@ const gitHubSteps = (request, { inputs, pathOf, advice }) => {
 					: [
 						`Add required reviewers to ${environment}, or deploys need no approval.`,
 						'If your GitHub plan lacks that setting, see',
-						pageAddress(request, 'workflows.md'),
+						manualPageUrl(request, 'workflows.md'),
 					]),
 			],
 		},
@@ -1265,7 +1270,7 @@ const giteaSteps = (request, { inputs, pathOf, advice }) => [
 			KEYS_EXPOSED,
 			'The server sends every secret to every job, so use a separate repository',
 			'that only the administrators of the cluster can write to. See',
-			pageAddress(request, 'other-ci.md'),
+			manualPageUrl(request, 'other-ci.md'),
 		],
 	},
 	{
@@ -1345,11 +1350,11 @@ const authorizeKey = ({ keysDir, inputFiles, home, login }, { desired, inputs })
 	const { jumps } = desired.ssh;
 	const ownKey = inputFiles['ssh-private-key'];
 	const proxy = inputs['ssh-proxy-command'];
-	// A proxy command may be a script in the repository. But ssh-copy-id passes the path of its key through
-	// `eval`, where nothing can protect these characters.
-	const staysInRepository = Boolean(proxy) && !/[$`"\\]/.test(keysDir);
-	const keyFile = (name) => (staysInRepository ? (0,external_node_path_.join)(keysDir, name) : name);
-	const hopAt = (target) => login?.stops.find((hop) => (0,known_hosts/* formatTarget */.P4)(hop.target) === (0,known_hosts/* formatTarget */.P4)(target));
+	// A proxy command may be a script in the repository, so avoid `cd` and use absolute paths. That is unsafe
+	// if the path has these characters, because ssh-copy-id passes it through `eval`.
+	const usesAbsolutePaths = Boolean(proxy) && !/[$`"\\]/.test(keysDir);
+	const keyFile = (name) => (usesAbsolutePaths ? (0,external_node_path_.join)(keysDir, name) : name);
+	const hopAt = (target) => login?.hops.find((hop) => (0,known_hosts/* formatTarget */.P4)(hop.target) === (0,known_hosts/* formatTarget */.P4)(target));
 	// ssh passes no options to a jump host, and finds its key only under its alias.
 	const jumpTo = (target) => (0,known_hosts/* formatTarget */.P4)({ ...target, host: hopAt(target)?.alias ?? target.host });
 	const command = (target, through) => {
@@ -1357,13 +1362,13 @@ const authorizeKey = ({ keysDir, inputFiles, home, login }, { desired, inputs })
 		const keys = new Set([...(ownKey ? [(0,external_node_path_.resolve)(ownKey)] : []), ...(hopAt(target)?.identityFiles ?? [])]);
 		const route = through.length > 0 ? `ProxyJump=${through.map(jumpTo).join(',')}` : proxy && `ProxyCommand=${proxy}`;
 		const options = [
-			`UserKnownHostsFile=${sshOptionPath(keyFile(key_notes/* KEY_FILE_NAMES */._Q['ssh-known-hosts']))}`,
+			`UserKnownHostsFile=${sshOptionPath(keyFile(key_records/* KEY_FILE_NAMES */._Q['ssh-known-hosts']))}`,
 			...[...keys].map((path) => `IdentityFile=${sshOptionPath(path)}`),
 			port !== 22 && `Port=${port}`,
 			route,
 		].flatMap((option) => (option ? ['-o', option] : []));
-		const publicKey = keyFile(`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`);
-		// Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
+		const publicKey = keyFile(`${key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`);
+		// Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
 		return (0,advised_command/* shell */.vf) `ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`;
 	};
 	const copies = [
@@ -1372,7 +1377,7 @@ const authorizeKey = ({ keysDir, inputFiles, home, login }, { desired, inputs })
 	];
 	return [
 		(0,advised_command/* shell */.vf) `mkdir -p ~/.ssh`,
-		...(staysInRepository ? copies : [`cd ${shellPath(keysDir, home)}`, ...copies, 'cd -']),
+		...(usesAbsolutePaths ? copies : [`cd ${shellPath(keysDir, home)}`, ...copies, 'cd -']),
 	];
 };
 
@@ -1420,7 +1425,7 @@ const withoutSshAlias = async (member, all, { findRoute, dialog }) => {
 	// With a proxy command, the lookup skips the jump hosts, which do not matter here.
 	const texts = { hosts: alias, 'ssh-proxy-command': 'unused' };
 	const route = await findRoute?.((input) => texts[input] ?? '');
-	if (route?.stops.at(-1)?.target.host !== ssh.host)
+	if (route?.hops.at(-1)?.target.host !== ssh.host)
 		return member;
 	dialog.print(`${alias} is an SSH alias, so its member will advertise ${ssh.host}.`);
 	return {
@@ -1524,13 +1529,12 @@ const addressingOf = (member, unit, settings) => {
 		return { address: client ?? member.address, ...(0,read_unit/* inputsFromUnit */.Ae)(unit).words };
 	if (peer === undefined)
 		return member;
-	const isApart = client !== undefined && [client, peer].every((one) => !(0,addresses/* isLoopbackAddress */.Ow)(one) && !(0,in_force/* isEveryAddress */.SW)(one));
-	return { address: isApart ? client : peer, peer, ...(member.listen && { listen: member.listen }) };
+	const areBothRoutable = client !== undefined && [client, peer].every((one) => !(0,addresses/* isLoopbackAddress */.Ow)(one) && !(0,in_force/* isEveryAddress */.SW)(one));
+	return { address: areBothRoutable ? client : peer, peer, ...(member.listen && { listen: member.listen }) };
 };
 const inputsForMember = (desired, member, host, settings) => {
 	const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {};
 	const unit = (0,current_member/* unitTextOf */.X7)(host);
-	// Another tool's member keeps all its settings.
 	if ((0,current_member/* managerOf */.dM)(host) !== 'etcd-deploy')
 		return { inputs: ca, gaps: [] };
 	const { inputs, gaps } = etcdArgsInput(desired, member, settings);
@@ -1569,7 +1573,7 @@ const etcdArgsInput = (desired, member, settings) => {
 const certificateLifetimeInputs = ({ certificates }, { files }) => {
 	const ca = (0,pki_certificate/* readCertificate */.w$)(files.ca?.text ?? '');
 	const certificate = (0,pki_certificate/* readCertificate */.w$)(files.serverCertificate?.text ?? '');
-	// A certificate that ends with its CA was cut short, and does not show how many days were asked for.
+	// A certificate that expires with its CA was shortened, so it does not show the requested lifetime.
 	if (!ca || !certificate || certificate.notAfter >= ca.notAfter)
 		return {};
 	const days = Math.max(1, Math.round((certificate.notAfter.getTime() - certificate.notBefore.getTime()) / issue/* DAY_MS */.sO));
@@ -1611,31 +1615,32 @@ const NEW_CLUSTER = {
 const directoriesToOmit = (plan, wanted) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
 	? ['bin-dir', 'ca-dir'].filter((name) => wanted[name] === undefined)
 	: [];
-const SHAPING = [...desired/* KEPT_INPUTS */.fe, 'etcd-args', 'layout'];
-const surveyHosts = async ({ given, inherited }, sessions, around) => {
-	const { env, dialog } = around;
+const RECONFIGURING_INPUTS = [...desired/* KEPT_INPUTS */.fe, 'etcd-args', 'layout'];
+const surveyHosts = async ({ given, inherited }, sessions, environment) => {
+	const { env, dialog } = environment;
 	const planWith = async (inputs) => {
 		const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env));
-		const { desired, observed } = await observeAsDeploy(parsed, sessions, around);
+		const { desired, observed } = await observeAsDeploy(parsed, sessions, environment);
 		const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: new Date() });
 		return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' };
 	};
-	const found = await detectClusterInputs({ ...forLogin(given, inherited), ...given }, sessions, around);
+	const found = await detectClusterInputs({ ...withInheritedLogin(given, inherited), ...given }, sessions, environment);
 	const wanted = { ...inherited, ...given };
 	const preferred = found.isRunning
 		? { ...inherited, ...(found.version && { version: found.version }), ...found.inputs }
-		: { ...NEW_CLUSTER, ...wanted, ...(await caForNewCluster(wanted, around)), ...found.inputs };
+		: { ...NEW_CLUSTER, ...wanted, ...(await caForNewCluster(wanted, environment)), ...found.inputs };
 	let result = await planWith(preferred);
 	const planWithout = (names) => planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) });
 	const taken = found.isRunning ? [] : directoriesToOmit(result.plan, wanted);
 	if (taken.length > 0)
 		result = await planWithout(taken);
-	// Neither `defaults` nor the version, which may be that of a distribution's build, may cause a change.
-	for (const names of found.isRunning ? [SHAPING, ['version']] : []) {
-		const unasked = names.filter((name) => preferred[name] && !(name in found.inputs));
+	// Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
+	// empty: `init` must not change a running cluster.
+	for (const names of found.isRunning ? [RECONFIGURING_INPUTS, ['version']] : []) {
+		const implicit = names.filter((name) => preferred[name] && !(name in found.inputs));
 		const isEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0;
-		if (!isEmpty && unasked.length > 0)
-			result = await planWithout(unasked);
+		if (!isEmpty && implicit.length > 0)
+			result = await planWithout(implicit);
 	}
 	const { inputs, desired, plan, warnings, clusterId } = result;
 	if (plan.kind === 'blocked')
@@ -1657,33 +1662,33 @@ const caForNewCluster = async (given, { keepSecret }) => {
 	keepSecret(privateKeyPem());
 	return { 'ca-cert': certificatePem, 'ca-key': privateKeyPem() };
 };
-const detectClusterInputs = async (given, sessions, around) => {
-	const { env, dialog } = around;
+const detectClusterInputs = async (given, sessions, environment) => {
+	const { env, dialog } = environment;
 	const login = {
 		user: given['ssh-user'] ?? (0,table/* defaultOf */.HA)('ssh-user'),
 		port: Number(given['ssh-port'] ?? (0,table/* defaultOf */.HA)('ssh-port')),
 	};
-	const asked = parseAfterLogin(() => parseForSurvey(given, env)).desired;
-	const request = { ports: [asked.etcd.clientPort, asked.etcd.peerPort] };
+	const requested = parseAfterLogin(() => parseForSurvey(given, env)).desired;
+	const request = { ports: [requested.etcd.clientPort, requested.etcd.peerPort] };
 	const observe = (serviceOn) => Promise.all(sessions.map(async (session, index) => {
-		const layout = { ...asked.layout, serviceName: serviceOn(index) ?? asked.layout.serviceName };
-		return (await (0,facts/* readFacts */.M)((0,locate_sites/* makeSite */.KK)(session, { ...asked, layout }), request)).host;
+		const layout = { ...requested.layout, serviceName: serviceOn(index) ?? requested.layout.serviceName };
+		return (await (0,facts/* readFacts */.M)((0,locate_sites/* makeSite */.KK)(session, { ...requested, layout }), request)).host;
 	}));
 	const first = await observe(() => undefined);
-	const [services, byHost] = [servicesOn(first), first.map((host) => servicesOn([host]))];
+	const [services, byHost] = [etcdServicesOn(first), first.map((host) => etcdServicesOn([host]))];
 	// Some tools name the service after its member. With one on each host, there is nothing to choose.
 	const isNamedByHost = services.length > 1 && byHost.every((names) => names.length <= 1);
 	const service = given['service-name'] ??
 		(isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, first), dialog));
-	const atService = {
+	const serviceInputs = {
 		...(service && (paths/* SERVICE_NAME */.OX.test(service) ? { 'service-name': service } : portInputs(service, first))),
 		...given,
 	};
 	const running = await observe((index) => service ?? byHost[index]?.[0]);
-	const hostsInput = (members) => inputsForMembers({ ...asked, members }, running, login).inputs.hosts ?? '';
-	const { desired, sites, observed } = await observeAsDeploy(parseAfterLogin(() => parseForSurvey({ ...atService, hosts: hostsInput(asked.members) }, env)), sessions, around);
+	const hostsInput = (members) => inputsForMembers({ ...requested, members }, running, login).inputs.hosts ?? '';
+	const { desired, sites, observed } = await observeAsDeploy(parseAfterLogin(() => parseForSurvey({ ...serviceInputs, hosts: hostsInput(requested.members) }, env)), sessions, environment);
 	const hasEtcd = (host) => host && (host.runBy ?? (0,settings_settings/* serviceSettings */.xw)(host));
-	const advertised = asked.members.map(async (one, index) => hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, asked.members, around));
+	const advertised = requested.members.map(async (one, index) => hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, requested.members, environment));
 	const hosts = hostsInput(await Promise.all(advertised));
 	const member = observed.hosts.find(hasEtcd);
 	if (member === undefined)
@@ -1692,18 +1697,18 @@ const detectClusterInputs = async (given, sessions, around) => {
 	dialog.print(`Found etcd as ${member.runBy ?? (0,paths/* unitName */.Cq)(sites[observed.hosts.indexOf(member)].layout)}.`);
 	if (gaps.length > 0)
 		dialog.print(['No input can describe this:', ...gaps].join('\n  - '));
-	const needed = { ...inputs, ...(services.length > 1 ? atService : given), hosts };
+	const merged = { ...inputs, ...(services.length > 1 ? serviceInputs : given), hosts };
 	const [version = '', ...others] = new Set(observed.hosts.map((host) => (0,versions/* servedVersion */.aw)(host, observed.cluster)));
 	const isOneVersion = others.length === 0 && version !== '' && (0,parse_release/* parseVersionInput */.gX)(version).ok;
-	if (needed['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
-		return { isRunning: true, inputs: needed, ...(isOneVersion && { version }) };
+	if (merged['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
+		return { isRunning: true, inputs: merged, ...(isOneVersion && { version }) };
 	throw new src_failure/* Failure */.HR({
 		what: 'the inputs cannot describe this cluster',
 		why: 'no member has a CA certificate',
 		next: 'pass the CA of its certificates as --ca-cert @FILE to see what a deploy would do; see docs/existing-clusters.md',
 	});
 };
-const servicesOn = (hosts) => [
+const etcdServicesOn = (hosts) => [
 	...new Set([
 		...(hosts.some(settings_settings/* serviceSettings */.xw) ? [(0,table/* defaultOf */.HA)('service-name')] : []),
 		...otherEtcdServices(hosts),
@@ -1777,62 +1782,62 @@ const parseAfterLogin = (parse) => {
 const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 };
 const init = async (commandLine, ssh) => {
 	const { stdin, stdout, stderr, env } = process;
-	const keeper = (0,redact/* makeSecretRegistry */.yK)();
+	const secrets = (0,redact/* makeSecretRegistry */.yK)();
 	for (const stream of [stdout, stderr])
 		stream.on('error', () => undefined);
 	const [wrapOut, wrapErr] = await Promise.all([(0,wrap/* wrapperFor */.f)(stdout, env), (0,wrap/* wrapperFor */.f)(stderr, env)]);
-	const printTo = (stream, wrap) => (text) => void stream.write(`${wrap((0,src_text/* inert */.tJ)(keeper.redact(text)))}\n`);
+	const printTo = (stream, wrap) => (text) => void stream.write(`${wrap((0,src_text/* escapeForLog */.zB)(secrets.redact(text)))}\n`);
 	const isInteractive = stdin.isTTY && stderr.isTTY;
 	// The conversation is on standard error, so that it stays visible if the result is redirected to a file.
 	const dialog = {
 		print: printTo(stderr, wrapErr),
 		prompt: isInteractive ? (0,init_dialog/* terminalPrompt */.l7)(stdin, stderr) : undefined,
 	};
-	const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, ...ssh };
+	const environment = { env, dialog, cwd: process.cwd(), keepSecret: secrets.keep, ...ssh };
 	let request;
 	try {
-		request = await readInitRequest(commandLine, around);
-		printTo(stdout, wrapOut)(await surveyAndWriteFiles(request, around));
+		request = await readInitRequest(commandLine, environment);
+		printTo(stdout, wrapOut)(await surveyAndWriteFiles(request, environment));
 		return EXIT.done;
 	}
 	catch (error) {
 		if (!(error instanceof src_failure/* Failure */.HR))
 			throw error;
 		const failure = request ? error.withState('no file was written and no host was changed') : error;
-		printTo(stderr, wrapErr)(`Error: ${(0,error_layout/* layOutError */.B)(failure, keeper.redact)}`);
+		printTo(stderr, wrapErr)(`Error: ${(0,error_layout/* layOutError */.B)(failure, secrets.redact)}`);
 		if (error instanceof init_dialog/* Cancelled */.cJ)
 			return EXIT.cancelled;
 		return request ? EXIT.failed : EXIT.badInput;
 	}
 };
-const surveyAndWriteFiles = async (answers, around) => {
-	const { env, dialog } = around;
-	const { stops = [], keyring } = answers.login ?? {};
+const surveyAndWriteFiles = async (answers, environment) => {
+	const { env, dialog } = environment;
+	const { hops = [], keyring } = answers.login ?? {};
 	const inputs = {
-		...parseForSurvey(forLogin(answers.given, answers.inherited), env),
+		...parseForSurvey(withInheritedLogin(answers.given, answers.inherited), env),
 		...(keyring && { keyring }),
 	};
 	dialog.print(`Inspecting ${(0,src_text/* count */.U9)(inputs.desired.members.length, 'host')} (read-only).`);
-	const { sessions, knownHosts, keyType, sudoPassword } = await (0,log_in/* logInConfirmingHostKeys */.g)(inputs, around);
+	const { sessions, knownHosts, keyType, sudoPassword } = await (0,log_in/* logInConfirmingHostKeys */.g)(inputs, environment);
 	const request = {
 		...answers,
 		given: { ...answers.given, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
 	};
 	let survey;
 	try {
-		survey = await surveyHosts({ ...request, given: { ...request.given, 'ssh-known-hosts': knownHosts } }, sessions, around);
+		survey = await surveyHosts({ ...request, given: { ...request.given, 'ssh-known-hosts': knownHosts } }, sessions, environment);
 	}
 	finally {
 		await Promise.all(sessions.map((session) => session.close()));
 	}
-	const { config, files: publicFiles } = describeInRepository(request, survey.inputs);
+	const { config, files: publicFiles } = repositoryFiles(request, survey.inputs);
 	const toCommit = [...publicFiles, ...workflowFiles(request, survey.inputs)];
 	const keys = keyFiles(request, survey, keyType);
 	const setup = request.ci === 'none' ? undefined : setupFile(request, survey, { keys, toCommit: [config, ...toCommit] });
 	(0,init_files/* writeNewFiles */.zn)([...toCommit, ...keys, ...(setup ? [setup] : [])], config);
 	const hosts = survey.desired.members.map(({ address }) => address);
-	const identityFiles = Object.fromEntries(stops.map((stop) => [(0,known_hosts/* formatTarget */.P4)(stop.target), stop.identityFiles]));
-	(0,key_notes/* writeKeyNote */.pR)({
+	const identityFiles = Object.fromEntries(hops.map((stop) => [(0,known_hosts/* formatTarget */.P4)(stop.target), stop.identityFiles]));
+	(0,key_records/* writeKeyRecord */.Ic)({
 		hosts,
 		user: request.given['ssh-user'],
 		folder: request.keysDir,
@@ -1865,14 +1870,14 @@ const firstRunLines = ({ isNewCluster, plan }) => {
 
 /***/ }),
 
-/***/ 61729:
+/***/ 37802:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   TP: function() { return /* binding */ keyNotesFolder; },
+/* harmony export */   Ic: function() { return /* binding */ writeKeyRecord; },
+/* harmony export */   N0: function() { return /* binding */ keyRecordsDirectory; },
 /* harmony export */   _Q: function() { return /* binding */ KEY_FILE_NAMES; },
-/* harmony export */   nL: function() { return /* binding */ NOTED_INPUTS; },
-/* harmony export */   pR: function() { return /* binding */ writeKeyNote; }
+/* harmony export */   hh: function() { return /* binding */ RECORDED_INPUTS; }
 /* harmony export */ });
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
@@ -1900,7 +1905,7 @@ const KEY_FILE_NAMES = {
 	'etcd-password': 'etcd-password',
 	'user-passwords': 'user-passwords',
 };
-const NOTED_INPUTS = [
+const RECORDED_INPUTS = [
 	'ssh-private-key',
 	'ssh-certificate',
 	'sudo-password',
@@ -1909,22 +1914,22 @@ const NOTED_INPUTS = [
 	'client-key',
 	'etcd-password',
 ];
-const keyNotesFolder = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
-const writeKeyNote = ({ hosts, user, folder, files, identityFiles }, env, print) => {
-	const notes = keyNotesFolder(env);
-	let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}.json`);
+const keyRecordsDirectory = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
+const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, print) => {
+	const directory = keyRecordsDirectory(env);
+	let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, `${hosts[0]}.json`);
 	for (let number = 2; (0,_files_js__WEBPACK_IMPORTED_MODULE_5__/* .isTaken */ .Ck)(path); number++)
-		path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}-${number}.json`);
-	const note = {
+		path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, `${hosts[0]}-${number}.json`);
+	const record = {
 		hosts,
 		user,
 		folder,
-		files: Object.fromEntries(NOTED_INPUTS.map((name) => [name, files[name]])),
+		files: Object.fromEntries(RECORDED_INPUTS.map((name) => [name, files[name]])),
 		identityFiles,
 	};
 	try {
-		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(notes, { recursive: true, mode: 0o700 });
-		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, `${JSON.stringify(note, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(directory, { recursive: true, mode: 0o700 });
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, `${JSON.stringify(record, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
 		(0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncFile */ .gD)(path);
 	}
 	catch (error) {
@@ -2102,4 +2107,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');

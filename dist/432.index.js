@@ -50,7 +50,7 @@ class ApiFailure extends _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ 
 	}
 }
 const openApi = (settings) => {
-	const base = new URL(`${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .withoutTail */ .fj)(settings.url, /\//)}/`);
+	const base = new URL(`${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .trimEndMatching */ .ff)(settings.url, /\//)}/`);
 	const isGitea = base.pathname.endsWith('/api/v1/');
 	const call = async (method, path, body) => {
 		const url = new URL(path, base);
@@ -301,7 +301,7 @@ const verify = async (request, access) => {
 	const warning = await protectionWarning(repository, pull, { branch, isPusherKnown: result.isPusherKnown });
 	return { digest, reviewer: result.reviewer, pull: pull.number, warning };
 };
-const approval_short = (commit) => commit.slice(0, 7);
+const shortSha = (commit) => commit.slice(0, 7);
 const findPlannedMerge = async (repository, { subject, indexWaitsMs = INDEX_WAITS_MS }, access) => {
 	const { env } = access;
 	const isPush = env['GITHUB_EVENT_NAME'] === 'push';
@@ -312,7 +312,7 @@ const findPlannedMerge = async (repository, { subject, indexWaitsMs = INDEX_WAIT
 		const pull = await findMergedPull(repository, commit, event ? indexWaitsMs : [], access);
 		if (pull === undefined) {
 			const branch = (0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_REF').replace(/^refs\/heads\//, '');
-			throw new NotApproved(reason ?? `commit ${approval_short(commit)} is not from a pull request that was merged into ${branch}`, event && { next: 're-run this job if GitHub was slow to record a merge' });
+			throw new NotApproved(reason ?? `commit ${shortSha(commit)} is not from a pull request that was merged into ${branch}`, event && { next: 're-run this job if GitHub was slow to record a merge' });
 		}
 		const comment = await (0,plan_comment/* findPlanComment */.iv)(repository, pull.number, [subject]);
 		if (comment !== undefined)
@@ -333,7 +333,7 @@ const findMergedPull = async ({ api, path }, commit, waitsMs, { env, ci, signal 
 		if (pull !== undefined || attempt === waitsMs.length)
 			return pull;
 		if (attempt === 0)
-			ci.info(`Waiting for GitHub to list the pull request of commit ${approval_short(commit)}.`);
+			ci.info(`Waiting for GitHub to list the pull request of commit ${shortSha(commit)}.`);
 		await (0,abort/* pause */.v7)(waitsMs[attempt], signal);
 	}
 };
@@ -351,10 +351,10 @@ const refuseIfOutdated = async ({ api, path }, { files, commit, tip }, env) => {
 		const blobs = ref === undefined ? approved : await blobsAt(ref);
 		const changed = files.filter((_, index) => blobs[index] !== approved[index]);
 		if (ref !== undefined && changed.length > 0)
-			throw new NotApproved(`the approval is for commit ${approval_short(commit)}, and a later commit has changed ${changed.join(', ')}`, { next: `do nothing if the deploy of commit ${approval_short(ref)} succeeds` });
+			throw new NotApproved(`the approval is for commit ${shortSha(commit)}, and a later commit has changed ${changed.join(', ')}`, { next: `do nothing if the deploy of commit ${shortSha(ref)} succeeds` });
 	}
 	if (Number(env['GITHUB_RUN_ATTEMPT']) > 1 && (tip === undefined || approved[0] === undefined))
-		throw new NotApproved(`this is a re-run of commit ${approval_short(commit)}, and the server does not show whether a later commit has changed the cluster's settings`);
+		throw new NotApproved(`this is a re-run of commit ${shortSha(commit)}, and the server does not show whether a later commit has changed the cluster's settings`);
 };
 
 
@@ -371,7 +371,7 @@ const refuseIfOutdated = async ({ api, path }, { files, commit, tip }, env) => {
 /* harmony import */ var _plan_comment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94036);
 /* harmony import */ var _repository_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32983);
 /* harmony import */ var _reviews_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(86011);
-// The post step bundles this file.
+// Posts the plan comment, or opens and closes the alert issue. The post step bundles this file too.
 
 
 
@@ -600,17 +600,17 @@ const findApprover = async (repository, pull, comment) => {
 		// GitHub may have moved the review to a commit of someone who only updated the branch.
 		const commits = new Set([review.commit_id ?? pull.head.sha, planned ?? pull.head.sha]);
 		const pushers = await Promise.all([...commits].map((commit) => pusherOf(repository, pull, commit)));
-		const isCounted = isApproval(review) && (await canWrite(repository, login, review));
+		const isValidForServer = isApproval(review) && (await canWrite(repository, login, review));
 		const objection = objectionTo(review, { pull, comment, pushers }, repository.login) ??
-			(isCounted ? undefined : 'has no write access');
+			(isValidForServer ? undefined : 'has no write access');
 		if (objection === undefined)
 			return { reviewer: login, isPusherKnown: !pushers.includes(undefined) };
 		objections.push(`${login} ${objection}`);
-		allowsMerge ||= isCounted;
+		allowsMerge ||= isValidForServer;
 	}
 	return { objections, allowsMerge };
 };
-const objectionTo = (review, { pull, comment, pushers }, own) => {
+const objectionTo = (review, { pull, comment, pushers }, tokenLogin) => {
 	const { user, state } = review;
 	if (state === 'DISMISSED' || review.dismissed)
 		return 'submitted a review that was dismissed';
@@ -622,7 +622,7 @@ const objectionTo = (review, { pull, comment, pushers }, own) => {
 		return 'approved an earlier commit';
 	if (pushers.includes(user?.login))
 		return 'pushed the commit that they approved';
-	if (user?.login === own)
+	if (user?.login === tokenLogin)
 		return 'is the account that posts the plan';
 	if (user?.type === 'Bot')
 		return 'is a bot';
@@ -655,4 +655,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');

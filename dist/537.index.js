@@ -188,7 +188,7 @@ const replayFile = (path) => {
 		return same ? 0 : DIFFERS;
 	}
 	catch (error) {
-		process.stderr.write(`Error: ${(0,src_text/* inert */.tJ)((0,error_layout/* layOutError */.B)(error, (text) => text))}\n`);
+		process.stderr.write(`Error: ${(0,src_text/* escapeForLog */.zB)((0,error_layout/* layOutError */.B)(error, (text) => text))}\n`);
 		return NO_REPORT;
 	}
 };
@@ -784,7 +784,7 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 	if (started.length > 0) {
 		return {
 			next: `the deploy operation starts ${started.join(', ')} with the data that is there`,
-			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('deploy'),
+			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .advisedRun */ .oF)('deploy'),
 		};
 	}
 	const options = (0,_plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__/* .recoveryOptions */ .u_)(desired, observed);
@@ -802,4 +802,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -56,7 +56,7 @@ const firstUnused = (name, isUsed = isTaken) => {
 const writeNewFiles = (files, changed) => {
 	const created = [];
 	const create = (path, content, mode) => {
-		// The file is noted before it is filled, so that a full disk leaves no half of a key behind.
+		// Record the file before writing its content, so that a partial key is removed if the disk is full.
 		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, '', { flag: 'wx', mode });
 		created.push(path);
 		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, content, { flag: 'r+' });
@@ -90,7 +90,7 @@ const writeNewFiles = (files, changed) => {
 	if (changed === undefined)
 		return;
 	try {
-		// It gets its new text in one step, and a symbolic link to it stays one.
+		// Replace the file atomically. Resolving the path first preserves a symbolic link to it.
 		const path = (0,_git_js__WEBPACK_IMPORTED_MODULE_4__/* .realPath */ .Ye)(changed.path);
 		const draft = firstUnused(`${path}.new`);
 		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path), { recursive: true });
@@ -106,14 +106,14 @@ const writeNewFiles = (files, changed) => {
 
 /***/ }),
 
-/***/ 61729:
+/***/ 37802:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   TP: function() { return /* binding */ keyNotesFolder; },
+/* harmony export */   Ic: function() { return /* binding */ writeKeyRecord; },
+/* harmony export */   N0: function() { return /* binding */ keyRecordsDirectory; },
 /* harmony export */   _Q: function() { return /* binding */ KEY_FILE_NAMES; },
-/* harmony export */   nL: function() { return /* binding */ NOTED_INPUTS; },
-/* harmony export */   pR: function() { return /* binding */ writeKeyNote; }
+/* harmony export */   hh: function() { return /* binding */ RECORDED_INPUTS; }
 /* harmony export */ });
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
@@ -141,7 +141,7 @@ const KEY_FILE_NAMES = {
 	'etcd-password': 'etcd-password',
 	'user-passwords': 'user-passwords',
 };
-const NOTED_INPUTS = [
+const RECORDED_INPUTS = [
 	'ssh-private-key',
 	'ssh-certificate',
 	'sudo-password',
@@ -150,22 +150,22 @@ const NOTED_INPUTS = [
 	'client-key',
 	'etcd-password',
 ];
-const keyNotesFolder = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
-const writeKeyNote = ({ hosts, user, folder, files, identityFiles }, env, print) => {
-	const notes = keyNotesFolder(env);
-	let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}.json`);
+const keyRecordsDirectory = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
+const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, print) => {
+	const directory = keyRecordsDirectory(env);
+	let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, `${hosts[0]}.json`);
 	for (let number = 2; (0,_files_js__WEBPACK_IMPORTED_MODULE_5__/* .isTaken */ .Ck)(path); number++)
-		path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}-${number}.json`);
-	const note = {
+		path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, `${hosts[0]}-${number}.json`);
+	const record = {
 		hosts,
 		user,
 		folder,
-		files: Object.fromEntries(NOTED_INPUTS.map((name) => [name, files[name]])),
+		files: Object.fromEntries(RECORDED_INPUTS.map((name) => [name, files[name]])),
 		identityFiles,
 	};
 	try {
-		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(notes, { recursive: true, mode: 0o700 });
-		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, `${JSON.stringify(note, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(directory, { recursive: true, mode: 0o700 });
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, `${JSON.stringify(record, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
 		(0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncFile */ .gD)(path);
 	}
 	catch (error) {
@@ -405,13 +405,13 @@ const withDiscoveredFacts = async (site, seen) => {
 
 /***/ }),
 
-/***/ 86973:
+/***/ 82387:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  performDescribed: function() { return /* binding */ performDescribed; }
+  performOnConfiguredCluster: function() { return /* binding */ performOnConfiguredCluster; }
 });
 
 // EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
@@ -464,34 +464,34 @@ const mayNeedApproval = (desired, given) => {
 };
 const performAfterApproval = async (inputs, approval) => {
 	const { given, start } = approval;
-	const asked = withConfirm(inputs.desired, given.includes('confirm') ? confirmOf(inputs.desired) : '');
+	const requested = withConfirm(inputs.desired, given.includes('confirm') ? confirmValue(inputs.desired) : '');
 	const log = logWithoutRepeats(approval.ci);
-	const planning = start({ ...inputs, desired: { ...asked, mode: 'plan' } }, log.first);
-	if (asked.operation !== 'deploy')
+	const planning = start({ ...inputs, desired: { ...requested, mode: 'plan' } }, log.first);
+	if (requested.operation !== 'deploy')
 		await (0,operations/* performOperation */.R)(planning, planning.inputs.desired);
 	else if (await (await (0,lazy/* loadDeploy */.u)()).planOrFinishDeploy(planning, () => start(inputs, log.second)))
 		return;
 	const { plan, planDigest = '' } = planning.progress;
 	if (plan?.kind !== 'ready' || planDigest === '')
-		throw new Error(`${asked.operation} has shown no plan`);
-	const hasWork = asked.operation === 'backup'
+		throw new Error(`${requested.operation} has shown no plan`);
+	const hasWork = requested.operation === 'backup'
 		? deletesMoreThanUsual(plan, planning.progress, given)
 		: plan.stages.some(({ kind }) => kind !== 'verify');
 	if (hasWork) {
-		await (0,abort/* untilAborted */.Eu)(requireApproval(asked, plan, approval), planning.signal);
-		// The question has the summary.
-		log.shown(plan.summary);
+		await (0,abort/* untilAborted */.Eu)(requireApproval(requested, plan, approval), planning.signal);
+		// The prompt has already shown the summary.
+		log.markShown(plan.summary);
 	}
-	const confirm = confirmOf(asked) || plan.needsConfirm || (asked.destroy ? ANY_CLUSTER_ID : '');
-	const approved = { ...withConfirm(asked, confirm), expectPlan: asked.expectPlan || planDigest };
-	const asksAgain = asked.expectPlan === '' && plan.openEnd !== undefined;
-	const doing = start({ ...inputs, desired: approved, asksAgain }, log.second);
-	await (0,operations/* performOperation */.R)(doing, asked).catch((error) => {
-		if (asked.expectPlan !== '' || !isNotApproved(error))
+	const confirm = confirmValue(requested) || plan.needsConfirm || (requested.destroy ? ANY_CLUSTER_ID : '');
+	const approved = { ...withConfirm(requested, confirm), expectPlan: requested.expectPlan || planDigest };
+	const asksAgain = requested.expectPlan === '' && plan.openEnd !== undefined;
+	const applying = start({ ...inputs, desired: approved, asksAgain }, log.second);
+	await (0,operations/* performOperation */.R)(applying, requested).catch((error) => {
+		if (requested.expectPlan !== '' || !isNotApproved(error))
 			throw error;
-		if (!asksAgain || !doing.progress.changed)
-			throw inWordsOfApproval(error);
-		return performRest(inputs, approval, doing.progress);
+		if (!asksAgain || !applying.progress.changed)
+			throw rewordForPrompt(error);
+		return performRest(inputs, approval, applying.progress);
 	});
 };
 const performRest = async (inputs, approval, earlier) => {
@@ -506,7 +506,7 @@ const performRest = async (inputs, approval, earlier) => {
 		throw (0,state_of_run/* withChangesOfRun */.G)(error, earlier);
 	});
 };
-const confirmOf = ({ destroy, restore }) => (destroy ?? restore)?.confirm ?? '';
+const confirmValue = ({ destroy, restore }) => (destroy ?? restore)?.confirm ?? '';
 const withConfirm = (desired, confirm) => ({
 	...desired,
 	...(desired.destroy && { destroy: { ...desired.destroy, confirm } }),
@@ -524,36 +524,36 @@ const deletesMoreThanUsual = ({ stages }, { recorded }, given) => {
 		return deletes.length > usual.length;
 	});
 };
-const requireApproval = async (asked, shown, { prompt, clusterName }) => {
+const requireApproval = async (requested, shown, { prompt, clusterName }) => {
 	const { summary, needsConfirm } = shown;
-	const toType = confirmOf(asked) === '' ? (needsConfirm ?? (asked.destroy && clusterName)) : undefined;
+	const requiredAnswer = confirmValue(requested) === '' ? (needsConfirm ?? (requested.destroy && clusterName)) : undefined;
 	if (prompt === undefined) {
 		throw new failure/* Failure */.HR({
-			what: `${asked.operation} asks before it changes ${clusterName}, and there is no terminal`,
+			what: `${requested.operation} asks before it changes ${clusterName}, and there is no terminal`,
 			why: `its plan is: ${summary}`,
 			...failure/* NOTHING_CHANGED */.Dh,
-			next: `to skip the confirmation, add --yes${toType ? ` --confirm ${needsConfirm ?? ANY_CLUSTER_ID}` : ''}`,
+			next: `to skip the confirmation, add --yes${requiredAnswer ? ` --confirm ${needsConfirm ?? ANY_CLUSTER_ID}` : ''}`,
 		});
 	}
-	const refusal = (why) => new failure/* Failure */.HR({ what: `${asked.operation} was not approved`, why, ...failure/* NOTHING_CHANGED */.Dh });
+	const refusal = (why) => new failure/* Failure */.HR({ what: `${requested.operation} was not approved`, why, ...failure/* NOTHING_CHANGED */.Dh });
 	const ask = (question) => prompt(question).catch(() => {
 		throw refusal('the question was cancelled');
 	});
 	// The overview may have scrolled out of sight.
 	const irreversible = (0,overview/* irreversibleChanges */._j)(shown).map((change) => `Cannot be undone: ${change}.\n`);
 	const plan = `\nPlan for ${clusterName}: ${summary}.\n${irreversible.join('')}`;
-	if (toType === undefined) {
+	if (requiredAnswer === undefined) {
 		if (!(await (0,question/* askYesOrNo */.v)(ask, `${plan}Do this?`)))
 			throw refusal('the answer was no');
 		return;
 	}
 	const what = needsConfirm === undefined ? 'name' : 'ID';
-	const answer = await ask(`${plan}To do this, type the cluster's ${what}, ${toType}: `);
-	if (answer.toLowerCase() !== toType.toLowerCase())
-		throw refusal(`the answer was not ${toType}`);
+	const answer = await ask(`${plan}To do this, type the cluster's ${what}, ${requiredAnswer}: `);
+	if (answer.toLowerCase() !== requiredAnswer.toLowerCase())
+		throw refusal(`the answer was not ${requiredAnswer}`);
 };
 const isNotApproved = (error) => error instanceof failure/* Failure */.HR && error.facts.kinds?.includes(blocked/* PLAN_NOT_APPROVED */.mB) === true;
-const inWordsOfApproval = (error) => error.withFacts({
+const rewordForPrompt = (error) => error.withFacts({
 	what: 'the required change is not in the plan that was shown',
 	why: error.facts.why && 'the hosts or the cluster have changed since',
 	next: 'run the command again, to see the new plan',
@@ -574,7 +574,7 @@ const logWithoutRepeats = (ci) => {
 		return { ...ci, group, info: filtered('info'), notice: filtered('notice'), warning };
 	};
 	return {
-		shown: (line) => void printed.push(`info ${line}`),
+		markShown: (line) => void printed.push(`info ${line}`),
 		first: wrap((line) => printed.push(line) > 0),
 		second: wrap((line) => !printed.includes(line) || printed.splice(printed.indexOf(line), 1).length === 0),
 	};
@@ -582,21 +582,21 @@ const logWithoutRepeats = (ci) => {
 
 // EXTERNAL MODULE: ./src/terminal/found-inputs.ts + 1 modules
 var found_inputs = __webpack_require__(35993);
-;// CONCATENATED MODULE: ./src/terminal/described-run.ts
+;// CONCATENATED MODULE: ./src/terminal/configured-run.ts
 
 
 
 
-const performDescribed = async (job) => {
+const performOnConfiguredCluster = async (job) => {
 	const { source, isApproved, start } = job;
 	const { given } = source;
-	// The person types the real value later.
+	// The placeholder passes input validation. The user types the real ID at the prompt.
 	const asksForId = !isApproved && source.read('operation') === 'destroy' && !given.includes('confirm');
 	const read = (name) => asksForId && name === 'confirm' ? ANY_CLUSTER_ID : source.read(name);
 	const { inputs, log } = await (0,found_inputs.readWithFoundKeys)({ ...job, source: { ...source, read } });
 	if (isApproved || !mayNeedApproval(inputs.desired, given))
 		return (0,operations/* performOperation */.R)(start(inputs, log), inputs.desired);
-	return performAfterApproval(inputs, { ...job, ci: log, given, prompt: (0,question/* promptOfProcess */.B)() });
+	return performAfterApproval(inputs, { ...job, ci: log, given, prompt: (0,question/* processPrompt */.K)() });
 };
 
 
@@ -673,8 +673,8 @@ var secrets = __webpack_require__(73332);
 var inputs_source = __webpack_require__(70756);
 // EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
-// EXTERNAL MODULE: ./src/place.ts
-var place = __webpack_require__(59252);
+// EXTERNAL MODULE: ./src/run-environment.ts
+var run_environment = __webpack_require__(58830);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: ./src/report/redact.ts
@@ -796,17 +796,17 @@ var found_inputs = __webpack_require__(35993);
 
 
 
-const OWN_FAILURE = 255;
-const WIND_UP_MS = 2000;
+const OWN_FAILURE_STATUS = 255;
+const CLEANUP_MS = 2000;
 const etcdctlCommand = async (commandLine) => {
 	const { env, stdout, stderr } = process;
-	const keeper = (0,redact/* makeSecretRegistry */.yK)();
+	const secrets = (0,redact/* makeSecretRegistry */.yK)();
 	const log = await (0,ci_open/* openCi */.l)('command-line', {
-		redact: keeper.redact,
+		redact: secrets.redact,
 		env,
 		stdout: stderr,
 		stderr,
-		folder: undefined,
+		directory: undefined,
 	});
 	const controller = new AbortController();
 	const interrupted = new Promise((resolve) => {
@@ -821,31 +821,31 @@ const etcdctlCommand = async (commandLine) => {
 			stream.on('error', () => stop('SIGPIPE'));
 	});
 	const { signal } = controller;
-	// Routine lines would stay between etcdctl's own.
+	// Routine log lines would be mixed with etcdctl's output.
 	const ci = { ...log, info: log.debug, aside: log.debug, progress: () => undefined };
-	const work = connectAndRun(commandLine, {
+	const running = connectAndRun(commandLine, {
 		ci,
 		signal,
 		abort: () => controller.abort(),
-		keepSecret: keeper.keep,
+		keepSecret: secrets.keep,
 	}).catch((error) => {
 		if (!signal.aborted)
-			ci.fail((0,error_layout/* layOutError */.B)(error, keeper.redact));
-		return OWN_FAILURE;
+			ci.fail((0,error_layout/* layOutError */.B)(error, secrets.redact));
+		return OWN_FAILURE_STATUS;
 	});
-	const code = await Promise.race([interrupted, work]);
+	const code = await Promise.race([interrupted, running]);
 	// A slow reader, such as a pager, gets all the output.
 	if (signal.aborted)
-		await (0,abort/* waitAtMost */._R)(work, WIND_UP_MS);
+		await (0,abort/* waitAtMost */._R)(running, CLEANUP_MS);
 	else
 		await Promise.race([interrupted, (0,ci_open/* flushStreams */.k)([stdout, stderr], 2 ** 31 - 1)]);
 	process.exit(code);
 };
-const connectAndRun = async (commandLine, around) => {
+const connectAndRun = async (commandLine, context) => {
 	const { env } = process;
-	const { ci, keepSecret } = around;
+	const { ci, keepSecret } = context;
 	const startedAt = new Date();
-	const call = readEtcdctlCall(commandLine.passedOn ?? [], commandLine.beforeDashes);
+	const call = readEtcdctlCall(commandLine.etcdctlArgs ?? [], commandLine.beforeDashes);
 	const source = (0,inputs_source/* collectInputTexts */.DD)({
 		env,
 		commandLine,
@@ -860,21 +860,27 @@ const connectAndRun = async (commandLine, around) => {
 			ci.warning(warning);
 		if (known.file && !known.cluster)
 			throw (0,table/* inputFailure */.vQ)(known.problems);
-		return (0,read/* readInputs */.Ko)(known.read, env, startedAt, { ...known, keyring, secrets: table/* BY_VARIABLE */.Jm });
+		return (0,read/* readInputs */.Ko)(known.read, env, startedAt, { ...known, keyring, secrets: table/* GENERIC_WORDING */.h8 });
 	};
 	const { inputs, log } = !(0,port/* isInCi */._F)(env)
-		? await (0,found_inputs.readWithFoundKeys)({ ...around, source, parse })
+		? await (0,found_inputs.readWithFoundKeys)({ ...context, source, parse })
 		: { inputs: parse(source, undefined), log: ci };
 	for (const warning of inputs.warnings)
 		ci.warning(warning);
-	const run = (0,run_run/* newRun */.uH)({ ...around, ci: log, inputs, environment: (0,place/* detectPlace */.Z)('command-line', env), startedAt });
+	const run = (0,run_run/* newRun */.uH)({
+		...context,
+		ci: log,
+		inputs,
+		environment: (0,run_environment/* detectEnvironment */.p)('command-line', env),
+		startedAt,
+	});
 	return runUsersEtcdctl(run, call, process);
 };
 
 
 /***/ }),
 
-/***/ 45000:
+/***/ 91828:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -890,8 +896,8 @@ var external_node_path_ = __webpack_require__(76760);
 var member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/init/key-notes.ts
-var key_notes = __webpack_require__(61729);
+// EXTERNAL MODULE: ./src/init/key-records.ts
+var key_records = __webpack_require__(37802);
 // EXTERNAL MODULE: ./src/inputs/list.ts
 var list = __webpack_require__(34233);
 // EXTERNAL MODULE: ./src/inputs/parse-host.ts
@@ -922,7 +928,7 @@ var ca_bundle = __webpack_require__(3455);
 var certificate = __webpack_require__(14839);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-;// CONCATENATED MODULE: ./src/terminal/kept-keys.ts
+;// CONCATENATED MODULE: ./src/terminal/saved-keys.ts
 
 
 
@@ -932,17 +938,17 @@ var src_text = __webpack_require__(48992);
 
 
 
-const pathsOfKept = (notes, input) => [
-	...new Set(notes
+const savedPathsOf = (records, input) => [
+	...new Set(records
 		.flatMap(({ folder, files }) => [
 		files[input] ?? [],
-		(0,external_node_path_.join)(folder, key_notes/* KEY_FILE_NAMES */._Q[input]),
+		(0,external_node_path_.join)(folder, key_records/* KEY_FILE_NAMES */._Q[input]),
 	])
 		.flat()),
 ];
-const readKept = (notes, input) => pathsOfKept(notes, input).flatMap((path) => {
-	// A note may name a pipe, as `@<(command)` gives it, which means something else in every process.
-	const text = isPlainFile(path) ? (0,identities/* textIfThere */.hc)(path) : undefined;
+const readSaved = (records, input) => savedPathsOf(records, input).flatMap((path) => {
+	// A record may contain the path of a pipe from `@<(command)`, which is valid in one process only.
+	const text = isPlainFile(path) ? (0,identities/* readFileIfExists */.QD)(path) : undefined;
 	return text === undefined ? [] : { path, text };
 });
 const isPlainFile = (path) => {
@@ -953,12 +959,12 @@ const isPlainFile = (path) => {
 		return false;
 	}
 };
-const parseKeyNote = (text, env) => {
+const parseKeyRecord = (text, env) => {
 	const { hosts, folder, files, user, identityFiles } = (0,src_text/* jsonFields */.yX)(text.trim());
 	if (!Array.isArray(hosts) || typeof folder !== 'string')
 		return undefined;
-	const absolute = (path) => (0,external_node_path_.resolve)((0,key_notes/* keyNotesFolder */.TP)(env), (0,tilde/* expandTilde */.X)(path, env));
-	const paths = key_notes/* NOTED_INPUTS */.nL.flatMap((name) => {
+	const absolute = (path) => (0,external_node_path_.resolve)((0,key_records/* keyRecordsDirectory */.N0)(env), (0,tilde/* expandTilde */.X)(path, env));
+	const paths = key_records/* RECORDED_INPUTS */.hh.flatMap((name) => {
 		const path = files?.[name];
 		return typeof path === 'string' ? [[name, absolute(path)]] : [];
 	});
@@ -971,33 +977,36 @@ const parseKeyNote = (text, env) => {
 		...(typeof user === 'string' && { user }),
 	};
 };
-const readKeyNotes = (env) => {
-	const root = (0,key_notes/* keyNotesFolder */.TP)(env);
+const readKeyRecords = (env) => {
+	const root = (0,key_records/* keyRecordsDirectory */.N0)(env);
 	const names = (0,external_node_fs_.statSync)(root, { throwIfNoEntry: false })?.isDirectory() ? (0,external_node_fs_.readdirSync)(root) : [];
 	const written = names
 		.map((name) => (0,external_node_path_.join)(root, name))
 		.filter((path) => path.endsWith('.json') && isPlainFile(path))
 		.toSorted((a, b) => (0,external_node_fs_.statSync)(b).mtimeMs - (0,external_node_fs_.statSync)(a).mtimeMs)
-		.map((path) => ({ path, note: parseKeyNote((0,identities/* textIfThere */.hc)(path) ?? '', env) }));
-	const notes = written.flatMap(({ note }) => note ?? []);
-	const unnoted = names
-		.filter((name) => !name.endsWith('.json') && !notes.some(({ folder }) => folder === (0,external_node_path_.join)(root, name)))
+		.map((path) => ({ path, note: parseKeyRecord((0,identities/* readFileIfExists */.QD)(path) ?? '', env) }));
+	const records = written.flatMap(({ note: record }) => record ?? []);
+	const implicit = names
+		.filter((name) => !name.endsWith('.json') && !records.some(({ folder }) => folder === (0,external_node_path_.join)(root, name)))
 		.map((name) => {
-		const note = { hosts: [name], folder: (0,external_node_path_.join)(root, name), files: {} };
-		const lines = readKept([note], 'ssh-known-hosts').flatMap(({ text }) => text.split('\n'));
+		const record = { hosts: [name], folder: (0,external_node_path_.join)(root, name), files: {} };
+		const lines = readSaved([record], 'ssh-known-hosts').flatMap(({ text }) => text.split('\n'));
 		const listed = lines.map((line) => line.split(' ')[0].replace('[', '').split(']')[0]);
-		return { ...note, hosts: [name, ...listed] };
+		return { ...record, hosts: [name, ...listed] };
 	});
-	return { notes: [...notes, ...unnoted], damaged: written.flatMap(({ path, note }) => (note ? [] : path)) };
+	return {
+		records: [...records, ...implicit],
+		damaged: written.flatMap(({ path, note: record }) => (record ? [] : path)),
+	};
 };
-const notesOfCluster = (addresses, caCert, env) => {
-	const { notes, damaged } = readKeyNotes(env);
+const findKeyRecords = (addresses, caCert, env) => {
+	const { records, damaged } = readKeyRecords(env);
 	const trusted = (0,certificate/* certificatesIn */.Yc)((0,secret_text/* cleanPem */.mE)(caCert)).map(({ pem }) => pem);
-	const hasOurCa = (note) => trusted.length > 0 &&
-		readKept([note], 'ca-cert').some(({ text }) => (0,certificate/* certificatesIn */.Yc)(text).some(({ pem }) => trusted.includes(pem)));
-	const byAddress = notes.filter(({ hosts }) => hosts.some((host) => addresses.includes(host)));
+	const hasOurCa = (record) => trusted.length > 0 &&
+		readSaved([record], 'ca-cert').some(({ text }) => (0,certificate/* certificatesIn */.Yc)(text).some(({ pem }) => trusted.includes(pem)));
+	const byAddress = records.filter(({ hosts }) => hosts.some((host) => addresses.includes(host)));
 	const byBoth = byAddress.filter(hasOurCa);
-	return { notes: byBoth.length > 0 ? byBoth : [...notes.filter(hasOurCa), ...byAddress], damaged };
+	return { records: byBoth.length > 0 ? byBoth : [...records.filter(hasOurCa), ...byAddress], damaged };
 };
 const isKeyOf = (certificates, text) => {
 	const { key } = (0,ca_bundle/* readCaKey */.uQ)((0,secret_text/* cleanPem */.mE)(text));
@@ -1029,24 +1038,31 @@ var ssh_route = __webpack_require__(61118);
 
 const newSearch = (known) => ({
 	...known,
-	texts: {},
+	values: {},
 	from: {},
-	sources: [],
+	logLineParts: [],
 });
-const findKeys = async (source, around) => {
-	const isSaid = (name) => source.given.includes(name) || name in source.origins;
-	const said = (name) => (isSaid(name) ? source.read(name) : '');
+const findKeys = async (source, context) => {
+	const isSet = (name) => source.given.includes(name) || name in source.origins;
+	const readInput = (name) => (isSet(name) ? source.read(name) : '');
 	const addresses = [
-		...(0,list/* parseList */.E1)(said('hosts'), parse_host/* parseHostLine */.O2).values.map(({ address }) => address),
-		...(0,list/* parseList */.E1)(said('endpoints'), parse/* parseEndpoint */.Bk).values.map((url) => (0,member/* bareHost */.n0)((0,member/* urlHostname */.ry)(url))),
+		...(0,list/* parseList */.E1)(readInput('hosts'), parse_host/* parseHostLine */.O2).values.map(({ address }) => address),
+		...(0,list/* parseList */.E1)(readInput('endpoints'), parse/* parseEndpoint */.Bk).values.map((url) => (0,member/* bareHost */.n0)((0,member/* urlHostname */.ry)(url))),
 	];
-	const { notes, damaged } = notesOfCluster(addresses, said('ca-cert'), around.env);
+	const { records, damaged } = findKeyRecords(addresses, readInput('ca-cert'), context.env);
 	const warnings = damaged.map((path) => `${path} is not a note that init has written, and is ignored`);
-	const search = newSearch({ ...around, said, isSaid, notes, address: addresses[0] ?? 'ADDRESS', warnings });
+	const search = newSearch({
+		...context,
+		readInput,
+		isSet,
+		records,
+		address: addresses[0] ?? 'ADDRESS',
+		warnings,
+	});
 	const { keyring } = await findLogins(search);
-	const caKeyLack = findCertificates(search, source);
-	const read = (name) => search.texts[name]?.trim() ?? source.read(name);
-	(0,secrets/* secretTexts */.V)(read).forEach(around.keepSecret);
+	const missingCaKeyHint = findCertificates(search, source);
+	const read = (name) => search.values[name]?.trim() ?? source.read(name);
+	(0,secrets/* secretTexts */.V)(read).forEach(context.keepSecret);
 	return {
 		source: {
 			...source,
@@ -1055,61 +1071,61 @@ const findKeys = async (source, around) => {
 			warnings: [...source.warnings, ...warnings],
 		},
 		keyring,
-		line: search.sources.length > 0 ? `Using ${search.sources.join('; ')}.` : '',
-		caKeyLack,
+		logLine: search.logLineParts.length > 0 ? `Using ${search.logLineParts.join('; ')}.` : '',
+		missingCaKeyHint,
 	};
 };
 const findLoginForInit = async (read, keyFile, finder) => {
 	const files = keyFile === undefined ? {} : { 'ssh-private-key': keyFile };
-	const notes = [{ hosts: [], folder: (0,key_notes/* keyNotesFolder */.TP)(finder.env), files }];
-	const isSaid = (name) => read(name) !== '';
-	const search = newSearch({ ...finder, said: read, isSaid, notes, address: '', warnings: [] });
-	return { ...(await findLogins(search)), texts: search.texts, warnings: search.warnings };
+	const records = [{ hosts: [], folder: (0,key_records/* keyRecordsDirectory */.N0)(finder.env), files }];
+	const isSet = (name) => read(name) !== '';
+	const search = newSearch({ ...finder, readInput: read, isSet, records, address: '', warnings: [] });
+	return { ...(await findLogins(search)), texts: search.values, warnings: search.warnings };
 };
 const findCertificates = (search, source) => {
-	const { said, isSaid, notes, texts, env } = search;
-	const taken = [];
-	const take = (input, file) => {
+	const { readInput, isSet, records, values, env } = search;
+	const defaultNamedPaths = [];
+	const useFile = (input, file) => {
 		if (file === undefined)
 			return;
-		texts[input] = file.text;
+		values[input] = file.text;
 		search.from[input] = (0,ssh_config/* withTilde */.tQ)(file.path, env);
-		// A file with a name of the user's choice does not show what it contains.
-		if ((0,external_node_path_.basename)(file.path) === key_notes/* KEY_FILE_NAMES */._Q[input])
-			taken.push(file.path);
+		// A file name that the user chose does not show which input the file contains.
+		if ((0,external_node_path_.basename)(file.path) === key_records/* KEY_FILE_NAMES */._Q[input])
+			defaultNamedPaths.push(file.path);
 		else
-			search.sources.push(`${input} from ${(0,ssh_config/* withTilde */.tQ)(file.path, env)}`);
+			search.logLineParts.push(`${input} from ${(0,ssh_config/* withTilde */.tQ)(file.path, env)}`);
 	};
-	const candidates = (input) => (isSaid(input) ? [] : readKept(notes, input));
-	const known = (input) => texts[input] ?? said(input);
+	const candidates = (input) => (isSet(input) ? [] : readSaved(records, input));
+	const valueOf = (input) => values[input] ?? readInput(input);
 	const authorities = candidates('ca-cert');
 	if (new Set(authorities.map(({ text }) => text.trim())).size <= 1)
-		take('ca-cert', authorities[0]);
+		useFile('ca-cert', authorities[0]);
 	else {
 		const paths = authorities.map(({ path }) => (0,ssh_config/* withTilde */.tQ)(path, env)).join(', ');
 		search.warnings.push(`init has left several CAs for these hosts, so none is used: ${paths}; set ca-cert`);
 	}
-	const lacksSigner = !isSaid('ca-key') && said('ca-sign-command') === '';
+	const lacksSigner = !isSet('ca-key') && readInput('ca-sign-command') === '';
 	const wantsCaKey = lacksSigner && signsCertificates(source);
-	if (wantsCaKey && known('ca-cert') !== '')
-		take('ca-key', candidates('ca-key').find(({ text }) => isKeyOf(known('ca-cert'), text)));
+	if (wantsCaKey && valueOf('ca-cert') !== '')
+		useFile('ca-key', candidates('ca-key').find(({ text }) => isKeyOf(valueOf('ca-cert'), text)));
 	const [clientKeys, clientCerts] = [candidates('client-key'), candidates('client-cert')];
 	const keyFor = (certificate) => clientKeys.find(({ text }) => isKeyOf(certificate, text));
-	take('client-cert', clientCerts.find(({ text }) => keyFor(text) ?? isKeyOf(text, said('client-key'))));
-	if (known('client-cert') !== '')
-		take('client-key', keyFor(known('client-cert')));
-	if (said('hosts') !== '')
-		take('sudo-password', candidates('sudo-password')[0]);
-	if (said('etcd-user') !== '')
-		take('etcd-password', candidates('etcd-password')[0]);
-	if (said('users') !== '')
-		take('user-passwords', candidates('user-passwords')[0]);
-	for (const folder of new Set(taken.map(external_node_path_.dirname))) {
-		const names = taken.filter((path) => (0,external_node_path_.dirname)(path) === folder).map((path) => (0,external_node_path_.basename)(path));
-		search.sources.push(`${names.join(', ')} in ${(0,ssh_config/* withTilde */.tQ)(folder, env)}`);
+	useFile('client-cert', clientCerts.find(({ text }) => keyFor(text) ?? isKeyOf(text, readInput('client-key'))));
+	if (valueOf('client-cert') !== '')
+		useFile('client-key', keyFor(valueOf('client-cert')));
+	if (readInput('hosts') !== '')
+		useFile('sudo-password', candidates('sudo-password')[0]);
+	if (readInput('etcd-user') !== '')
+		useFile('etcd-password', candidates('etcd-password')[0]);
+	if (readInput('users') !== '')
+		useFile('user-passwords', candidates('user-passwords')[0]);
+	for (const folder of new Set(defaultNamedPaths.map(external_node_path_.dirname))) {
+		const names = defaultNamedPaths.filter((path) => (0,external_node_path_.dirname)(path) === folder).map((path) => (0,external_node_path_.basename)(path));
+		search.logLineParts.push(`${names.join(', ')} in ${(0,ssh_config/* withTilde */.tQ)(folder, env)}`);
 	}
-	const usual = { hosts: [], folder: (0,external_node_path_.join)((0,key_notes/* keyNotesFolder */.TP)(env), search.address), files: {} };
-	const lookedIn = (input) => pathsOfKept(notes.length > 0 ? notes : [usual], input)
+	const defaultRecord = { hosts: [], folder: (0,external_node_path_.join)((0,key_records/* keyRecordsDirectory */.N0)(env), search.address), files: {} };
+	const searchedPaths = (input) => savedPathsOf(records.length > 0 ? records : [defaultRecord], input)
 		.map((path) => (0,ssh_config/* withTilde */.tQ)(path, env))
 		.join(', ');
 	for (const input of [
@@ -1120,122 +1136,124 @@ const findCertificates = (search, source) => {
 		'etcd-password',
 		'user-passwords',
 	])
-		if (!isSaid(input))
-			search.from[input] ??= `looked for in ${lookedIn(input)}`;
+		if (!isSet(input))
+			search.from[input] ??= `looked for in ${searchedPaths(input)}`;
 	const isKeyMissing = source.read('operation') === 'plan'
-		? lacksSigner && !pathsOfKept(notes, 'ca-key').some(isPlainFile)
-		: wantsCaKey && texts['ca-key'] === undefined;
-	return isKeyMissing ? `the key of ca-cert is not in ${lookedIn('ca-key')}` : undefined;
+		? lacksSigner && !savedPathsOf(records, 'ca-key').some(isPlainFile)
+		: wantsCaKey && values['ca-key'] === undefined;
+	return isKeyMissing ? `the key of ca-cert is not in ${searchedPaths('ca-key')}` : undefined;
 };
 const signsCertificates = ({ read, given }) => {
-	const word = read('operation');
-	if (!(0,operations/* isOperationName */.F)(word))
+	const subcommand = read('operation');
+	if (!(0,operations/* isOperationName */.F)(subcommand))
 		return false;
-	const { operation, mode } = (0,operations/* operationAndMode */.SQ)(word, read('restore-keys') !== '');
+	const { operation, mode } = (0,operations/* operationAndMode */.SQ)(subcommand, read('restore-keys') !== '');
 	const hasClients = (0,operations/* isHealthCheck */.v9)(operation) && given.includes('client-certificates');
 	return mode === 'do' && (operations/* OPERATIONS */.xb[operation].configuresMembers || hasClients);
 };
 const findLogins = async (search) => {
-	const { said, notes, env } = search;
-	// init writes no user into the file if it is the default. It is still the one that its key is for.
-	const user = said('ssh-user') || (notes[0]?.user === (0,table/* defaultOf */.HA)('ssh-user') ? notes[0].user : '');
-	const route = await (0,ssh_route.findRoute)((name) => (name === 'ssh-user' ? user : said(name)), env);
-	// The inputs are refused then, and a key that was not looked for is not among their problems.
+	const { readInput, records, env } = search;
+	// `init` omits the default user from the cluster file, but the saved key still belongs to that user.
+	const user = readInput('ssh-user') || (records[0]?.user === (0,table/* defaultOf */.HA)('ssh-user') ? records[0].user : '');
+	const route = await (0,ssh_route.findRoute)((name) => (name === 'ssh-user' ? user : readInput(name)), env);
+	// No route means no hosts or malformed inputs. In the second case, do not also report a missing key.
 	if (route === undefined)
-		return { keyring: said('hosts') === '' ? undefined : () => undefined, stops: [] };
-	Object.assign(search.texts, route.texts);
-	if (route.texts['ssh-proxy-command'])
+		return { keyring: readInput('hosts') === '' ? undefined : () => undefined, hops: [] };
+	Object.assign(search.values, route.overrides);
+	if (route.overrides['ssh-proxy-command'])
 		search.from['ssh-proxy-command'] = `the ProxyCommand of ${ssh_config/* SSH_CONFIG */.QR}`;
-	const keyring = await findSshKeys(search, route.stops);
-	findHostKeys(search, route.stops);
-	tellRoute(search, route);
-	return { keyring, stops: route.stops };
+	const keyring = await findSshKeys(search, route.hops);
+	findHostKeys(search, route.hops);
+	logRoute(search, route);
+	return { keyring, hops: route.hops };
 };
-const tellRoute = ({ sources }, { stops, texts }) => {
+const logRoute = ({ logLineParts }, { hops, overrides }) => {
 	const changed = [
-		...(texts.hosts ? ['logins'] : []),
-		...(texts['ssh-jump'] ? [`jump host ${texts['ssh-jump'].replaceAll('\n', ', ')}`] : []),
-		...(texts['ssh-proxy-command'] ? ['ProxyCommand'] : []),
+		...(overrides.hosts ? ['logins'] : []),
+		...(overrides['ssh-jump'] ? [`jump host ${overrides['ssh-jump'].replaceAll('\n', ', ')}`] : []),
+		...(overrides['ssh-proxy-command'] ? ['ProxyCommand'] : []),
 	];
 	if (changed.length > 0)
-		sources.push(`${changed.join(' and ')} of ${ssh_config/* SSH_CONFIG */.QR}`);
-	const ignored = [...new Set(stops.flatMap((stop) => stop.ignored))];
+		logLineParts.push(`${changed.join(' and ')} of ${ssh_config/* SSH_CONFIG */.QR}`);
+	const ignored = [...new Set(hops.flatMap((hop) => hop.ignored))];
 	if (ignored.length > 0)
-		sources.push(`ignoring in ${ssh_config/* SSH_CONFIG */.QR}: ${ignored.join(', ')}`);
+		logLineParts.push(`ignoring in ${ssh_config/* SSH_CONFIG */.QR}: ${ignored.join(', ')}`);
 };
-const findSshKeys = async (search, stops) => {
-	const { said, notes, env } = search;
-	await askForGivenKey(search);
-	const find = (0,identities/* identityFinder */.Nj)({ ...search, passphrase: said('ssh-passphrase') });
-	const kept = pathsOfKept(notes, 'ssh-private-key').filter(isPlainFile);
+const findSshKeys = async (search, hops) => {
+	const { readInput, records, env } = search;
+	await askPassphraseOfKeyInput(search);
+	const find = (0,identities/* makeIdentityFinder */.dC)({ ...search, passphrase: readInput('ssh-passphrase') });
+	const savedPaths = savedPathsOf(records, 'ssh-private-key').filter(isPlainFile);
 	const certificates = [
-		(0,ssh/* cleanSshCertificate */.ns)(said('ssh-certificate')),
-		...readKept(notes, 'ssh-certificate').map(({ text }) => text),
+		(0,ssh/* cleanSshCertificate */.ns)(readInput('ssh-certificate')),
+		...readSaved(records, 'ssh-certificate').map(({ text }) => text),
 	];
-	const open = stops.filter(({ isOwnJump }) => isOwnJump || said('ssh-private-key') === '');
-	const noted = (target) => notes.flatMap((note) => note.identityFiles?.[(0,known_hosts/* formatTarget */.P4)(target)] ?? []);
-	const found = await Promise.all(open.map(({ target, identityFiles, identitiesOnly, agentSocket, certificateFiles, isOwnJump }) => find({
-		named: [...new Set(isOwnJump ? identityFiles : [...kept, ...identityFiles, ...noted(target)])],
-		usual: [
+	const hopsToSearch = hops.filter(({ isJumpFromConfig }) => isJumpFromConfig || readInput('ssh-private-key') === '');
+	const recordedPaths = (target) => records.flatMap((note) => note.identityFiles?.[(0,known_hosts/* formatTarget */.P4)(target)] ?? []);
+	const found = await Promise.all(hopsToSearch.map(({ target, identityFiles, identitiesOnly, agentSocket, certificateFiles, isJumpFromConfig }) => find({
+		configuredFiles: [
+			...new Set(isJumpFromConfig ? identityFiles : [...savedPaths, ...identityFiles, ...recordedPaths(target)]),
+		],
+		defaultFiles: [
 			...(identityFiles.length > 0 ? [] : ssh_config/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env))),
-			...(isOwnJump ? kept : []),
+			...(isJumpFromConfig ? savedPaths : []),
 		],
 		agentSocket,
-		filesOnly: identitiesOnly,
-		certificates: [...certificates, ...certificateFiles.map((path) => (0,identities/* textIfThere */.hc)(path) ?? '')],
+		identitiesOnly,
+		certificates: [...certificates, ...certificateFiles.map((path) => (0,identities/* readFileIfExists */.QD)(path) ?? '')],
 	})));
-	const places = [...new Set(found.flatMap((one) => one.places))];
+	const places = [...new Set(found.flatMap((one) => one.locations))];
 	if (places.length > 0)
-		search.sources.push(`SSH keys from ${places.join(', ')}`);
+		search.logLineParts.push(`SSH keys from ${places.join(', ')}`);
 	search.warnings.push(...new Set(found.flatMap(({ unusable }) => unusable)));
-	const ofInit = kept.length > 0
+	const noSavedKey = savedPaths.length > 0
 		? []
-		: [`init has left no key in ${(0,ssh_config/* withTilde */.tQ)(notes[0]?.folder ?? (0,key_notes/* keyNotesFolder */.TP)(env), env)}`];
-	const byLogin = new Map(open.map(({ target }, at) => [(0,known_hosts/* formatTarget */.P4)(target), found[at]]));
+		: [`init has left no key in ${(0,ssh_config/* withTilde */.tQ)(records[0]?.folder ?? (0,key_records/* keyRecordsDirectory */.N0)(env), env)}`];
+	const byLogin = new Map(hopsToSearch.map(({ target }, at) => [(0,known_hosts/* formatTarget */.P4)(target), found[at]]));
 	return (target) => {
 		const keys = byLogin.get((0,known_hosts/* formatTarget */.P4)(target));
-		if (keys?.places.length !== 0)
+		if (keys?.locations.length !== 0)
 			return keys?.current();
-		const lacks = [...ofInit, ...keys.lacks].join('; ');
-		return { identities: [], account: `ssh-private-key is not set, and no key was found: ${lacks}` };
+		const reasons = [...noSavedKey, ...keys.missingReasons].join('; ');
+		return { identities: [], account: `ssh-private-key is not set, and no key was found: ${reasons}` };
 	};
 };
-const askForGivenKey = async ({ said, prompt, texts }) => {
-	const text = (0,secret_text/* cleanPem */.mE)(said('ssh-private-key'));
-	if (prompt === undefined || text === '' || said('ssh-passphrase') !== '')
+const askPassphraseOfKeyInput = async ({ readInput, prompt, values }) => {
+	const text = (0,secret_text/* cleanPem */.mE)(readInput('ssh-private-key'));
+	if (prompt === undefined || text === '' || readInput('ssh-passphrase') !== '')
 		return;
 	const check = (0,private_key/* checkPrivateKey */.f)(text);
 	if (check.ok || check.kind !== 'needs-passphrase')
 		return;
-	texts['ssh-passphrase'] = (await (0,identities/* askPassphraseOf */.xX)(prompt, 'ssh-private-key', text))?.passphrase ?? '';
+	values['ssh-passphrase'] = (await (0,identities/* askPassphraseOf */.xX)(prompt, 'ssh-private-key', text))?.passphrase ?? '';
 };
-const findHostKeys = (search, stops) => {
-	const { said, isSaid, notes, env } = search;
-	const given = (0,ssh/* cleanKnownHosts */.yw)(said('ssh-known-hosts'));
-	const [lines, looked, used] = [new Set(), new Set(), new Set()];
-	for (const stop of stops) {
-		const listed = (0,ssh_route/* hostKeyLines */.t)(stop, given, true);
-		if (stop.alias !== stop.target.host)
+const findHostKeys = (search, hops) => {
+	const { readInput, isSet, records, env } = search;
+	const given = (0,ssh/* cleanKnownHosts */.yw)(readInput('ssh-known-hosts'));
+	const [lines, searched, used] = [new Set(), new Set(), new Set()];
+	for (const hop of hops) {
+		const listed = (0,ssh_route/* hostKeyLines */.t)(hop, given, true);
+		if (hop.alias !== hop.target.host)
 			lines.add(listed);
-		if (listed !== '' || (isSaid('ssh-known-hosts') && !stop.isOwnJump))
+		if (listed !== '' || (isSet('ssh-known-hosts') && !hop.isJumpFromConfig))
 			continue;
-		const ofInit = pathsOfKept(notes, 'ssh-known-hosts');
-		for (const path of [...ofInit, ...stop.knownHostsFiles]) {
-			const text = isPlainFile(path) ? ((0,identities/* textIfThere */.hc)(path) ?? '') : '';
-			const own = (0,ssh_route/* hostKeyLines */.t)(stop, text, ofInit.includes(path));
+		const savedPaths = savedPathsOf(records, 'ssh-known-hosts');
+		for (const path of [...savedPaths, ...hop.knownHostsFiles]) {
+			const text = isPlainFile(path) ? ((0,identities/* readFileIfExists */.QD)(path) ?? '') : '';
+			const matching = (0,ssh_route/* hostKeyLines */.t)(hop, text, savedPaths.includes(path));
 			if (text !== '' || !path.startsWith('/etc/'))
-				looked.add((0,ssh_config/* withTilde */.tQ)(path, env));
-			if (own !== '' && !lines.has(own))
+				searched.add((0,ssh_config/* withTilde */.tQ)(path, env));
+			if (matching !== '' && !lines.has(matching))
 				used.add((0,ssh_config/* withTilde */.tQ)(path, env));
-			for (const line of [own, ...revocationsIn(text)])
+			for (const line of [matching, ...revocationsIn(text)])
 				lines.add(line);
 		}
 	}
-	search.texts['ssh-known-hosts'] = [given, ...lines].filter((text) => text !== '').join('\n');
-	if (looked.size > 0 && !isSaid('ssh-known-hosts'))
-		search.from['ssh-known-hosts'] = `looked for in ${[...looked].join(', ')}`;
+	search.values['ssh-known-hosts'] = [given, ...lines].filter((text) => text !== '').join('\n');
+	if (searched.size > 0 && !isSet('ssh-known-hosts'))
+		search.from['ssh-known-hosts'] = `looked for in ${[...searched].join(', ')}`;
 	if (used.size > 0)
-		search.sources.push(`host keys of ${[...used].join(', ')}`);
+		search.logLineParts.push(`host keys of ${[...used].join(', ')}`);
 };
 const revocationsIn = (text) => text
 	.split('\n')
@@ -1268,28 +1286,28 @@ var ssh_config = __webpack_require__(14345);
 
 
 
-const findDefaultKeys = async (source, around) => {
+const findDefaultKeys = async (source, context) => {
 	const { read, given } = source;
-	const { env } = around;
-	const nothing = { source, keyring: undefined, line: '', caKeyLack: undefined };
+	const { env } = context;
+	const noKeys = { source, keyring: undefined, logLine: '', missingCaKeyHint: undefined };
 	// An empty --ssh-private-key is usually an unset variable, and must not select another key.
 	const hasKeyInput = given.includes('ssh-private-key') || source.empty.includes('ssh-private-key');
 	if (read('hosts') === '' || hasKeyInput || env['SSH_AUTH_SOCK'])
-		return nothing;
-	const { places, current } = await (0,identities/* identityFinder */.Nj)({ ...around, passphrase: read('ssh-passphrase') })({
-		named: [],
-		usual: ssh_config/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env)),
+		return noKeys;
+	const { locations, current } = await (0,identities/* makeIdentityFinder */.dC)({ ...context, passphrase: read('ssh-passphrase') })({
+		configuredFiles: [],
+		defaultFiles: ssh_config/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env)),
 		agentSocket: undefined,
-		filesOnly: false,
+		identitiesOnly: false,
 		certificates: [(0,ssh/* cleanSshCertificate */.ns)(read('ssh-certificate'))],
 	});
-	if (places.length === 0)
-		return nothing;
-	return { ...nothing, keyring: current, line: `Using SSH keys from ${places.join(', ')}.` };
+	if (locations.length === 0)
+		return noKeys;
+	return { ...noKeys, keyring: current, logLine: `Using SSH keys from ${locations.join(', ')}.` };
 };
 
 // EXTERNAL MODULE: ./src/terminal/find-keys.ts + 1 modules
-var find_keys = __webpack_require__(45000);
+var find_keys = __webpack_require__(91828);
 // EXTERNAL MODULE: ./src/terminal/question.ts
 var question = __webpack_require__(47170);
 ;// CONCATENATED MODULE: ./src/terminal/found-inputs.ts
@@ -1298,22 +1316,22 @@ var question = __webpack_require__(47170);
 
 
 const readWithFoundKeys = async ({ ci, source, signal, keepSecret, parse }) => {
-	const { log, promptForKey } = promptingAmidWork(ci, (0,question/* promptOfProcess */.B)());
+	const { log, promptForKey } = makeMidRunPrompt(ci, (0,question/* processPrompt */.K)());
 	const find = source.cluster ? find_keys/* findKeys */.W : findDefaultKeys;
-	const finding = find(source, { env: process.env, prompt: promptForKey, keepSecret });
-	const { line, caKeyLack, ...found } = await (0,abort/* untilAborted */.Eu)(finding, signal);
+	const search = find(source, { env: process.env, prompt: promptForKey, keepSecret });
+	const { logLine, missingCaKeyHint, ...found } = await (0,abort/* untilAborted */.Eu)(search, signal);
 	// A mistyped argument has nothing to do with the keys.
-	if (line !== '' && source.problems.length === 0)
-		(ci.aside ?? ci.info)(line);
+	if (logLine !== '' && source.problems.length === 0)
+		(ci.aside ?? ci.info)(logLine);
 	const inputs = parse(found.source, found.keyring);
-	if (caKeyLack && source.read('operation') === 'plan') {
-		const missingKeyWarning = `deploy will fail on this machine without ca-key or ca-sign-command: ${caKeyLack}`;
+	if (missingCaKeyHint && source.read('operation') === 'plan') {
+		const missingKeyWarning = `deploy will fail on this machine without ca-key or ca-sign-command: ${missingCaKeyHint}`;
 		return { log, inputs: { ...inputs, missingKeyWarning } };
 	}
-	const missingKey = inputs.missingKey && caKeyLack && `${inputs.missingKey}; ${caKeyLack}`;
+	const missingKey = inputs.missingKey && missingCaKeyHint && `${inputs.missingKey}; ${missingCaKeyHint}`;
 	return { log, inputs: missingKey ? { ...inputs, missingKey } : inputs };
 };
-const promptingAmidWork = (ci, prompt) => {
+const makeMidRunPrompt = (ci, prompt) => {
 	let isAsking = false;
 	const log = { ...ci, progress: (line, ms) => void (isAsking || ci.progress(line, ms)) };
 	if (prompt === undefined)
@@ -1323,7 +1341,7 @@ const promptingAmidWork = (ci, prompt) => {
 		ci.progress('', 0);
 		return new Promise((resolve) => {
 			prompt(question, kind)
-				// A terminal that reads a line sends no signal by itself. The cancel ends the wait for this answer.
+				// Ctrl-C at a prompt raises no signal, so emit one. Canceling the run ends the wait for the answer.
 				.then(resolve, () => process.emit('SIGINT', 'SIGINT'))
 				.finally(() => (isAsking = false));
 		});
@@ -1338,8 +1356,8 @@ const promptingAmidWork = (ci, prompt) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Nj: function() { return /* binding */ identityFinder; },
-/* harmony export */   hc: function() { return /* binding */ textIfThere; },
+/* harmony export */   QD: function() { return /* binding */ readFileIfExists; },
+/* harmony export */   dC: function() { return /* binding */ makeIdentityFinder; },
 /* harmony export */   xX: function() { return /* binding */ askPassphraseOf; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
@@ -1360,7 +1378,7 @@ const promptingAmidWork = (ci, prompt) => {
 
 
 
-const textIfThere = (path) => {
+const readFileIfExists = (path) => {
 	try {
 		return (0,_inputs_source_js__WEBPACK_IMPORTED_MODULE_2__/* .readTextFile */ .Gu)(path);
 	}
@@ -1371,9 +1389,9 @@ const textIfThere = (path) => {
 		throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: `cannot read ${path}`, why: code });
 	}
 };
-const TRIES = 3;
+const PASSPHRASE_TRIES = 3;
 const askPassphraseOf = async (prompt, name, text) => {
-	for (let tries = 0; tries < TRIES; tries++) {
+	for (let tries = 0; tries < PASSPHRASE_TRIES; tries++) {
 		const passphrase = await prompt(`${tries > 0 ? 'That was wrong. ' : ''}Passphrase of ${name}: `, 'secret');
 		if (passphrase === '')
 			break;
@@ -1385,7 +1403,7 @@ const askPassphraseOf = async (prompt, name, text) => {
 };
 const USABLE_TYPE = /^(?:ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp\d{3})$/;
 const OPENSSH_MAGIC = 'openssh-key-v1\0';
-const publicKeyIn = (text = '') => {
+const parsePublicKey = (text = '') => {
 	const [type, encoded = ''] = text.trim().split(' ');
 	const listed = Buffer.from(encoded, 'base64');
 	if (type !== '' && (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .keyTypeOf */ .zj)(listed) === type)
@@ -1395,7 +1413,7 @@ const publicKeyIn = (text = '') => {
 		return undefined;
 	try {
 		const fields = (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .fieldReader */ .AL)(bytes.subarray(OPENSSH_MAGIC.length));
-		// The cipher, the function that derives its key, that function's options, and the number of keys.
+		// Skip the cipher name, the KDF name, the KDF options and the number of keys.
 		for (const skip of [fields.string, fields.string, fields.string, fields.uint32])
 			skip();
 		return fields.string();
@@ -1424,33 +1442,42 @@ const readAgent = async (socket) => {
 	}
 };
 const isValid = (certificate) => certificate === undefined || (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .whySshCertificateUnusable */ .dt)(certificate, new Date()) === undefined;
-const identityFinder = (finder) => {
+const makeIdentityFinder = (options) => {
 	let lastQuestion = Promise.resolve();
-	const inTurn = (ask) => (lastQuestion = lastQuestion.then(ask));
-	const fileAt = (0,_cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((path) => readKeyFile(path, finder, inTurn));
+	const queuePrompt = (ask) => (lastQuestion = lastQuestion.then(ask));
+	const fileAt = (0,_cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((path) => readKeyFile(path, options, queuePrompt));
 	const agentAt = (0,_cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)(readAgent);
-	return async (places) => {
-		const agent = await agentAt(places.agentSocket);
-		const [named, usual] = [places.named.map(fileAt), places.usual.map(fileAt)];
-		// An encrypted PEM file hides its public key too, so no host can be asked whether it is needed.
-		const hasOthers = agent.identities.length > 0 || [...named, ...usual].some(({ publicKey }) => publicKey);
-		for (const file of hasOthers ? named : [...named, ...usual])
+	return async (locations) => {
+		const agent = await agentAt(locations.agentSocket);
+		const [configuredFiles, defaultFiles] = [
+			locations.configuredFiles.map(fileAt),
+			locations.defaultFiles.map(fileAt),
+		];
+		// An encrypted PEM file also hides its public key, so it must be unlocked before it can be offered.
+		const hasOthers = agent.identities.length > 0 || [...configuredFiles, ...defaultFiles].some(({ publicKey }) => publicKey);
+		for (const file of hasOthers ? configuredFiles : [...configuredFiles, ...defaultFiles])
 			if (!file.publicKey)
 				await file.unlock?.();
 		const certificates = [
-			...places.certificates,
-			...[...named, ...usual].map(({ path }) => textIfThere(`${path}-cert.pub`) ?? ''),
+			...locations.certificates,
+			...[...configuredFiles, ...defaultFiles].map(({ path }) => readFileIfExists(`${path}-cert.pub`) ?? ''),
 		].flatMap((text) => (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .readSshCertificate */ .e)(text) ?? []);
-		const offer = () => arrangeKeys({ named, usual, agent, certificates, filesOnly: places.filesOnly });
+		const offer = () => arrangeKeys({
+			configuredFiles,
+			defaultFiles,
+			agent,
+			certificates,
+			identitiesOnly: locations.identitiesOnly,
+		});
 		return { ...offer(), current: () => offer().forHost };
 	};
 };
-const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, inTurn) => {
+const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, queuePrompt) => {
 	const file = { path, name: (0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_7__/* .withTilde */ .tQ)(path, env) };
 	let text;
 	try {
-		text = textIfThere(path);
-		file.publicKey = publicKeyIn(text) ?? publicKeyIn(textIfThere(`${path}.pub`));
+		text = readFileIfExists(path);
+		file.publicKey = parsePublicKey(text) ?? parsePublicKey(readFileIfExists(`${path}.pub`));
 	}
 	catch (error) {
 		return { ...file, problem: `cannot be read (${error.facts.why})` };
@@ -1469,7 +1496,7 @@ const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, inTurn) => {
 		return file;
 	const encrypted = text;
 	let asking;
-	file.unlock = () => (asking ??= inTurn(async () => {
+	file.unlock = () => (asking ??= queuePrompt(async () => {
 		const opened = await askPassphraseOf(prompt, file.name, encrypted);
 		file.unlock = undefined;
 		if (opened === undefined)
@@ -1480,28 +1507,28 @@ const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, inTurn) => {
 	}));
 	return file;
 };
-const arrangeKeys = ({ named, usual, agent, certificates, filesOnly }) => {
-	const heldFor = ({ publicKey }) => agent.identities.filter((held) => publicKey?.equals(held.publicKey));
+const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, identitiesOnly, }) => {
+	const agentKeysFor = ({ publicKey }) => agent.identities.filter((inAgent) => publicKey?.equals(inAgent.publicKey));
 	const identitiesOf = (file) => {
 		const { publicKey, key, unlock } = file;
-		const held = heldFor(file);
+		const inAgent = agentKeysFor(file);
 		if (publicKey && key)
 			return [
-				...held.filter(({ certificate }) => certificate),
+				...inAgent.filter(({ certificate }) => certificate),
 				{ publicKey, sign: (data) => (0,_ssh_agent_js__WEBPACK_IMPORTED_MODULE_3__/* .signWithKey */ .Ft)(key.key, data) },
 			];
-		if (held.length > 0 || !publicKey || !unlock || !USABLE_TYPE.test((0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .keyTypeOf */ .zj)(publicKey)))
-			return held;
+		if (inAgent.length > 0 || !publicKey || !unlock || !USABLE_TYPE.test((0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .keyTypeOf */ .zj)(publicKey)))
+			return inAgent;
 		return [{ publicKey, sign: () => Promise.reject(new _ssh_keyring_js__WEBPACK_IMPORTED_MODULE_4__/* .KeyLocked */ .S(unlock)) }];
 	};
-	const needsQuestion = (file) => Number(!file.key && heldFor(file).length === 0);
+	const needsPrompt = (file) => Number(!file.key && agentKeysFor(file).length === 0);
 	const offersOf = (files) => files
-		.toSorted((a, b) => needsQuestion(a) - needsQuestion(b))
+		.toSorted((a, b) => needsPrompt(a) - needsPrompt(b))
 		.flatMap((file) => identitiesOf(file).map((identity) => ({ identity, place: file.name })));
 	const offers = [
-		...offersOf(named),
-		...(filesOnly ? [] : agent.identities.map((identity) => ({ identity, place: 'the agent' }))),
-		...offersOf(usual),
+		...offersOf(configuredFiles),
+		...(identitiesOnly ? [] : agent.identities.map((identity) => ({ identity, place: 'the agent' }))),
+		...offersOf(defaultFiles),
 	];
 	const blobOf = ({ publicKey, certificate }) => certificate?.blob ?? publicKey;
 	const distinct = offers
@@ -1513,20 +1540,20 @@ const arrangeKeys = ({ named, usual, agent, certificates, filesOnly }) => {
 	])
 		.filter(({ identity }, at, all) => all.findIndex((one) => blobOf(one.identity).equals(blobOf(identity))) === at);
 	const identities = distinct.map(({ identity }) => identity);
-	const places = [...new Set(distinct.map(({ place }) => place))];
-	const unused = [...named, ...usual].filter((file) => identitiesOf(file).length === 0);
+	const locations = [...new Set(distinct.map(({ place }) => place))];
+	const unused = [...configuredFiles, ...defaultFiles].filter((file) => identitiesOf(file).length === 0);
 	const missing = unused.filter(({ problem }) => problem === undefined).map(({ name }) => name);
 	const problems = [
 		...unused.flatMap(({ name, problem }) => (problem === undefined ? [] : `${name} ${problem}`)),
 		...certificates.flatMap((certificate) => isValid(certificate) ? [] : `a certificate ${(0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .whySshCertificateUnusable */ .dt)(certificate, new Date())}`),
 		...(agent.problem === undefined ? [] : [agent.problem]),
 	];
-	const lacks = [...problems, ...(missing.length > 0 ? [`there is no ${missing.join(', ')}`] : [])];
-	const tried = places.length > 0 ? `the server rejected the keys from ${places.join(', ')}` : 'no key is left';
-	const likely = identities[0]?.certificate ? undefined : named.find(({ key }) => key)?.key;
-	const forHost = { identities, likely, account: [tried, ...lacks].join('; ') };
-	const unusable = unused.flatMap((file) => named.includes(file) && file.problem ? `${file.name} ${file.problem}` : []);
-	return { forHost, places, lacks, unusable };
+	const missingReasons = [...problems, ...(missing.length > 0 ? [`there is no ${missing.join(', ')}`] : [])];
+	const tried = locations.length > 0 ? `the server rejected the keys from ${locations.join(', ')}` : 'no key is left';
+	const likely = identities[0]?.certificate ? undefined : configuredFiles.find(({ key }) => key)?.key;
+	const forHost = { identities, likely, account: [tried, ...missingReasons].join('; ') };
+	const unusable = unused.flatMap((file) => configuredFiles.includes(file) && file.problem ? `${file.name} ${file.problem}` : []);
+	return { forHost, locations, missingReasons, unusable };
 };
 
 
@@ -1563,7 +1590,7 @@ const arrangeKeys = ({ named, usual, agent, certificates, filesOnly }) => {
 
 const SSH_CONFIG = '~/.ssh/config';
 const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa'];
-const IGNORED = {
+const UNSUPPORTED_OPTIONS = {
 	BindAddress: [],
 	BindInterface: [],
 	KnownHostsCommand: ['none'],
@@ -1573,13 +1600,13 @@ const IGNORED = {
 	StrictHostKeyChecking: ['ask', 'true'],
 };
 const TIMEOUT_MS = 10_000;
-const askOpenSsh = ([program, ...words], env) => new Promise((resolve, reject) => {
-	(0,node_child_process__WEBPACK_IMPORTED_MODULE_0__.execFile)(program, words, { env, timeout: TIMEOUT_MS }, (error, stdout, stderr) => {
+const queryOpenSsh = ([program, ...queryArgs], env) => new Promise((resolve, reject) => {
+	(0,node_child_process__WEBPACK_IMPORTED_MODULE_0__.execFile)(program, queryArgs, { env, timeout: TIMEOUT_MS }, (error, stdout, stderr) => {
 		if (error?.code === 'ENOENT')
 			return resolve(undefined);
 		if (error) {
 			const why = error.killed ? `ssh -G took more than ${TIMEOUT_MS / 1000} s` : (0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .visibleLine */ .P8)(stderr);
-			const next = `correct it, until "${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_4__/* .shell */ .vf) `ssh -G ${words.slice(-1)}`}" works`;
+			const next = `correct it, until "${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_4__/* .shell */ .vf) `ssh -G ${queryArgs.slice(-1)}`}" works`;
 			return reject(new _failure_js__WEBPACK_IMPORTED_MODULE_5__/* .Failure */ .HR({ what: `ssh cannot read ${SSH_CONFIG}`, why, next }));
 		}
 		const options = new Map();
@@ -1595,21 +1622,21 @@ const localAccount = () => {
 		return (0,node_os__WEBPACK_IMPORTED_MODULE_3__.userInfo)();
 	}
 	catch {
-		// A container may run with a number that has no account. ssh then refuses to start.
+		// A container may run with a UID that has no account. ssh then refuses to start.
 		return undefined;
 	}
 };
 const NO_USER = 'etcd-deploy-no-user';
-const setsUser = async (config, words, env) => {
+const setsUser = async (config, queryArgs, env) => {
 	const script = `config=$1; shift; printf 'Include "%s"\\nUser ${NO_USER}\\n' "$config" | ssh -F /dev/stdin "$@"`;
-	const options = await askOpenSsh(['sh', '-c', script, 'sh', config, ...words], env);
+	const options = await queryOpenSsh(['sh', '-c', script, 'sh', config, ...queryArgs], env);
 	return options?.get('user')?.[0] !== NO_USER;
 };
-const sshSettingsFor = async ({ user, host, port, isBehindJump }, env, usualUser) => {
+const sshSettingsFor = async ({ user, host, port, isBehindJump }, env, defaultUser) => {
 	const account = localAccount();
 	const [home, config] = [(0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)('~', env), (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)(SSH_CONFIG, env)];
 	const hasConfig = (0,node_fs__WEBPACK_IMPORTED_MODULE_2__.existsSync)(config);
-	const words = [
+	const queryArgs = [
 		'-G',
 		'-T',
 		...(isBehindJump ? ['-o', 'ProxyJump=none'] : []),
@@ -1618,21 +1645,22 @@ const sshSettingsFor = async ({ user, host, port, isBehindJump }, env, usualUser
 		'--',
 		host,
 	];
-	const file = home === account?.homedir ? [] : ['-F', hasConfig ? config : '/dev/null'];
-	const options = account && (await askOpenSsh(['ssh', ...file, ...words], env));
-	const all = (name) => options?.get(name.toLowerCase()) ?? [];
-	const one = (name) => all(name).find((value) => value !== 'none');
+	const configArgs = home === account?.homedir ? [] : ['-F', hasConfig ? config : '/dev/null'];
+	const options = account && (await queryOpenSsh(['ssh', ...configArgs, ...queryArgs], env));
+	const allValues = (name) => options?.get(name.toLowerCase()) ?? [];
+	const firstValue = (name) => allValues(name).find((value) => value !== 'none');
 	const isUserUnset = user === undefined &&
-		usualUser !== undefined &&
-		(!options || (one('User') === account.username && !(hasConfig && (await setsUser(config, words, env)))));
+		defaultUser !== undefined &&
+		(!options ||
+			(firstValue('User') === account.username && !(hasConfig && (await setsUser(config, queryArgs, env)))));
 	const target = {
-		user: isUserUnset ? usualUser : (user ?? one('User') ?? ''),
-		host: one('HostName') ?? host,
-		port: port ?? Number(one('Port') ?? 22),
+		user: isUserUnset ? defaultUser : (user ?? firstValue('User') ?? ''),
+		host: firstValue('HostName') ?? host,
+		port: port ?? Number(firstValue('Port') ?? 22),
 	};
-	const hostKeyAlias = one('HostKeyAlias');
-	const usesHash = [...all('IdentityFile'), ...all('CertificateFile')].some((path) => path.includes('%C'));
-	const hash = usesHash && (await connectionHash([...file, '-l', target.user, ...words], env));
+	const hostKeyAlias = firstValue('HostKeyAlias');
+	const usesHash = [...allValues('IdentityFile'), ...allValues('CertificateFile')].some((path) => path.includes('%C'));
+	const hash = usesHash && (await connectionHash([...configArgs, '-l', target.user, ...queryArgs], env));
 	const tokens = {
 		...pathTokens(target),
 		...(hash && { C: hash }),
@@ -1640,34 +1668,34 @@ const sshSettingsFor = async ({ user, host, port, isBehindJump }, env, usualUser
 		k: hostKeyAlias ?? host,
 		n: host,
 	};
-	const pathOf = (written) => (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)(written, env).replace(/%(.)|\$\{(\w{1,99})\}/g, (whole, token, variable) => (token === undefined ? env[variable] : tokens[token]) ?? whole);
-	// ssh prints these in one line, with the account's home for `~`, and a path may have blanks.
+	const expandPath = (written) => (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)(written, env).replace(/%(.)|\$\{(\w{1,99})\}/g, (whole, token, variable) => (token === undefined ? env[variable] : tokens[token]) ?? whole);
+	// ssh prints these paths on one line, with `~` expanded to the account's home. A path may contain spaces.
 	const knownHostsFiles = (options ? ['UserKnownHostsFile', 'GlobalKnownHostsFile'] : [])
-		.flatMap((name) => one(name)?.split(/ (?=[/~])/) ?? [])
-		.map((path) => pathOf(path.replace(`${account?.homedir}/.ssh/`, '~/.ssh/')));
-	const identityFiles = all('IdentityFile').filter((path) => path !== 'none');
+		.flatMap((name) => firstValue(name)?.split(/ (?=[/~])/) ?? [])
+		.map((path) => expandPath(path.replace(`${account?.homedir}/.ssh/`, '~/.ssh/')));
+	const identityFiles = allValues('IdentityFile').filter((path) => path !== 'none');
 	const areDefaults = [...DEFAULT_KEY_FILES, '~/.ssh/id_ed25519_sk'].every((path) => identityFiles.includes(path));
 	return {
 		alias: host,
 		target,
-		identityFiles: areDefaults ? [] : identityFiles.map(pathOf),
-		identitiesOnly: one('IdentitiesOnly') === 'yes',
-		certificateFiles: all('CertificateFile').map(pathOf),
-		agentSocket: agentSocketOf(all('IdentityAgent')[0], env),
-		knownHostsFiles: options ? knownHostsFiles : [pathOf('~/.ssh/known_hosts')],
+		identityFiles: areDefaults ? [] : identityFiles.map(expandPath),
+		identitiesOnly: firstValue('IdentitiesOnly') === 'yes',
+		certificateFiles: allValues('CertificateFile').map(expandPath),
+		agentSocket: agentSocketOf(allValues('IdentityAgent')[0], env),
+		knownHostsFiles: options ? knownHostsFiles : [expandPath('~/.ssh/known_hosts')],
 		hostKeyAlias,
 		// ssh prints an IPv4 address in brackets too.
-		proxyJump: one('ProxyJump')
+		proxyJump: firstValue('ProxyJump')
 			?.replace(/\[([\d.]{7,15})\]/g, '$1')
 			.split(',') ?? [],
-		proxyCommand: one('ProxyCommand') ?? '',
+		proxyCommand: firstValue('ProxyCommand') ?? '',
 		ignored: hasConfig && !options
 			? ['all of it, because ssh cannot be started']
-			: Object.keys(IGNORED).filter((name) => all(name).some((value) => !IGNORED[name].includes(value))),
+			: Object.keys(UNSUPPORTED_OPTIONS).filter((name) => allValues(name).some((value) => !UNSUPPORTED_OPTIONS[name].includes(value))),
 	};
 };
 const connectionHash = async (args, env) => {
-	const options = await askOpenSsh(['ssh', '-o', 'ControlPath=%C', ...args], env);
+	const options = await queryOpenSsh(['ssh', '-o', 'ControlPath=%C', ...args], env);
 	return options?.get('controlpath')?.find((path) => path !== '%C');
 };
 const pathTokens = ({ user, host, port }) => ({
@@ -1728,32 +1756,32 @@ const findRoute = async (read, env) => {
 	const givenJumps = (0,_inputs_list_js__WEBPACK_IMPORTED_MODULE_2__/* .parseList */ .E1)(read('ssh-jump'), _inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseSshTarget */ .vW);
 	const user = read('ssh-user') === '' ? (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_5__/* .good */ .uw)(undefined) : (0,_inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseLoginName */ .O5)(read('ssh-user'));
 	const port = read('ssh-port') === '' ? (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_5__/* .good */ .uw)(undefined) : (0,_inputs_parse_js__WEBPACK_IMPORTED_MODULE_4__/* .portParser */ .di)('22')(read('ssh-port'));
-	if (lines.count === 0 || lines.faults.length + givenJumps.faults.length > 0 || !user.ok || !port.ok)
+	if (lines.count === 0 || lines.errors.length + givenJumps.errors.length > 0 || !user.ok || !port.ok)
 		return undefined;
-	const lookUp = (login) => stopAt({ ...login, user: login.user ?? user.value, port: login.port ?? port.value }, env, (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_5__/* .defaultOf */ .HA)('ssh-user'));
+	const lookUp = (login) => resolveHop({ ...login, user: login.user ?? user.value, port: login.port ?? port.value }, env, (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_5__/* .defaultOf */ .HA)('ssh-user'));
 	const logins = lines.values.map(({ ssh, address }) => ssh ?? { user: undefined, host: address, port: undefined });
-	const [hosts, named] = await Promise.all([
+	const [hosts, inputJumps] = await Promise.all([
 		Promise.all(logins.map(lookUp)),
 		Promise.all(givenJumps.values.map(lookUp)),
 	]);
-	const approach = read('ssh-proxy-command') === ''
-		? await commonApproach(named.length > 0 ? named.slice(0, 1) : hosts, env)
+	const proxies = read('ssh-proxy-command') === ''
+		? await commonProxyChain(inputJumps.length > 0 ? inputJumps.slice(0, 1) : hosts, env)
 		: { jumps: [], command: '' };
-	const jumps = [...approach.jumps, ...named];
+	const jumps = [...proxies.jumps, ...inputJumps];
 	const isAsWritten = (login, { target }) => target.host === login.host &&
 		target.user === (login.user ?? user.value ?? (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_5__/* .defaultOf */ .HA)('ssh-user')) &&
 		target.port === (login.port ?? port.value ?? Number((0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_5__/* .defaultOf */ .HA)('ssh-port')));
-	const areAsWritten = (written, stops) => written.length === stops.length && written.every((login, at) => isAsWritten(login, stops[at]));
-	const texts = {
+	const areAsWritten = (written, hops) => written.length === hops.length && written.every((login, at) => isAsWritten(login, hops[at]));
+	const overrides = {
 		...(!areAsWritten(logins, hosts) && {
 			hosts: replaceItems(read('hosts'), lines.values.map(({ text }, at) => withLogin(text, hosts[at].target))),
 		}),
 		...(!areAsWritten(givenJumps.values, jumps) && {
 			'ssh-jump': jumps.map(({ target }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTarget */ .P4)(target)).join('\n'),
 		}),
-		...(approach.command !== '' && { 'ssh-proxy-command': approach.command }),
+		...(proxies.command !== '' && { 'ssh-proxy-command': proxies.command }),
 	};
-	return { stops: [...jumps, ...hosts], texts };
+	return { hops: [...jumps, ...hosts], overrides };
 };
 const replaceItems = (list, replacements) => {
 	let next = 0;
@@ -1762,33 +1790,33 @@ const replaceItems = (list, replacements) => {
 		.join('\n');
 };
 const withLogin = (line, target) => {
-	const [address, ...words] = line.split(/\s/).filter((word) => word !== '' && !/^ssh=/i.test(word));
-	return [address, `ssh=${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTarget */ .P4)(target)}`, ...words].join(' ');
+	const [address, ...fields] = line.split(/\s/).filter((word) => word !== '' && !/^ssh=/i.test(word));
+	return [address, `ssh=${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTarget */ .P4)(target)}`, ...fields].join(' ');
 };
-const stopAt = async (login, env, usualUser) => {
-	const settings = await (0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_7__/* .sshSettingsFor */ .JH)(login, env, usualUser);
+const resolveHop = async (login, env, defaultUser) => {
+	const settings = await (0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_7__/* .sshSettingsFor */ .JH)(login, env, defaultUser);
 	const text = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTarget */ .P4)(settings.target);
-	const { host } = usableLogin((0,_inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseSshTarget */ .vW)(text), `the login ${text} for ${login.host}`);
+	const { host } = requireValidLogin((0,_inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseSshTarget */ .vW)(text), `the login ${text} for ${login.host}`);
 	return { ...settings, target: { ...settings.target, host } };
 };
-const usableLogin = (parsed, what) => {
+const requireValidLogin = (parsed, what) => {
 	if (parsed.ok)
 		return parsed.value;
-	throw cannotFollow(`${what} ${parsed.faults[0]?.rule}`, 'correct it there');
+	throw sshConfigFailure(`${what} ${parsed.errors[0]?.rule}`, 'correct it there');
 };
-const cannotFollow = (why, next) => new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({ what: `cannot follow ${_ssh_config_js__WEBPACK_IMPORTED_MODULE_7__/* .SSH_CONFIG */ .QR}`, why, state: 'no host was contacted', next });
-const SAY_THE_WAY = 'set ssh-jump or ssh-proxy-command, which takes precedence';
-const commonApproach = async (hosts, env) => {
-	const wayOf = ({ proxyJump, proxyCommand }) => proxyJump.length > 0
+const sshConfigFailure = (why, next) => new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({ what: `cannot follow ${_ssh_config_js__WEBPACK_IMPORTED_MODULE_7__/* .SSH_CONFIG */ .QR}`, why, state: 'no host was contacted', next });
+const SET_ROUTE_ADVICE = 'set ssh-jump or ssh-proxy-command, which takes precedence';
+const commonProxyChain = async (hosts, env) => {
+	const describeRoute = ({ proxyJump, proxyCommand }) => proxyJump.length > 0
 		? `through ${proxyJump.join(',')}`
 		: proxyCommand
 			? `by "${proxyCommand}"`
 			: 'directly';
-	if (new Set(hosts.map(wayOf)).size > 1) {
-		const ways = hosts.map((host) => `${host.alias} ${wayOf(host)}`).join(', ');
-		throw cannotFollow(`all hosts must use the same route, but it reaches ${ways}`, SAY_THE_WAY);
+	if (new Set(hosts.map(describeRoute)).size > 1) {
+		const routes = hosts.map((host) => `${host.alias} ${describeRoute(host)}`).join(', ');
+		throw sshConfigFailure(`all hosts must use the same route, but it reaches ${routes}`, SET_ROUTE_ADVICE);
 	}
-	return approachTo(hosts, env, 0);
+	return resolveProxyChain(hosts, env, 0);
 };
 const sharedProxyCommand = (hosts) => hosts[0].proxyCommand.replace(/%./g, (token) => {
 	if (token !== '%n' && token !== '%k')
@@ -1799,26 +1827,29 @@ const sharedProxyCommand = (hosts) => hosts[0].proxyCommand.replace(/%./g, (toke
 	if (new Set(names).size === 1 && /^\w[\w.-]*$/.test(names[0]))
 		return names[0];
 	const options = token === '%k' ? 'HostName or HostKeyAlias' : 'HostName';
-	throw cannotFollow(`the ProxyCommand for ${hosts[0].alias} has ${token}, which is not supported with ${options}`, SAY_THE_WAY);
+	throw sshConfigFailure(`the ProxyCommand for ${hosts[0].alias} has ${token}, which is not supported with ${options}`, SET_ROUTE_ADVICE);
 });
-const approachTo = async (hosts, env, depth) => {
+const resolveProxyChain = async (hosts, env, depth) => {
 	const { proxyJump, alias } = hosts[0];
 	if (proxyJump.length === 0)
 		return { jumps: [], command: sharedProxyCommand(hosts) };
 	if (depth === MAX_JUMPS)
-		throw cannotFollow(`the ProxyJump for ${alias} forms a loop`, 'correct it there');
+		throw sshConfigFailure(`the ProxyJump for ${alias} forms a loop`, 'correct it there');
 	const jumps = await Promise.all(proxyJump.map(async (text, index) => {
-		const login = usableLogin((0,_inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseSshTarget */ .vW)(text), `the ProxyJump ${text}`);
-		// Patterns of Host tell capitals from small letters.
+		const login = requireValidLogin((0,_inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseSshTarget */ .vW)(text), `the ProxyJump ${text}`);
+		// `Host` patterns are case-sensitive, so restore the original spelling.
 		const at = text.toLowerCase().lastIndexOf(login.host);
 		const host = at < 0 ? login.host : text.slice(at, at + login.host.length);
-		return { ...(await stopAt({ ...login, host, isBehindJump: index > 0 }, env)), isOwnJump: true };
+		return {
+			...(await resolveHop({ ...login, host, isBehindJump: index > 0 }, env)),
+			isJumpFromConfig: true,
+		};
 	}));
-	const before = await approachTo(jumps.slice(0, 1), env, depth + 1);
+	const before = await resolveProxyChain(jumps.slice(0, 1), env, depth + 1);
 	return { jumps: [...before.jumps, ...jumps], command: before.command };
 };
-const hostKeyLines = (stop, knownHosts, underAlias = false) => {
-	const { target, hostKeyAlias, alias } = stop;
+const hostKeyLines = (hop, knownHosts, underAlias = false) => {
+	const { target, hostKeyAlias, alias } = hop;
 	const listedAs = underAlias
 		? [target, { ...target, host: alias }]
 		: [hostKeyAlias === undefined ? target : { ...target, host: hostKeyAlias, port: 22 }];
@@ -1835,4 +1866,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -932,7 +932,7 @@ const runV2Check = async ({ member, site }) => {
 		return { member: member.name, ...(0,data/* parseV2Check */.cJ)(await (0,host_etcdctl/* runEtcdctl */.Rk)(site, command)) };
 	}
 	catch (error) {
-		return { member: member.name, kind: 'unknown', reason: (0,failure/* withoutStop */.f6)((0,failure/* errorSentence */.O8)(error)) };
+		return { member: member.name, kind: 'unknown', reason: (0,failure/* withoutPeriod */.Kx)((0,failure/* errorSentence */.O8)(error)) };
 	}
 };
 const retryAtCurrentAddress = async (member, site, { host, results }) => {
@@ -2361,7 +2361,7 @@ const judgeTrust = (desired, all, now) => {
 	const ours = hosts.filter(({ member: name }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name }).adopted === undefined);
 	const changes = wanted !== '' && !ours.every(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', wanted));
 	const issuer = certificates.issuerPem ?? wanted;
-	const mayRenew = hosts.every(({ files, process }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .bundleHolds */ .L1)(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true);
+	const mayRenew = hosts.every(({ files, process }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .bundleContains */ ._g)(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true);
 	const refused = hosts.filter(({ files }) => {
 		const leaf = files.peerCertificate?.text ?? '';
 		// A certificate that no member trusts now is no worse off afterwards.
@@ -13850,7 +13850,7 @@ const keptCertificates = (asked, observed, present) => {
 		const leaf = (0,certificate/* readCertificate */.w$)(host.files.peerCertificate?.text ?? '');
 		return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : [];
 	});
-	const isShared = 2 * leaves.filter(issue/* saysShared */.SI).length >= Math.max(leaves.length, 1) ||
+	const isShared = 2 * leaves.filter(issue/* isMarkedShared */.I9).length >= Math.max(leaves.length, 1) ||
 		fitting.some((one) => fitting.some(({ pem, address }) => pem === one.pem && address !== one.address));
 	const subjects = leaves
 		.map(({ subject }) => subject)
@@ -15275,4 +15275,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');

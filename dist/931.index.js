@@ -697,12 +697,12 @@ var log = __webpack_require__(39098);
 
 const ANNOTATION_LIMIT = 3500;
 const githubCi = (redact) => {
-	const sanitize = (text) => (0,src_text/* inert */.tJ)(redact(text));
-	const annotation = (say) => (text) => {
+	const sanitize = (text) => (0,src_text/* escapeForLog */.zB)(redact(text));
+	const annotation = (annotate) => (text) => {
 		const whole = sanitize(text);
 		if (whole.length > ANNOTATION_LIMIT)
 			info(whole);
-		say(truncateAnnotation(whole));
+		annotate(truncateAnnotation(whole));
 	};
 	return {
 		group: (title, work) => group(sanitize(title), work),
@@ -723,7 +723,7 @@ const githubCi = (redact) => {
 				saveState(name, value);
 			}
 			catch {
-				// The post step then knows less, which is no reason to fail.
+				// The post step can run without this value.
 			}
 		},
 		summary: async (markdown) => {
@@ -731,7 +731,7 @@ const githubCi = (redact) => {
 			if (process.env['GITHUB_STEP_SUMMARY'])
 				await summary.addRaw((0,src_text/* visible */.RK)(markdown), true).write();
 		},
-		// GitHub shows no such report by itself.
+		// GitHub does not display JUnit reports.
 		testReport: () => Promise.resolve(),
 		fail: annotation(setFailed),
 	};
@@ -760,4 +760,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -17,7 +17,7 @@ const memoize = (compute) => {
 
 /***/ }),
 
-/***/ 54778:
+/***/ 13337:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -90,9 +90,9 @@ const STATES = ['red', 'yellow', 'green'];
 const DAY_MS = 86_400_000;
 const makeOverview = (expected, reports, now) => {
 	const byCluster = new Map(expected.map(({ name }) => [name, []]));
-	for (const summaries of reports.summaries.toSorted((a, b) => b.at - a.at))
-		byCluster.get(summaries.cluster)?.push(summaries);
-	const rows = expected.map((cluster) => judgeByReports(cluster, byCluster.get(cluster.name) ?? [], now));
+	for (const summary of reports.summaries.toSorted((a, b) => b.at - a.at))
+		byCluster.get(summary.cluster)?.push(summary);
+	const rows = expected.map((cluster) => evaluateCluster(cluster, byCluster.get(cluster.name) ?? [], now));
 	const rank = ({ state, health }) => 2 * STATES.indexOf(state) + (health?.healthy === false ? 0 : 1);
 	return {
 		at: (0,format/* formatTimestamp */.Ey)(now),
@@ -100,31 +100,31 @@ const makeOverview = (expected, reports, now) => {
 		unreadable: reports.unreadable,
 	};
 };
-const standingReports = (newestFirst) => {
+const currentReports = (newestFirst) => {
 	const seen = new Set();
 	let isHealthySince = false;
-	return newestFirst.filter(({ operation: word, health }) => {
-		const { operation } = (0,operations/* operationAndMode */.SQ)(word);
-		const isCured = isHealthySince && health?.healthy === false && !operations/* OPERATIONS */.xb[operation].reportsChange;
-		const isReplaced = seen.has(word) || ((0,operations/* isPlanOnly */.Mr)(word) && seen.has(operation));
-		seen.add(word);
+	return newestFirst.filter(({ operation: operationName, health }) => {
+		const { operation } = (0,operations/* operationAndMode */.SQ)(operationName);
+		const hasRecovered = isHealthySince && health?.healthy === false && !operations/* OPERATIONS */.xb[operation].reportsChange;
+		const isReplaced = seen.has(operationName) || ((0,operations/* isPlanOnly */.Mr)(operationName) && seen.has(operation));
+		seen.add(operationName);
 		isHealthySince ||= health?.healthy === true;
-		return !isReplaced && !isCured;
+		return !isReplaced && !hasRecovered;
 	});
 };
-const judgeByReports = ({ name, wave, problem }, reports, now) => {
-	const standing = standingReports(reports);
-	const telling = (fact) => reports.find((summaries) => summaries[fact] !== undefined);
-	// What was seen before the last change is no longer true.
-	const current = (fact) => reports.find((summaries) => summaries[fact] !== undefined || summaries.changed);
-	const health = current('health')?.health;
-	const versions = current('versions')?.versions;
-	const size = telling('size')?.size;
-	const days = certificateDaysAt(telling('certificateDays'), now);
+const evaluateCluster = ({ name, wave, problem }, reports, now) => {
+	const applicable = currentReports(reports);
+	const newestWith = (fact) => reports.find((report) => report[fact] !== undefined);
+	// Ignores reports from before the last change, which are out of date.
+	const newestSinceChange = (fact) => reports.find((report) => report[fact] !== undefined || report.changed);
+	const health = newestSinceChange('health')?.health;
+	const versions = newestSinceChange('versions')?.versions;
+	const size = newestWith('size')?.size;
+	const days = certificateDaysAt(newestWith('certificateDays'), now);
 	const deployed = reports.find(({ operation }) => (0,operations/* operationAndMode */.SQ)(operation).operation === 'deploy');
 	const drift = driftOf(deployed);
 	const backup = newestBackupOf(reports);
-	const failures = standing.flatMap(({ operation, failure }) => failure === undefined ? [] : `${operation} failed: ${failure}`);
+	const failures = applicable.flatMap(({ operation, failure }) => failure === undefined ? [] : `${operation} failed: ${failure}`);
 	const problems = [
 		...(problem === undefined
 			? (0,findings/* when */.z)(reports.length === 0, 'there is no report: its run did not start, or did not end')
@@ -142,7 +142,7 @@ const judgeByReports = ({ name, wave, problem }, reports, now) => {
 			: []),
 		...(0,findings/* when */.z)(backup === 'none', 'there is no snapshot on its hosts'),
 		...(0,findings/* when */.z)(size !== undefined && (0,sizes/* isNearQuota */.Bw)(size.bytes, size.quota), 'its database is near the quota'),
-		...(current('causes')?.causes ?? []).map((cause) => `diagnose found that ${cause}`),
+		...(newestSinceChange('causes')?.causes ?? []).map((cause) => `diagnose found that ${cause}`),
 	];
 	return {
 		name,
@@ -150,7 +150,7 @@ const judgeByReports = ({ name, wave, problem }, reports, now) => {
 		state: problems.length > 0 ? 'red' : concerns.length > 0 ? 'yellow' : 'green',
 		problems,
 		concerns,
-		warnings: [...new Set(standing.flatMap(({ warnings }) => warnings))],
+		warnings: [...new Set(applicable.flatMap(({ warnings }) => warnings))],
 		versions: versions ?? null,
 		health: health ?? null,
 		drift,
@@ -161,19 +161,19 @@ const judgeByReports = ({ name, wave, problem }, reports, now) => {
 		runUrl: reports[0]?.runUrl ?? null,
 	};
 };
-const certificateDaysAt = (summaries, now) => summaries?.certificateDays === undefined
+const certificateDaysAt = (report, now) => report?.certificateDays === undefined
 	? undefined
-	: summaries.certificateDays - Math.max(0, Math.floor((now.getTime() - summaries.at) / DAY_MS));
-const driftOf = (summaries) => {
-	if (summaries?.plan === undefined)
+	: report.certificateDays - Math.max(0, Math.floor((now.getTime() - report.at) / DAY_MS));
+const driftOf = (report) => {
+	if (report?.plan === undefined)
 		return null;
-	if (summaries.plan.kind === 'blocked')
+	if (report.plan.kind === 'blocked')
 		return 'refused';
-	if (summaries.plan.kind === 'none')
+	if (report.plan.kind === 'none')
 		return 'none';
-	if ((0,operations/* isPlanOnly */.Mr)(summaries.operation))
+	if ((0,operations/* isPlanOnly */.Mr)(report.operation))
 		return 'changes';
-	return summaries.failure === undefined ? 'none' : null;
+	return report.failure === undefined ? 'none' : null;
 };
 const newestBackupOf = (reports) => {
 	const times = reports.flatMap(({ backupAt }) => (typeof backupAt === 'number' ? backupAt : []));
@@ -198,22 +198,22 @@ const overviewFailure = (overview) => {
 	return new src_failure/* Failure */.HR({ what: overviewHeadline(overview), each: [...items.slice(0, MAX_ITEMS), ...more] });
 };
 const problemItems = ({ clusters, unreadable }) => [
-	...sharedSentences(clusters, 'problems'),
+	...groupedMessages(clusters, 'problems'),
 	...unreadable.map(({ path, why }) => `${path} cannot be used: ${why}`),
 ];
-const someClusters = (names, shown = 5) => names.length <= shown + 1
+const formatClusterNames = (names, shown = 5) => names.length <= shown + 1
 	? names.join(', ')
 	: `${names.slice(0, shown).join(', ')} and ${names.length - shown} more`;
-const sharedSentences = (rows, kind) => {
+const groupedMessages = (rows, kind) => {
 	const about = new Map();
 	for (const row of rows)
 		for (const sentence of row[kind])
 			if (about.get(sentence)?.push(row.name) === undefined)
 				about.set(sentence, [row.name]);
-	return [...about].map(([sentence, names]) => `${someClusters(names)}: ${sentence}`);
+	return [...about].map(([sentence, names]) => `${formatClusterNames(names)}: ${sentence}`);
 };
 const HEAD = ['Cluster', 'Wave', 'Version', 'Health', 'Drift', 'Certificate', 'Backup', 'Size', 'Reported'];
-const UNTOLD = 'unknown';
+const UNKNOWN = 'unknown';
 const quotaShare = (size) => size?.quota ? ` (${Math.floor((100 * size.bytes) / size.quota)} %)` : '';
 const overviewCells = (row, now) => {
 	const { health, certificateDaysLeft: days, backup, size } = row;
@@ -221,12 +221,12 @@ const overviewCells = (row, now) => {
 	return [
 		row.name,
 		String(row.wave),
-		row.versions?.join(', ') ?? UNTOLD,
-		health ? `${health.healthy ? 'healthy' : 'unhealthy'} ${health.well}/${health.all}` : UNTOLD,
-		row.drift ?? UNTOLD,
-		days === null ? UNTOLD : days < 0 ? 'expired' : (0,src_text/* count */.U9)(days, 'day'),
-		backup === null ? UNTOLD : backup === 'none' ? backup : ago(backup),
-		size ? `${(0,sizes/* inMebibytes */.Ko)(size.bytes)}${quotaShare(size)}` : UNTOLD,
+		row.versions?.join(', ') ?? UNKNOWN,
+		health ? `${health.healthy ? 'healthy' : 'unhealthy'} ${health.well}/${health.all}` : UNKNOWN,
+		row.drift ?? UNKNOWN,
+		days === null ? UNKNOWN : days < 0 ? 'expired' : (0,src_text/* count */.U9)(days, 'day'),
+		backup === null ? UNKNOWN : backup === 'none' ? backup : ago(backup),
+		size ? `${(0,sizes/* inMebibytes */.Ko)(size.bytes)}${quotaShare(size)}` : UNKNOWN,
 		row.reportedAt === null ? 'never' : ago(row.reportedAt),
 	];
 };
@@ -253,7 +253,7 @@ const overviewLines = ({ clusters, at }) => {
 	const heading = Object.keys(rows[0] ?? {}).filter((title) => rows.some((row) => row[title] !== (title === 'Reported' ? 'recently' : null)));
 	return [
 		...(0,columns/* alignedColumns */.u)(heading, rows.map((row) => heading.map((title) => row[title] ?? '?'))),
-		...sharedSentences(clusters, 'concerns').map((sentence) => `note: ${(0,src_text/* visibleLine */.P8)(sentence)}`),
+		...groupedMessages(clusters, 'concerns').map((sentence) => `note: ${(0,src_text/* visibleLine */.P8)(sentence)}`),
 	];
 };
 const LIGHTS = { red: '\ud83d\udd34', yellow: '\ud83d\udfe1', green: '\ud83d\udfe2' };
@@ -267,9 +267,9 @@ const overviewPage = (overview) => {
 		(0,markdown/* block */.om)(`## ${problems.length > 0 ? '\u274c' : '\u2705'} etcd: ${(0,markdown/* escapeMarkdown */.FV)(overviewHeadline(overview))}`),
 		(0,markdown/* table */.tp)(['State', ...HEAD], rows),
 		...section('Problems', problems),
-		...section('Needs attention', sharedSentences(clusters, 'concerns')),
-		{ title: 'Warnings of the runs', pieces: section('Warnings', sharedSentences(clusters, 'warnings')) },
-		(0,markdown/* block */.om)(`<sub>As of ${at}. A value is "${UNTOLD}" if no report contains it.</sub>`),
+		...section('Needs attention', groupedMessages(clusters, 'concerns')),
+		{ title: 'Warnings of the runs', pieces: section('Warnings', groupedMessages(clusters, 'warnings')) },
+		(0,markdown/* block */.om)(`<sub>As of ${at}. A value is "${UNKNOWN}" if no report contains it.</sub>`),
 	], MAX_PAGE_BYTES);
 };
 
@@ -286,14 +286,14 @@ const overviewPage = (overview) => {
 
 
 const MAX_MATRIX = 256;
-const inWaves = (clusters) => {
+const groupByWave = (clusters) => {
 	const waves = new Map();
 	for (const cluster of clusters.toSorted((a, b) => a.wave - b.wave))
 		if (waves.get(cluster.wave)?.push(cluster) === undefined)
 			waves.set(cluster.wave, [cluster]);
 	return [...waves.values()];
 };
-const matrixLists = (clusters) => inWaves(clusters).flatMap((wave) => Array.from({ length: Math.ceil(wave.length / MAX_MATRIX) }, (_, part) => wave.slice(part * MAX_MATRIX, (part + 1) * MAX_MATRIX).map(({ name }) => name)));
+const matrixLists = (clusters) => groupByWave(clusters).flatMap((wave) => Array.from({ length: Math.ceil(wave.length / MAX_MATRIX) }, (_, part) => wave.slice(part * MAX_MATRIX, (part + 1) * MAX_MATRIX).map(({ name }) => name)));
 const checkClusters = (file, { env, readFile, now, warn }) => {
 	const hostKeys = (0,memoize/* memoize */.B)(hostKeyChecker);
 	const options = {
@@ -308,74 +308,77 @@ const checkClusters = (file, { env, readFile, now, warn }) => {
 	const warned = new Map();
 	for (const cluster of file.clusters) {
 		const operation = cluster.values.get('endpoints')?.text.trim() ? 'health' : 'plan';
-		const commandLine = { flags: new Map([['operation', [operation]]]), faults: [] };
+		const commandLine = { flags: new Map([['operation', [operation]]]), errors: [] };
 		const source = (0,inputs_source/* collectInputTexts */.DD)({ ...options, commandLine, cluster });
-		// One file of host keys often serves all clusters. To parse it for each would take quadratic time.
+		// All clusters often share one known_hosts file. Parsing it for each would take quadratic time.
 		const read = (name) => (name === 'ssh-known-hosts' ? '' : source.read(name));
-		const reach = reachOf(read);
+		const hosts = readHostUsage(read);
 		const knownHosts = source.read('ssh-known-hosts');
-		const form = (0,inputs_form/* openForm */.RL)(read, table/* BY_VARIABLE */.Jm);
+		const form = (0,inputs_form/* createForm */.DG)(read, table/* GENERIC_WORDING */.h8);
 		(0,inputs_read/* readDesired */.B2)(form, env, now);
 		for (const warning of [...source.warnings, ...form.warnings])
 			if (warned.get(warning)?.push(cluster.name) === undefined)
 				warned.set(warning, [cluster.name]);
-		const own = [
-			...form.problems.filter(({ input }) => !isLeftToTheRun(input, read)),
-			...(knownHosts === '' ? [] : hostKeys(knownHosts)(reach.verified)),
-			...claimPlaces(cluster, reach.places, owners),
+		const inputProblems = [
+			...form.problems.filter(({ input }) => !isOmittedCredential(input, read)),
+			...(knownHosts === '' ? [] : hostKeys(knownHosts)(hosts.verified)),
+			...claimResources(cluster, hosts.resources, owners),
 		].map(({ input, ...problem }) => {
 			const line = cluster.values.get(input)?.line ?? cluster.line;
 			return { ...problem, input: `${file.path}:${line}: ${input}`, line };
 		});
-		// These name their line already. The input of a file that cannot be read would also seem empty.
-		const unread = source.problems.map((problem) => ({
+		// These problems already have a line. An input with an unreadable file is not also reported as empty.
+		const sourceProblems = source.problems.map((problem) => ({
 			...problem,
 			line: Number.parseInt(problem.input.slice(file.path.length + 1)) || cluster.line,
 		}));
-		for (const problem of [...unread, ...own.filter((one) => !unread.some((u) => u.input === one.input))]) {
+		for (const problem of [
+			...sourceProblems,
+			...inputProblems.filter((one) => !sourceProblems.some((u) => u.input === one.input)),
+		]) {
 			const key = (0,table/* renderProblem */.yM)(problem);
 			if (found.get(key)?.clusters.push(cluster.name) === undefined)
 				found.set(key, { problem, clusters: [cluster.name] });
 		}
 	}
 	for (const [warning, clusters] of warned)
-		warn?.(`${someClusters(clusters)}: ${warning}`);
+		warn?.(`${formatClusterNames(clusters)}: ${warning}`);
 	return [...found.values()]
 		.sort((a, b) => a.problem.line - b.problem.line)
 		.map(({ problem: { line, ...problem }, clusters }) => ({
 		...problem,
-		rule: `${problem.rule}${file.clusters.length > 1 ? ` [${someClusters(clusters)}]` : ''}`,
+		rule: `${problem.rule}${file.clusters.length > 1 ? ` [${formatClusterNames(clusters)}]` : ''}`,
 	}));
 };
 const NEEDED_VARIABLE = /^(?:HOME$|CHANGE_ID$|GITHUB_EVENT_NAME$|CI_|DRONE_)/;
-const isLeftToTheRun = (input, read) => table/* CREDENTIAL_INPUTS */.ms.includes(input) && read(input) === '';
-const reachOf = (read) => {
-	const form = (0,inputs_form/* openForm */.RL)(read);
+const isOmittedCredential = (input, read) => table/* CREDENTIAL_INPUTS */.ms.includes(input) && read(input) === '';
+const readHostUsage = (read) => {
+	const form = (0,inputs_form/* createForm */.DG)(read);
 	const [defaults, ports] = [(0,ssh/* readSshDefaults */.Bf)(form), (0,etcd/* readPorts */.xH)(form)];
 	const members = (0,inputs_members/* readMembers */.m)(form, { operation: 'health', mode: 'do' }, defaults, ports)?.members ?? [];
-	const jumps = (form.askList('ssh-jump', parse_host/* parseSshTarget */.vW) ?? []).flatMap((jump) => (0,inputs_members/* resolveTarget */.u)(jump, defaults) ?? []);
+	const jumps = (form.parseList('ssh-jump', parse_host/* parseSshTarget */.vW) ?? []).flatMap((jump) => (0,inputs_members/* resolveTarget */.u)(jump, defaults) ?? []);
 	const perAddress = [`port ${ports.client}`, `port ${ports.peer}`];
 	const perHost = ['service-name', 'data-dir'].flatMap((name) => read(name) ? `${name} ${read(name)}` : []);
-	const places = members.flatMap(({ address, ssh }) => {
+	const resources = members.flatMap(({ address, ssh }) => {
 		const hops = [...jumps, ssh].map(({ host, port }) => (0,known_hosts/* knownHostsName */.on)(host, port));
-		const way = [read('ssh-proxy-command'), ...hops].join(' ');
-		// Two addresses of one host can each have the port.
+		const route = [read('ssh-proxy-command'), ...hops].join(' ');
+		// Two clusters can use the same port on different addresses of one host.
 		return [
-			...perAddress.map((what) => ({ way: `${way} ${address}`, address, what })),
-			...perHost.map((what) => ({ way, address, what })),
+			...perAddress.map((what) => ({ route: `${route} ${address}`, address, what })),
+			...perHost.map((what) => ({ route: route, address, what })),
 		];
 	});
 	const isStrict = members.length > 0 && read('ssh-host-key-checking').toLowerCase() !== 'accept-new';
-	return { verified: isStrict ? [...jumps, ...members.map(({ ssh }) => ssh)] : [], places };
+	return { verified: isStrict ? [...jumps, ...members.map(({ ssh }) => ssh)] : [], resources };
 };
-const claimPlaces = (cluster, places, owners) => {
+const claimResources = (cluster, resources, owners) => {
 	const clashes = new Map();
-	for (const place of places) {
-		const key = `${place.way}\n${place.what}`;
+	for (const resource of resources) {
+		const key = `${resource.route}\n${resource.what}`;
 		const owner = owners.get(key) ?? cluster;
 		owners.set(key, owner);
 		if (owner !== cluster && !clashes.has(owner))
-			clashes.set(owner, place);
+			clashes.set(owner, resource);
 	}
 	return [...clashes].map(([{ name, line }, { address, what }]) => ({
 		input: 'hosts',
@@ -388,11 +391,11 @@ const claimPlaces = (cluster, places, owners) => {
 const hostKeyChecker = (given) => {
 	const text = (0,ssh/* cleanKnownHosts */.yw)(given);
 	const problemsOf = (check) => {
-		const form = (0,inputs_form/* openForm */.RL)(() => '');
+		const form = (0,inputs_form/* createForm */.DG)(() => '');
 		check(form);
 		return form.problems;
 	};
-	const withText = (0,inputs_form/* openForm */.RL)((name) => (name === 'ssh-known-hosts' ? given : ''));
+	const withText = (0,inputs_form/* createForm */.DG)((name) => (name === 'ssh-known-hosts' ? given : ''));
 	(0,inputs_form/* rejectMisplacedSecrets */.l4)(withText);
 	(0,ssh/* checkKnownHosts */.FA)(withText, text, { targets: [], strict: false });
 	if (withText.problems.length > 0)
@@ -426,11 +429,11 @@ const MAX_REPORT_BYTES = 16 * 1024 * 1024;
 const MAX_ENTRIES = 50_000;
 const MAX_SENTENCE = 2000;
 const MAX_WARNINGS = 20;
-const readReports = (folder) => {
+const readReports = (directory) => {
 	const summaries = [];
 	const unreadable = [];
-	const refuse = (path, why) => void unreadable.push({ path: (0,src_text/* visibleLine */.P8)((0,external_node_path_.relative)(folder, path) || folder), why });
-	for (const path of jsonFilesBelow(folder, refuse)) {
+	const refuse = (path, why) => void unreadable.push({ path: (0,src_text/* visibleLine */.P8)((0,external_node_path_.relative)(directory, path) || directory), why });
+	for (const path of jsonFilesBelow(directory, refuse)) {
 		const report = readOneReport(path);
 		if (typeof report === 'string')
 			refuse(path, report);
@@ -441,22 +444,22 @@ const readReports = (folder) => {
 };
 const whyUnread = (error) => `it cannot be read: ${error.code ?? String(error)}`;
 const jsonFilesBelow = (top, refuse) => {
-	const [folders, files] = [[top], []];
+	const [directories, files] = [[top], []];
 	let entries = 0;
-	for (const folder of folders) {
+	for (const directory of directories) {
 		try {
-			const listing = (0,external_node_fs_.opendirSync)(folder);
+			const listing = (0,external_node_fs_.opendirSync)(directory);
 			for (let entry = listing.readSync(); entry && ++entries <= MAX_ENTRIES; entry = listing.readSync()) {
 				if (entry.isDirectory())
-					folders.push((0,external_node_path_.join)(folder, entry.name));
+					directories.push((0,external_node_path_.join)(directory, entry.name));
 				else if (entry.name.toLowerCase().endsWith('.json'))
-					files.push((0,external_node_path_.join)(folder, entry.name));
+					files.push((0,external_node_path_.join)(directory, entry.name));
 			}
 			listing.closeSync();
 		}
 		catch (error) {
 			if (error.code !== 'ENOENT')
-				refuse(folder, whyUnread(error));
+				refuse(directory, whyUnread(error));
 		}
 		if (entries > MAX_ENTRIES) {
 			const why = `it contains more than ${MAX_ENTRIES} files and directories`;
@@ -468,10 +471,10 @@ const jsonFilesBelow = (top, refuse) => {
 };
 const readOneReport = (path) => {
 	try {
-		const facts = (0,external_node_fs_.statSync)(path);
-		if (!facts.isFile())
+		const stats = (0,external_node_fs_.statSync)(path);
+		if (!stats.isFile())
 			return 'it is not a regular file';
-		if (facts.size > MAX_REPORT_BYTES)
+		if (stats.size > MAX_REPORT_BYTES)
 			return 'it is larger than 16 MiB, the limit for a report';
 		return parseReportSummary((0,inputs_source/* decodeUtf8OrUtf16 */.jt)((0,external_node_fs_.readFileSync)(path)));
 	}
@@ -510,7 +513,7 @@ const parseReportSummary = (text) => {
 	const plan = asRecord(report['plan']);
 	const diagnosis = asRecord(report['diagnosis']);
 	const changed = report['changed'] === true && operations/* OPERATIONS */.xb[(0,operations/* operationAndMode */.SQ)(operation).operation].reportsChange;
-	// What members said before a change is no longer true after it.
+	// After a change, the member states from before it are out of date.
 	const members = asRows(verdict?.['endpoints'] ?? (changed ? report['lastSeen'] : report['before']));
 	const versions = [...new Set(members.map(({ version }) => asLine(version, 20)))].filter(Boolean);
 	const warnings = Array.isArray(report['warnings']) ? report['warnings'].slice(0, MAX_WARNINGS) : [];
@@ -519,7 +522,7 @@ const parseReportSummary = (text) => {
 		operation,
 		at,
 		runUrl: asLine(report['runUrl']) || undefined,
-		// A failure's list goes on in its line.
+		// Join the failure's list items into one line.
 		failure: typeof failure === 'string'
 			? asLine(failure.replace(':\n- ', ': ').replaceAll('\n- ', '; '))
 			: undefined,
@@ -591,37 +594,36 @@ const requireNoProblems = (problems) => {
 };
 const openFleet = ({ source, env }, check = () => []) => {
 	const name = source.read('cluster');
-	// A request for any cluster always returns a file, even if that file only reports the problem that it is
-	// missing.
-	const wish = {
+	// With any cluster name, `openClustersFile` always returns a file, and reports a missing one as a problem.
+	const request = {
 		config: source.read('config'),
 		cluster: name || 'all',
 		hasHosts: false,
 		isTerminal: !(0,port/* isInCi */._F)(env),
 	};
-	const file = (0,chosen_cluster/* openClustersFile */.Cs)({ ...wish, env, readFile: inputs_source/* readTextFile */.Gu });
-	const choice = name === '' || file.clusters.length === 0 ? undefined : (0,chosen_cluster/* clusterOfName */.hd)(file, name);
+	const file = (0,chosen_cluster/* openClustersFile */.Cs)({ ...request, env, readFile: inputs_source/* readTextFile */.Gu });
+	const choice = name === '' || file.clusters.length === 0 ? undefined : (0,chosen_cluster/* selectCluster */.Nu)(file, name);
 	const unknown = choice && 'problem' in choice ? [choice.problem] : [];
 	requireNoProblems([...source.problems, ...unknown, ...file.problems, ...check(file)]);
 	return { file, clusters: choice && 'cluster' in choice ? [choice.cluster] : file.clusters };
 };
 const listClusters = (job) => {
-	const setting = {
+	const options = {
 		env: job.env,
 		readFile: inputs_source/* readTextFile */.Gu,
 		now: job.startedAt,
 		warn: (text) => job.ci.warning(text),
 	};
-	const { file, clusters } = openFleet(job, (opened) => checkClusters(opened, setting));
-	const waves = inWaves(clusters).map((wave) => [String(wave[0].wave), wave.map(({ name }) => name)]);
+	const { file, clusters } = openFleet(job, (opened) => checkClusters(opened, options));
+	const waves = groupByWave(clusters).map((wave) => [String(wave[0].wave), wave.map(({ name }) => name)]);
 	for (const [number, names] of waves)
 		job.ci.info(`wave ${number}: ${names.join(', ')}`);
 	const lists = matrixLists(clusters);
 	if (lists.length > waves.length)
 		job.ci.notice('a matrix has at most 256 entries, so the output waves has several lists for a larger wave');
-	const size = `${(0,src_text/* count */.U9)(file.clusters.length, 'cluster')} in ${(0,src_text/* count */.U9)(inWaves(file.clusters).length, 'wave')}`;
+	const size = `${(0,src_text/* count */.U9)(file.clusters.length, 'cluster')} in ${(0,src_text/* count */.U9)(groupByWave(file.clusters).length, 'wave')}`;
 	const sentence = `${file.path} is valid: ${size}`;
-	const rows = waves.map(([number, names]) => [number, String(names.length), someClusters(names, 25)]);
+	const rows = waves.map(([number, names]) => [number, String(names.length), formatClusterNames(names, 25)]);
 	const document = { clusters: lists.flat(), waves: lists };
 	return {
 		sentence: `${sentence}. No host was contacted.`,
@@ -632,33 +634,33 @@ const listClusters = (job) => {
 };
 const showOverview = (job) => {
 	const { file, clusters } = openFleet(job);
-	const folder = job.source.read('reports');
-	if (folder === '')
+	const directory = job.source.read('reports');
+	if (directory === '')
 		requireNoProblems([{ input: 'reports', value: '', rule: 'is empty', example: 'reports' }]);
-	const reports = readReports(folder);
-	job.ci.info(`Read ${(0,src_text/* count */.U9)(reports.summaries.length + reports.unreadable.length, 'report')} below ${folder}.`);
+	const reports = readReports(directory);
+	job.ci.info(`Read ${(0,src_text/* count */.U9)(reports.summaries.length + reports.unreadable.length, 'report')} below ${directory}.`);
 	const known = new Set(file.clusters.map(({ name }) => name));
-	const strangers = [...new Set(reports.summaries.map(({ cluster }) => cluster))].filter((name) => !known.has(name));
-	if (strangers.length > 0)
-		job.ci.warning(`the reports of ${someClusters(strangers)} are left out: ${file.path} has no such cluster`);
+	const unknownClusters = [...new Set(reports.summaries.map(({ cluster }) => cluster))].filter((name) => !known.has(name));
+	if (unknownClusters.length > 0)
+		job.ci.warning(`the reports of ${formatClusterNames(unknownClusters)} are left out: ${file.path} has no such cluster`);
 	const overview = makeOverview(clusters, reports, job.startedAt);
 	return {
-		...endWithOverview(job, overview),
+		...printOverview(job, overview),
 		plansChange: overview.clusters.some(({ drift }) => drift === 'changes'),
 	};
 };
-const endWithOverview = ({ ci }, overview) => {
+const printOverview = ({ ci }, overview) => {
 	for (const line of overviewLines(overview))
 		ci.info(line);
 	const error = overviewFailure(overview);
 	const failure = error?.message;
-	const isAllSeen = overview.clusters.every(({ health }) => health?.healthy);
+	const areAllHealthy = overview.clusters.every(({ health }) => health?.healthy);
 	return {
 		sentence: `${overviewHeadline(overview)}.`,
 		failure,
 		error,
 		page: overviewPage(overview),
-		outputs: { healthy: failure ? 'false' : isAllSeen ? 'true' : '' },
+		outputs: { healthy: failure ? 'false' : areAllHealthy ? 'true' : '' },
 		document: overview,
 	};
 };
@@ -671,7 +673,7 @@ var external_node_events_ = __webpack_require__(78474);
 var external_node_readline_ = __webpack_require__(80481);
 // EXTERNAL MODULE: external "node:stream/consumers"
 var consumers_ = __webpack_require__(38321);
-;// CONCATENATED MODULE: ./src/fleet/side-by-side.ts
+;// CONCATENATED MODULE: ./src/fleet/launcher.ts
 
 
 
@@ -693,51 +695,51 @@ const openLauncher = (log, env) => {
 	};
 	for (const signal of SIGNALS)
 		process.on(signal, forward);
-	const start = async ({ words }, onLine) => {
+	const start = async ({ args }, onLine) => {
 		let child;
 		try {
-			// In our process group, a run would get Ctrl-C twice: from the terminal and from us.
-			child = (0,external_node_child_process_.spawn)(process.execPath, words, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+			// Detach the child, or it would get Ctrl-C twice: from the terminal and from `forward`.
+			child = (0,external_node_child_process_.spawn)(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
 			running.add(child);
 			await (0,external_node_events_.once)(child, 'spawn');
 			(0,external_node_readline_.createInterface)({ input: child.stderr }).on('line', onLine);
 			const [stdout] = await Promise.all([(0,consumers_.text)(child.stdout), (0,external_node_events_.once)(child, 'close')]);
 			const { exitCode, signalCode } = child;
-			const fault = signalCode ? `was ended by ${signalCode}` : `ended with status ${exitCode}`;
-			return { stdout, fault: exitCode === 0 ? undefined : fault };
+			const exitProblem = signalCode ? `was ended by ${signalCode}` : `ended with status ${exitCode}`;
+			return { stdout, exitProblem: exitCode === 0 ? undefined : exitProblem };
 		}
 		catch (error) {
-			return { stdout: '', fault: `could not be started: ${(0,src_failure/* errorSentence */.O8)(error)}` };
+			return { stdout: '', exitProblem: `could not be started: ${(0,src_failure/* errorSentence */.O8)(error)}` };
 		}
 		finally {
 			if (child)
 				running.delete(child);
 		}
 	};
-	const run = async (calls, { limit, stopsAtFailure, isQuiet }) => {
-		const slots = calls.map((call) => ({
+	const run = async (runs, { limit, stopsAtFailure, isQuiet }) => {
+		const slots = runs.map((call) => ({
 			call,
 			log: [],
-			started: promised(),
+			started: withResolvers(),
 		}));
 		const waiting = slots.values();
 		let shown;
 		let [finished, hasFailed] = [0, false];
-		const work = async () => {
+		const runWorker = async () => {
 			for (const slot of waiting) {
 				const mayStart = !isCancelled && !(stopsAtFailure && hasFailed);
 				const onLine = (line) => void (shown === slot ? log.info(line) : slot.log.push(line));
 				const started = mayStart ? { end: start(slot.call, onLine) } : undefined;
 				slot.started.resolve(started);
-				if ((await started?.end)?.fault !== undefined)
+				if ((await started?.end)?.exitProblem !== undefined)
 					hasFailed = true;
-				if (isQuiet && ++finished < calls.length)
-					log.progress(`${finished} of ${calls.length} clusters are done`);
+				if (isQuiet && ++finished < runs.length)
+					log.progress(`${finished} of ${runs.length} clusters are done`);
 			}
 		};
-		const workers = Promise.all(Array.from({ length: limit }, work));
-		// The first run that has not ended is shown as it goes. The lines of the others wait for their turn.
-		const ends = [];
+		const workers = Promise.all(Array.from({ length: limit }, runWorker));
+		// Stream the log of the first unfinished run. The other runs' lines are buffered until their turn.
+		const results = [];
 		for (const slot of slots) {
 			const started = await slot.started.promise;
 			if (started && !isQuiet) {
@@ -748,10 +750,10 @@ const openLauncher = (log, env) => {
 					return started.end;
 				});
 			}
-			ends.push(started && { ...(await started.end), log: slot.log });
+			results.push(started && { ...(await started.end), log: slot.log });
 		}
 		await workers;
-		return ends;
+		return results;
 	};
 	return {
 		run,
@@ -759,7 +761,7 @@ const openLauncher = (log, env) => {
 		close: () => SIGNALS.forEach((signal) => process.off(signal, forward)),
 	};
 };
-const promised = () => {
+const withResolvers = () => {
 	let resolve = () => { };
 	const promise = new Promise((given) => (resolve = given));
 	return { promise, resolve };
@@ -780,18 +782,18 @@ const promised = () => {
 
 
 
-const OF_ONE_CLUSTER = (0,table/* inputsWhere */.tz)(({ oneCluster }) => oneCluster);
-const goesByWaves = (word) => !(0,operations/* isPlanOnly */.Mr)(word) && operations/* OPERATIONS */.xb[(0,operations/* operationAndMode */.SQ)(word).operation].reportsChange;
+const SINGLE_CLUSTER_INPUTS = (0,table/* inputsWhere */.tz)(({ oneCluster }) => oneCluster);
+const runsInWaves = (operation) => !(0,operations/* isPlanOnly */.Mr)(operation) && operations/* OPERATIONS */.xb[(0,operations/* operationAndMode */.SQ)(operation).operation].reportsChange;
 const problemsWithAll = ({ source, commandLine, confirm }) => {
 	const problem = (input, rule, example = '') => ({ input, value: '', rule, example });
-	const word = source.read('operation');
-	const problems = OF_ONE_CLUSTER.filter((name) => source.given.includes(name)).map((name) => problem(source.variables[name] ?? name, 'is about one cluster, and cannot be used with --all'));
-	if (!(0,operations/* isOperationName */.F)(word))
+	const operation = source.read('operation');
+	const problems = SINGLE_CLUSTER_INPUTS.filter((name) => source.given.includes(name)).map((name) => problem(source.variables[name] ?? name, 'is about one cluster, and cannot be used with --all'));
+	if (!(0,operations/* isOperationName */.F)(operation))
 		return [...problems, problem('operation', 'is unknown', 'status')];
-	if (command_line_arguments/* NEVER_FOR_ALL */.tq.includes((0,operations/* operationAndMode */.SQ)(word).operation))
-		problems.push(problem('--all', `cannot be used with ${word}; name one cluster`, `etcd-deploy ${word} staging`));
-	else if (goesByWaves(word) && !commandLine.yes && confirm === undefined)
-		problems.push(problem('--all', `asks before ${word} changes anything, and there is no terminal; add --yes`));
+	if (command_line_arguments/* NEVER_FOR_ALL */.tq.includes((0,operations/* operationAndMode */.SQ)(operation).operation))
+		problems.push(problem('--all', `cannot be used with ${operation}; name one cluster`, `etcd-deploy ${operation} staging`));
+	else if (runsInWaves(operation) && !commandLine.yes && confirm === undefined)
+		problems.push(problem('--all', `asks before ${operation} changes anything, and there is no terminal; add --yes`));
 	return problems;
 };
 const runForAll = async (job) => {
@@ -799,77 +801,77 @@ const runForAll = async (job) => {
 	const refusals = problemsWithAll(job);
 	if (refusals.length > 0)
 		requireNoProblems([...source.problems, ...refusals]);
-	const word = source.read('operation');
+	const operation = source.read('operation');
 	// For other operations, an error in one cluster's inputs fails only that cluster.
-	const { file, clusters } = openFleet(job, (opened) => goesByWaves(word) ? checkClusters(opened, { env, readFile: inputs_source/* readTextFile */.Gu, now }) : []);
-	const handed = handOverInputs(job);
-	const launcher = openLauncher(ci, handed.env);
-	// We ask for the runs that go by waves. A backup that would ask by itself must not get an answer from us.
-	const approved = goesByWaves(word) || job.commandLine.yes ? ['--yes'] : [];
-	const flags = [...handed.flags, `--config=${file.path}`, '--json', ...approved];
+	const { file, clusters } = openFleet(job, (opened) => runsInWaves(operation) ? checkClusters(opened, { env, readFile: inputs_source/* readTextFile */.Gu, now }) : []);
+	const forwarded = forwardInputs(job);
+	const launcher = openLauncher(ci, forwarded.env);
+	// This process asks once for all waves. A backup has its own prompt, so it gets `--yes` only from the user.
+	const approved = runsInWaves(operation) || job.commandLine.yes ? ['--yes'] : [];
+	const flags = [...forwarded.flags, `--config=${file.path}`, '--json', ...approved];
 	const fleet = { job, launcher, flags, summaries: [], reports: new Map(), problems: new Map() };
-	const ordered = inWaves(clusters).flat();
+	const ordered = groupByWave(clusters).flat();
 	try {
-		if (goesByWaves(word))
-			await changeWaveByWave(fleet, word, ordered);
+		if (runsInWaves(operation))
+			await changeWaveByWave(fleet, operation, ordered);
 		else
-			await runClusters(fleet, word, ordered, { isQuiet: word === 'status' });
+			await runClusters(fleet, operation, ordered, { isQuiet: operation === 'status' });
 	}
 	finally {
 		launcher.close();
 	}
 	const expected = ordered.map(({ name, wave }) => ({ name, wave, problem: fleet.problems.get(name) }));
 	const overview = makeOverview(expected, { summaries: fleet.summaries, unreadable: [] }, new Date());
-	if (word === 'status')
-		for (const warning of sharedSentences(overview.clusters, 'warnings'))
+	if (operation === 'status')
+		for (const warning of groupedMessages(overview.clusters, 'warnings'))
 			ci.warning(warning);
-	const end = await ci.group('Overview', () => Promise.resolve(endWithOverview(job, overview)));
+	const end = await ci.group('Overview', () => Promise.resolve(printOverview(job, overview)));
 	return {
 		...end,
 		outputs: { ...end.outputs, changed: String(fleet.summaries.some(({ changed }) => changed)) },
 		document: { ...overview, reports: Object.fromEntries(fleet.reports) },
-		plansChange: (0,operations/* isPlanOnly */.Mr)(word) && fleet.summaries.some(hasWork),
+		plansChange: (0,operations/* isPlanOnly */.Mr)(operation) && fleet.summaries.some(hasWork),
 	};
 };
 const hasWork = ({ plan }) => plan !== undefined && plan.kind !== 'none';
-const changeWaveByWave = async (fleet, word, clusters) => {
+const changeWaveByWave = async (fleet, operation, clusters) => {
 	const { ci, commandLine, confirm } = fleet.job;
-	const planWord = (0,operations/* operationName */.Xn)({ ...(0,operations/* operationAndMode */.SQ)(word), mode: 'plan' });
-	let failed = await runClusters(fleet, planWord, clusters);
+	const planOperation = (0,operations/* operationName */.Xn)({ ...(0,operations/* operationAndMode */.SQ)(operation), mode: 'plan' });
+	let failed = await runClusters(fleet, planOperation, clusters);
 	if (failed.length > 0)
-		return ci.info(`Nothing was changed: there is no plan for ${someClusters(failed)}.`);
+		return ci.info(`Nothing was changed: there is no plan for ${formatClusterNames(failed)}.`);
 	const plans = new Map(fleet.summaries.map((summaries) => [summaries.cluster, summaries]));
 	await ci.group('The plans', async () => {
 		for (const { name, wave } of clusters)
 			ci.info(`wave ${wave}, ${name}: ${plans.get(name)?.plan?.summary}`);
 	});
 	const changing = new Set(fleet.summaries.filter(hasWork).map(({ cluster }) => cluster));
-	const sizes = inWaves(clusters).map((wave) => wave.filter(({ name }) => changing.has(name)).length);
+	const sizes = groupByWave(clusters).map((wave) => wave.filter(({ name }) => changing.has(name)).length);
 	const atOnce = Math.min(Math.max(...sizes), commandLine.parallel);
 	const pace = atOnce > 1 ? `up to ${atOnce} at the same time` : 'wave by wave';
 	const question = `Change ${changing.size} of ${(0,src_text/* count */.U9)(clusters.length, 'cluster')}, ${pace}?`;
 	if (changing.size > 0 && !commandLine.yes && !(await confirm?.(question)))
-		throw new src_failure/* Failure */.HR({ what: `${word} was not approved`, ...src_failure/* NOTHING_CHANGED */.Dh });
+		throw new src_failure/* Failure */.HR({ what: `${operation} was not approved`, ...src_failure/* NOTHING_CHANGED */.Dh });
 	// A cluster without work is run too: its health check decides whether the next wave starts.
 	const approval = (name) => [
 		`--expect-plan=${plans.get(name)?.plan?.digest ?? ''}`,
 	];
-	for (const wave of inWaves(clusters)) {
+	for (const wave of groupByWave(clusters)) {
 		if (failed.length === 0)
-			failed = await runClusters(fleet, word, wave, { stopsAtFailure: true, approval });
+			failed = await runClusters(fleet, operation, wave, { stopsAtFailure: true, approval });
 		else
 			for (const { name } of wave)
-				fleet.problems.set(name, whyNotStarted(fleet, word, failed));
+				fleet.problems.set(name, whyNotStarted(fleet, operation, failed));
 	}
 };
-const whyNotStarted = ({ launcher }, word, failed) => `${word} was not started, because ${launcher.isCancelled() ? 'the run was cancelled' : `it failed for ${someClusters(failed)}`}`;
-const runClusters = async (fleet, word, clusters, { approval, ...concurrency } = {}) => {
+const whyNotStarted = ({ launcher }, operation, failed) => `${operation} was not started, because ${launcher.isCancelled() ? 'the run was cancelled' : `it failed for ${formatClusterNames(failed)}`}`;
+const runClusters = async (fleet, operation, clusters, { approval, ...concurrency } = {}) => {
 	const { program, resultsDir, commandLine, ci } = fleet.job;
 	const calls = clusters.map(({ name, wave }) => ({
-		title: `${name} (wave ${wave}): ${word}`,
-		words: [
+		title: `${name} (wave ${wave}): ${operation}`,
+		args: [
 			...program,
-			word,
+			operation,
 			`--cluster=${name}`,
 			...fleet.flags,
 			...(approval?.(name) ?? []),
@@ -877,56 +879,56 @@ const runClusters = async (fleet, word, clusters, { approval, ...concurrency } =
 		],
 	}));
 	const limit = commandLine.parallel;
-	const ends = await fleet.launcher.run(calls, {
+	const results = await fleet.launcher.run(calls, {
 		limit,
 		stopsAtFailure: false,
 		isQuiet: false,
 		...concurrency,
 	});
 	const failed = clusters.flatMap(({ name }, index) => {
-		const end = ends[index];
-		if (end === undefined)
+		const result = results[index];
+		if (result === undefined)
 			return [];
-		const summaries = parseReportSummary(end.stdout);
-		if (typeof summaries !== 'string') {
-			fleet.summaries.push(summaries);
-			fleet.reports.set(name, (0,src_text/* jsonFields */.yX)(end.stdout));
-			if (summaries.failure !== undefined)
+		const summary = parseReportSummary(result.stdout);
+		if (typeof summary !== 'string') {
+			fleet.summaries.push(summary);
+			fleet.reports.set(name, (0,src_text/* jsonFields */.yX)(result.stdout));
+			if (summary.failure !== undefined)
 				return name;
-			if (end.fault === undefined)
+			if (result.exitProblem === undefined)
 				return [];
 		}
-		for (const line of end.log)
+		for (const line of result.log)
 			ci.info(`${name}: ${line}`);
-		const why = end.fault ?? `gave a report that cannot be used: ${String(summaries)}`;
-		fleet.problems.set(name, `${word} ${why}; run it for this cluster alone to see what state that is in`);
+		const why = result.exitProblem ?? `gave a report that cannot be used: ${String(summary)}`;
+		fleet.problems.set(name, `${operation} ${why}; run it for this cluster alone to see what state that is in`);
 		return name;
 	});
-	const left = clusters.filter((_, index) => ends[index] === undefined).map(({ name }) => name);
-	for (const name of left)
-		fleet.problems.set(name, whyNotStarted(fleet, word, failed));
-	return failed.length > 0 ? failed : left;
+	const notStarted = clusters.filter((_, index) => results[index] === undefined).map(({ name }) => name);
+	for (const name of notStarted)
+		fleet.problems.set(name, whyNotStarted(fleet, operation, failed));
+	return failed.length > 0 ? failed : notStarted;
 };
-const handOverInputs = ({ commandLine, source, env: ours }) => {
-	// The runs report to us, in plain text, and not to the CI system.
-	const { GITHUB_ACTIONS, GITLAB_CI, DRONE, ...others } = ours;
+const forwardInputs = ({ commandLine, source, env: parentEnv }) => {
+	// Child runs log plain text to this process, and must not write to the CI system.
+	const { GITHUB_ACTIONS, GITLAB_CI, DRONE, ...others } = parentEnv;
 	const env = { ...others, NO_COLOR: '1', [table/* PLANS_FOR */.XW]: source.read('operation') };
 	if (GITHUB_ACTIONS || GITLAB_CI || DRONE)
 		env['CI'] = 'true';
-	if ((0,port/* isStartedAtTerminal */.hv)(ours))
+	if ((0,port/* isStartedAtTerminal */.hv)(parentEnv))
 		env[port/* AT_TERMINAL */.DP] = 'true';
 	const flags = [...commandLine.flags].flatMap(([name, values]) => {
 		if (name === 'operation' || name === 'config')
 			return [];
-		if (!values.some(namesStream))
+		if (!values.some(isStreamPath))
 			return values.map((value) => `--${name}=${value}`);
 		env[(0,table/* variableOf */.Qn)(name)] = source.read(name);
-		// An empty variable would count as not set, and so drop a safeguard without a word.
+		// An empty variable is treated as not set, which would silently disable a safeguard.
 		return env[(0,table/* variableOf */.Qn)(name)] === '' ? [`--${name}=`] : [];
 	});
 	return { env, flags };
 };
-const namesStream = (value) => value.startsWith('@/dev/') ||
+const isStreamPath = (value) => value.startsWith('@/dev/') ||
 	(value.startsWith('@') && (0,external_node_fs_.statSync)(value.slice(1), { throwIfNoEntry: false })?.isFIFO() === true);
 
 ;// CONCATENATED MODULE: ./src/fleet/run.ts
@@ -941,8 +943,8 @@ const namesStream = (value) => value.startsWith('@/dev/') ||
 
 const runFleet = async (job) => {
 	const { ci, source, commandLine, startedAt } = job;
-	const end = await doFleetWork(job).catch((error) => endOfFailure(job, error));
-	const { failure } = end;
+	const result = await dispatch(job).catch((error) => failureResult(job, error));
+	const { failure } = result;
 	const blank = { changed: false, healthy: false, commitLatencies: [], timings: [], warnings: [] };
 	const outputs = {
 		// Every run sets every output.
@@ -950,33 +952,33 @@ const runFleet = async (job) => {
 		clusters: '[]',
 		waves: '[]',
 		failure: failure ?? '',
-		...end.outputs,
+		...result.outputs,
 	};
 	try {
 		for (const [name, value] of Object.entries(outputs))
 			ci.output(name, value);
 		if ((0,inputs_read/* wantsSummary */.ui)(source.read))
-			await ci.summary(end.page);
+			await ci.summary(result.page);
 	}
 	catch (error) {
 		ci.warning(`the results could not be written: ${(0,src_failure/* errorSentence */.O8)(error)}`);
 	}
 	if (failure === undefined)
-		ci.info(end.sentence);
+		ci.info(result.sentence);
 	else
-		ci.fail((0,error_layout/* layOutError */.B)(end.error, job.redact));
-	const document = { operation: source.read('operation'), failure: failure ?? null, ...end.document };
+		ci.fail((0,error_layout/* layOutError */.B)(result.error, job.redact));
+	const document = { operation: source.read('operation'), failure: failure ?? null, ...result.document };
 	if (commandLine.json)
 		process.stdout.write((0,src_text/* visible */.RK)(`${JSON.stringify(document, undefined, 2)}\n`));
-	return end;
+	return result;
 };
-const doFleetWork = async (job) => {
-	const word = job.source.read('operation');
-	if (word === 'clusters')
+const dispatch = async (job) => {
+	const operation = job.source.read('operation');
+	if (operation === 'clusters')
 		return listClusters(job);
-	return word === 'overview' ? showOverview(job) : runForAll(job);
+	return operation === 'overview' ? showOverview(job) : runForAll(job);
 };
-const endOfFailure = ({ ci, redact }, error) => {
+const failureResult = ({ ci, redact }, error) => {
 	if (error instanceof Error && !(error instanceof src_failure/* Failure */.HR))
 		ci.info(error.stack ?? '');
 	const failure = redact((0,src_failure/* errorSentence */.O8)(error));
@@ -995,4 +997,4 @@ const endOfFailure = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');

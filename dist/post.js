@@ -2939,20 +2939,20 @@ const visibleLine = (text, maxLength = 300) => {
 	const characters = [...line];
 	return characters.length <= maxLength ? line : `${characters.slice(0, maxLength).join('')}...`;
 };
-const text_inert = (text) => text_visible(text)
+const text_escapeForLog = (text) => text_visible(text)
 	.split('\n')
 	.map((line) => line.replace(/^(\s*):(?=:)/u, (_, blanks) => `${blanks}${codePointLabel(':')}`))
 	.join('\n')
 	.replace(/##(\w*)\[/g, (_, name) => `##${name}${codePointLabel('[')}`);
 const codePointLabel = (character) => `{U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}}`;
-const withoutEnds = (text, noise) => withoutTail(withoutHead(text, noise), noise);
-const withoutHead = (text, noise) => {
+const trimMatching = (text, noise) => trimEndMatching(trimStartMatching(text, noise), noise);
+const trimStartMatching = (text, noise) => {
 	let start = 0;
 	while (start < text.length && noise.test(text.charAt(start)))
 		start++;
 	return text.slice(start);
 };
-const withoutTail = (text, noise) => {
+const trimEndMatching = (text, noise) => {
 	let end = text.length;
 	while (end > 0 && noise.test(text.charAt(end - 1)))
 		end--;
@@ -2990,7 +2990,7 @@ const throttleLines = (write, now = Date.now) => {
 const unstyled = (text) => text;
 const PLAIN = { title: unstyled, line: unstyled, warning: unstyled, error: unstyled };
 const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unstyled, style = PLAIN, redact, debugging, }) => {
-	const sanitize = (line) => inert(redact(line));
+	const sanitize = (line) => escapeForLog(redact(line));
 	const info = (line) => print(style.line(wrap(sanitize(line))));
 	const aside = (line) => printError(wrapError(sanitize(line)));
 	return {
@@ -2999,7 +2999,7 @@ const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unst
 			return work();
 		},
 		info,
-		toned: (pieces) => print(pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join('')),
+		styled: (pieces) => print(pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join('')),
 		aside,
 		progress: throttleLines(aside),
 		debugging,
@@ -3041,7 +3041,7 @@ const gitlabLog = (plain, now = Date.now) => {
 		group: async (title, work) => {
 			sections += 1;
 			const name = `etcd_deploy_${sections}`;
-			mark('start', name, inert(plain.redact(title)));
+			mark('start', name, escapeForLog(plain.redact(title)));
 			try {
 				return await work();
 			}
@@ -3054,11 +3054,11 @@ const gitlabLog = (plain, now = Date.now) => {
 const ERASE_LINE = '\r\x1b[2K';
 const DEFAULT_COLUMNS = 80;
 const terminalLog = ({ write, width, ...plain }) => {
-	let shown = false;
+	let isProgressShown = false;
 	const erasingProgress = (print) => (text) => {
-		if (shown)
+		if (isProgressShown)
 			write(ERASE_LINE);
-		shown = false;
+		isProgressShown = false;
 		print(text);
 	};
 	const { print, printError = print } = plain;
@@ -3066,9 +3066,9 @@ const terminalLog = ({ write, width, ...plain }) => {
 		...plainLog({ ...plain, print: erasingProgress(print), printError: erasingProgress(printError) }),
 		progress: (line) => {
 			// A line that wraps could not be erased completely.
-			const [first = ''] = inert(plain.redact(line)).split('\n');
+			const [first = ''] = escapeForLog(plain.redact(line)).split('\n');
 			write(`${ERASE_LINE}${[...first].slice(0, (width() || DEFAULT_COLUMNS) - 1).join('')}`);
-			shown = true;
+			isProgressShown = true;
 		},
 	};
 };
@@ -3080,12 +3080,12 @@ const terminalLog = ({ write, width, ...plain }) => {
 
 const ANNOTATION_LIMIT = 3500;
 const githubCi = (redact) => {
-	const sanitize = (text) => text_inert(redact(text));
-	const annotation = (say) => (text) => {
+	const sanitize = (text) => text_escapeForLog(redact(text));
+	const annotation = (annotate) => (text) => {
 		const whole = sanitize(text);
 		if (whole.length > ANNOTATION_LIMIT)
 			info(whole);
-		say(truncateAnnotation(whole));
+		annotate(truncateAnnotation(whole));
 	};
 	return {
 		group: (title, work) => group(sanitize(title), work),
@@ -3106,7 +3106,7 @@ const githubCi = (redact) => {
 				saveState(name, value);
 			}
 			catch {
-				// The post step then knows less, which is no reason to fail.
+				// The post step can run without this value.
 			}
 		},
 		summary: async (markdown) => {
@@ -3114,7 +3114,7 @@ const githubCi = (redact) => {
 			if (process.env['GITHUB_STEP_SUMMARY'])
 				await summary.addRaw(text_visible(markdown), true).write();
 		},
-		// GitHub shows no such report by itself.
+		// GitHub does not display JUnit reports.
 		testReport: () => Promise.resolve(),
 		fail: annotation(setFailed),
 	};
@@ -3148,10 +3148,10 @@ const isStartedAtTerminal = (env) => !isInCi(env) && (env[AT_TERMINAL] === 'true
 
 ;// CONCATENATED MODULE: ./src/advised-command.ts
 
-const built = new Set();
+const builtCommands = new Set();
 const remember = (command) => {
-	// The second form is what reaches the word wrapping.
-	built.add(command).add(text_inert(command));
+	// Word wrapping sees the command after `escapeForLog` was applied.
+	builtCommands.add(command).add(text_escapeForLog(command));
 	return command;
 };
 const shell = (syntax, ...values) => remember(String.raw({ raw: syntax }, ...values.map((value) => [value].flat().map(String).map(shellWord).join(' '))));
@@ -3166,7 +3166,7 @@ const splitAtCommands = (message) => {
 		.map((text, index) => ({ text, isCommand: index % 2 === 1 }))
 		.filter(({ text }) => text !== '');
 };
-const commandsIn = (message) => [...built].filter((command) => message.includes(command));
+const commandsIn = (message) => [...builtCommands].filter((command) => message.includes(command));
 const unbreakableUnits = (text) => {
 	const units = [];
 	for (const piece of splitAtCommands(text)) {
@@ -3205,10 +3205,10 @@ const retryAfter = (fix) => ({
 	fixFirst: fix,
 });
 const retryWithOtherInputs = (change) => ({ ...retryAfter(change), nextRun: null });
-const runOf = (operation, inputs) => ({
+const advisedRun = (operation, inputs) => ({
 	set: { operation, ...inputs },
 });
-const stepIn = ({ next, nextRun, fixFirst }) => next === undefined ? undefined : { next, nextRun, fixFirst };
+const nextStepOf = ({ next, nextRun, fixFirst, }) => next === undefined ? undefined : { next, nextRun, fixFirst };
 const joinSteps = (steps) => ({
 	next: [...new Set(steps.map(({ next }) => next))].join('; '),
 	nextRun: steps.find(({ nextRun }) => nextRun !== undefined)?.nextRun,
@@ -3249,20 +3249,20 @@ const kindsAndAdviceOf = (findings) => {
 	return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) };
 };
 const listOfProblems = (items) => {
-	const entries = items.map(({ where, what }) => [`${where}: ${what}`, { where, what: withoutStop(what) }]);
+	const entries = items.map(({ where, what }) => [`${where}: ${what}`, { where, what: withoutPeriod(what) }]);
 	return { each: entries.map(([text]) => text), problems: new Map(entries) };
 };
 const failure_errorSentence = (error) => error instanceof Error ? error.message : `unexpected failure: ${String(error)}`;
-const withoutStop = (sentence) => endsWithCommand(sentence) ? sentence : sentence.replace(/\.$/, '');
+const withoutPeriod = (sentence) => endsWithCommand(sentence) ? sentence : sentence.replace(/\.$/, '');
 const failure_errorClause = (error) => {
 	if (!(error instanceof failure_Failure))
-		return withoutStop(failure_errorSentence(error));
+		return withoutPeriod(failure_errorSentence(error));
 	const { what, why } = error.facts;
 	return `${what}${why ? `: ${why}` : ''}`;
 };
 const failureFacts = (error) => {
 	if (!(error instanceof failure_Failure))
-		return { what: withoutStop(failure_errorSentence(error)) };
+		return { what: withoutPeriod(failure_errorSentence(error)) };
 	const { what, where, why, state, next, each, kinds, advice, member } = error.facts;
 	return { what, where, why, state, next, each, kinds, advice, member };
 };
@@ -3286,11 +3286,11 @@ const githubRunUrl = (env, giteaVersion) => {
 	const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;
 	if (!server || !repository || !id)
 		return '';
-	const run = runInUrl(env, giteaVersion);
+	const run = runNumberInUrl(env, giteaVersion);
 	// The list of runs is better than a link that may open another run.
-	return `${withoutTail(server, /\//)}/${repository}/actions${run ? `/runs/${run}` : ''}`;
+	return `${trimEndMatching(server, /\//)}/${repository}/actions${run ? `/runs/${run}` : ''}`;
 };
-const runInUrl = (env, giteaVersion = '') => {
+const runNumberInUrl = (env, giteaVersion = '') => {
 	const { GITHUB_RUN_ID: id, GITHUB_RUN_NUMBER: number } = env;
 	if (env['FORGEJO_ACTIONS'] === 'true')
 		return number;
@@ -3356,7 +3356,7 @@ const format_formatByteProgress = (bytes, total) => total === undefined || total
 	: `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
 const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
 const fileTimestamp = (at) => at.toISOString().replace(/[-:]|\.\d+/g, '');
-const sumOfUnits = (text, worth) => {
+const sumOfUnits = (text, factors) => {
 	if (text === '')
 		return undefined;
 	// The sticky flag makes each part begin where the previous one ended.
@@ -3364,9 +3364,9 @@ const sumOfUnits = (text, worth) => {
 	let total = 0;
 	while (part.lastIndex < text.length) {
 		const [, number, unit = ''] = part.exec(text) ?? [];
-		if (number === undefined || !Object.hasOwn(worth, unit))
+		if (number === undefined || !Object.hasOwn(factors, unit))
 			return undefined;
-		total += Number(number) * (worth[unit] ?? 0);
+		total += Number(number) * (factors[unit] ?? 0);
 	}
 	return total;
 };
@@ -3402,7 +3402,7 @@ const pause = async (ms, signal) => {
 		await (0,promises_namespaceObject.setTimeout)(ms, undefined, signal ? { signal } : {});
 	}
 	catch (error) {
-		// Node's AbortError hides the reason, which is the sentence people need.
+		// Node's AbortError hides the reason, which has the message for the user.
 		signal?.throwIfAborted();
 		throw error;
 	}
@@ -3464,7 +3464,7 @@ class ApiFailure extends failure_Failure {
 	}
 }
 const openApi = (settings) => {
-	const base = new URL(`${withoutTail(settings.url, /\//)}/`);
+	const base = new URL(`${trimEndMatching(settings.url, /\//)}/`);
 	const isGitea = base.pathname.endsWith('/api/v1/');
 	const call = async (method, path, body) => {
 		const url = new URL(path, base);
@@ -3686,17 +3686,17 @@ const findApprover = async (repository, pull, comment) => {
 		// GitHub may have moved the review to a commit of someone who only updated the branch.
 		const commits = new Set([review.commit_id ?? pull.head.sha, planned ?? pull.head.sha]);
 		const pushers = await Promise.all([...commits].map((commit) => pusherOf(repository, pull, commit)));
-		const isCounted = isApproval(review) && (await canWrite(repository, login, review));
+		const isValidForServer = isApproval(review) && (await canWrite(repository, login, review));
 		const objection = objectionTo(review, { pull, comment, pushers }, repository.login) ??
-			(isCounted ? undefined : 'has no write access');
+			(isValidForServer ? undefined : 'has no write access');
 		if (objection === undefined)
 			return { reviewer: login, isPusherKnown: !pushers.includes(undefined) };
 		objections.push(`${login} ${objection}`);
-		allowsMerge ||= isCounted;
+		allowsMerge ||= isValidForServer;
 	}
 	return { objections, allowsMerge };
 };
-const objectionTo = (review, { pull, comment, pushers }, own) => {
+const objectionTo = (review, { pull, comment, pushers }, tokenLogin) => {
 	const { user, state } = review;
 	if (state === 'DISMISSED' || review.dismissed)
 		return 'submitted a review that was dismissed';
@@ -3708,7 +3708,7 @@ const objectionTo = (review, { pull, comment, pushers }, own) => {
 		return 'approved an earlier commit';
 	if (pushers.includes(user?.login))
 		return 'pushed the commit that they approved';
-	if (user?.login === own)
+	if (user?.login === tokenLogin)
 		return 'is the account that posts the plan';
 	if (user?.type === 'Bot')
 		return 'is a bot';
@@ -3722,7 +3722,7 @@ const canWrite = async ({ api, path }, login, review) => {
 };
 
 ;// CONCATENATED MODULE: ./src/forge/notify.ts
-// The post step bundles this file.
+// Posts the plan comment, or opens and closes the alert issue. The post step bundles this file too.
 
 
 
@@ -3841,12 +3841,12 @@ const PREFIX = 'ETCD_DEPLOY_OUTPUT_';
 const LISTS = (/* unused pure expression or super */ null && (['snapshots', 'findings', 'remaining']));
 const formatDotenv = (outputs, { quote, maxBytes, maxLines }) => {
 	const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]));
-	// Lines that say nothing must not take the place, or the bytes, of a value.
+	// Drop blank lines first, so that they do not use up the limits.
 	const blank = [...outputs].filter(([name, value]) => value === '' || (LISTS.includes(name) && ['[]', 'null'].includes(value)));
 	for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines)))
 		lines.delete(name);
 	const leftOut = [];
-	// `findings` goes first, so that it never displaces an output that older pipelines read.
+	// `findings` is dropped first, so that it never displaces an output that older pipelines read.
 	const weight = (name) => (name === 'findings' ? Infinity : byteLength(lines.get(name)));
 	const byLength = [...lines.keys()].sort((a, b) => weight(b) - weight(a));
 	let total = [...lines.values()].reduce((sum, line) => sum + byteLength(line), 0);
@@ -3878,9 +3878,9 @@ const FILES = {
 	testReport: 'etcd-deploy-junit.xml',
 	metrics: 'etcd-deploy.prom',
 };
-const fileCi = (log, { folder, form, setFailed }) => {
-	if (folder !== undefined)
-		removeEarlierResults(folder);
+const fileCi = (log, { directory, dialect, setFailed }) => {
+	if (directory !== undefined)
+		removeEarlierResults(directory);
 	const outputs = new Map();
 	const logged = new Set();
 	const logOnce = (what, print) => {
@@ -3889,10 +3889,10 @@ const fileCi = (log, { folder, form, setFailed }) => {
 		logged.add(what);
 	};
 	const write = (name, text) => {
-		if (folder === undefined)
+		if (directory === undefined)
 			return;
-		mkdirSync(folder, { recursive: true });
-		writeFileSync(join(folder, name), visible(text));
+		mkdirSync(directory, { recursive: true });
+		writeFileSync(join(directory, name), visible(text));
 	};
 	return {
 		...log,
@@ -3901,7 +3901,7 @@ const fileCi = (log, { folder, form, setFailed }) => {
 		output: (name, value) => {
 			// The metrics need their line ends, so they get a file of their own.
 			outputs.set(name, name === 'metrics' ? '' : value);
-			const { text, leftOut } = formatDotenv(outputs, form);
+			const { text, leftOut } = formatDotenv(outputs, dialect);
 			for (const left of leftOut) {
 				logOnce(left, () => log.notice(`${FILES.outputs} omits ${left}, because the file would be too large; the other result files have it`));
 			}
@@ -3925,15 +3925,15 @@ const fileCi = (log, { folder, form, setFailed }) => {
 	};
 };
 const reportName = (startedAt) => `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`;
-const holdsResults = (folder) => Object.values(FILES).some((name) => (0,external_node_fs_namespaceObject.existsSync)((0,external_node_path_namespaceObject.join)(folder, name)));
+const containsResults = (directory) => Object.values(FILES).some((name) => (0,external_node_fs_namespaceObject.existsSync)((0,external_node_path_namespaceObject.join)(directory, name)));
 const isResultFileName = (name) => Object.values(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name);
-const removeEarlierResults = (folder) => {
+const removeEarlierResults = (directory) => {
 	try {
-		for (const name of readdirSync(folder).filter(isResultFileName))
-			rmSync(join(folder, name), { force: true });
+		for (const name of readdirSync(directory).filter(isResultFileName))
+			rmSync(join(directory, name), { force: true });
 	}
 	catch {
-		// Either the folder does not exist, or writing to it will fail too and report the error.
+		// Either the directory does not exist, or writing to it will fail too and report the error.
 	}
 };
 
@@ -3942,23 +3942,23 @@ const removeEarlierResults = (folder) => {
 
 const expandTilde = (path, env = process.env) => path.replace(/^~(?=\/|$)/, () => env.HOME || (0,external_node_os_namespaceObject.homedir)());
 
-;// CONCATENATED MODULE: ./src/place.ts
+;// CONCATENATED MODULE: ./src/run-environment.ts
 
 
 
 
 
 
-const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) => {
+const detectEnvironment = (system, env, resultsDir = '', cwd = process.cwd()) => {
 	const agentSocket = env['SSH_AUTH_SOCK'];
 	if (system === 'github') {
-		// The runner's own folder for the job, which it empties.
+		// The runner empties this directory after the job.
 		const tempDir = env['RUNNER_TEMP'] || (0,external_node_path_namespaceObject.join)((0,external_node_os_namespaceObject.tmpdir)(), 'etcd-deploy');
 		const cacheDir = (0,external_node_path_namespaceObject.join)(env['RUNNER_TOOL_CACHE'] || tempDir, 'etcd-deploy');
 		const actor = env['GITHUB_ACTOR'] ?? '';
 		return { runUrl: githubRunUrl(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir };
 	}
-	// The cache is in the user's home, because another user could create a predictable folder in /tmp first.
+	// The cache is in the user's home, because another user could create a predictable path in /tmp first.
 	const cacheDir = (0,external_node_path_namespaceObject.join)(env['XDG_CACHE_HOME'] || expandTilde('~/.cache', env), 'etcd-deploy');
 	return {
 		runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
@@ -3974,7 +3974,7 @@ const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) =>
 		tempDir: (0,external_node_path_namespaceObject.join)(cacheDir, 'temp'),
 		...(isStartedAtTerminal(env) && { isAtTerminal: true }),
 		resultsDir: expandTilde(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
-			(system !== 'command-line' || isInCi(env) || holdsResults(startedIn) ? startedIn : undefined),
+			(system !== 'command-line' || isInCi(env) || containsResults(cwd) ? cwd : undefined),
 	};
 };
 const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').find((value) => value !== '') ?? '';
@@ -4136,9 +4136,9 @@ const RECOMMENDED = '3.6.15';
 const live_EVERY_MS = 1000;
 const makeActivityReporter = (report, { now = () => performance.now(), everyMs = live_EVERY_MS } = {}) => {
 	const entries = new Map();
-	const doing = () => [...entries.values()].map(({ text }) => text).join('; ');
+	const describe = () => [...entries.values()].map(({ text }) => text).join('; ');
 	return {
-		doing,
+		describe,
 		set: (text, key = '') => {
 			const known = entries.get(key);
 			if (known)
@@ -4154,7 +4154,7 @@ const makeActivityReporter = (report, { now = () => performance.now(), everyMs =
 				if (entries.size === 0)
 					report(title, now() - began);
 				else
-					report(doing(), now() - since);
+					report(describe(), now() - since);
 			}, everyMs);
 			timer.unref();
 			try {
@@ -4387,21 +4387,21 @@ const tryDownload = async (url, path, route, { limits, onProgress, signal }) => 
 			socketTimeout: 2 * limits.stallMs,
 		}));
 	};
-	const stopper = new AbortController();
-	const timer = setTimeout(() => stopper.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs);
+	const controller = new AbortController();
+	const timer = setTimeout(() => controller.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs);
 	let bytes = 0;
-	let before = 0;
+	let bytesAtLastCheck = 0;
 	const speedCheck = setInterval(() => {
-		if (bytes - before < limits.minBytes)
-			stopper.abort(slowDownloadError(bytes - before, limits));
-		before = bytes;
+		if (bytes - bytesAtLastCheck < limits.minBytes)
+			controller.abort(slowDownloadError(bytes - bytesAtLastCheck, limits));
+		bytesAtLastCheck = bytes;
 	}, limits.windowMs);
 	// AbortSignal.any is missing before Node 20.3.
-	const cancel = () => stopper.abort(signal?.reason);
+	const cancel = () => controller.abort(signal?.reason);
 	if (signal?.aborted)
 		cancel();
 	signal?.addEventListener('abort', cancel);
-	const stop = stopper.signal;
+	const stop = controller.signal;
 	try {
 		const response = await httpGet(newClient, url, route, stop);
 		timer.refresh();
@@ -4495,7 +4495,7 @@ const sha256OfFile = async (path, signal) => {
 	return hash.digest('hex');
 };
 const MIN_ARCHIVE_BYTES = 1_000_000;
-const whyNoArchive = async (path) => {
+const whyNotArchive = async (path) => {
 	const handle = await open(path, 'r');
 	try {
 		const { size } = await handle.stat();
@@ -4512,9 +4512,9 @@ const whyNoArchive = async (path) => {
 		await handle.close();
 	}
 };
-const archiveFolder = (cacheDir, sha256) => join(cacheDir, sha256);
+const archiveDirectory = (cacheDir, sha256) => join(cacheDir, sha256);
 const findCached = async (cacheDir, sha256, fileName, signal) => {
-	const path = join(archiveFolder(cacheDir, sha256), fileName);
+	const path = join(archiveDirectory(cacheDir, sha256), fileName);
 	if (!(await stat(path).catch(() => undefined))?.isFile())
 		return undefined;
 	if ((await sha256OfFile(path, signal)) === sha256)
@@ -4522,25 +4522,25 @@ const findCached = async (cacheDir, sha256, fileName, signal) => {
 	await rm(path, { force: true });
 	return undefined;
 };
-const archive_PARTIALS = '.partial-';
-const PARTIAL = (/* unused pure expression or super */ null && (`${archive_PARTIALS}${randomUUID()}-`));
-const removeUnfinishedCacheFiles = async (cacheDir, partial) => {
+const archive_PARTIAL_PREFIX = '.partial-';
+const OWN_PARTIAL_PREFIX = (/* unused pure expression or super */ null && (`${archive_PARTIAL_PREFIX}${randomUUID()}-`));
+const removeUnfinishedCacheFiles = async (cacheDir, prefix) => {
 	// An empty or shorter prefix would match the files of other processes.
-	if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial))
+	if (!/^\.partial-[0-9a-f-]{36}-$/.test(prefix))
 		return [];
-	const left = (await (0,external_node_fs_promises_namespaceObject.readdir)(cacheDir).catch(() => [])).filter((name) => name.startsWith(partial));
-	for (const name of left)
+	const names = (await (0,external_node_fs_promises_namespaceObject.readdir)(cacheDir).catch(() => [])).filter((name) => name.startsWith(prefix));
+	for (const name of names)
 		await (0,external_node_fs_promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(cacheDir, name), { recursive: true, force: true });
-	return left;
+	return names;
 };
 const withPartialFile = async (cacheDir, work) => {
-	await makeCacheFolder(cacheDir);
-	const path = join(cacheDir, `${PARTIAL}${randomUUID()}`);
+	await makeCacheDirectory(cacheDir);
+	const path = join(cacheDir, `${OWN_PARTIAL_PREFIX}${randomUUID()}`);
 	try {
 		return await work(path, async (sha256, fileName, inside = '') => {
-			const folder = archiveFolder(cacheDir, sha256);
-			await makeCacheFolder(folder);
-			const kept = join(folder, fileName);
+			const directory = archiveDirectory(cacheDir, sha256);
+			await makeCacheDirectory(directory);
+			const kept = join(directory, fileName);
 			await rename(join(path, inside), kept);
 			return kept;
 		});
@@ -4549,13 +4549,13 @@ const withPartialFile = async (cacheDir, work) => {
 		await rm(path, { recursive: true, force: true });
 	}
 };
-const makeCacheFolder = async (folder) => {
+const makeCacheDirectory = async (directory) => {
 	try {
-		await mkdir(folder, { recursive: true, mode: 0o700 });
+		await mkdir(directory, { recursive: true, mode: 0o700 });
 	}
 	catch (cause) {
 		throw new Failure({
-			what: `cannot create the cache directory ${folder} on this machine`,
+			what: `cannot create the cache directory ${directory} on this machine`,
 			why: cause.code ?? String(cause),
 			next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a directory that this user may write',
 			cause,
@@ -4572,11 +4572,11 @@ const verifyLocalArchive = async ({ release, arch, isForTools, warn, signal, }) 
 			next: 'give the path of a release archive; {version} in it stands for X.Y.Z, {arch} for amd64, arm64, ppc64le or s390x',
 		});
 	}
-	const wrong = await whyNoArchive(path);
-	if (wrong) {
+	const problem = await whyNotArchive(path);
+	if (problem) {
 		throw new Failure({
 			what: `archive: ${path} cannot be used`,
-			why: wrong,
+			why: problem,
 			next: `give etcd-v${release.version}-linux-${arch}.tar.gz as it was published`,
 		});
 	}
@@ -4639,8 +4639,8 @@ const obtainFromMirror = async (options) => {
 			});
 		});
 		if (sha256 !== expected.sha256) {
-			const wrong = await whyNoArchive(partial);
-			throw digestFailure(publicUrl(url), sha256, expected, wrong);
+			const problem = await whyNotArchive(partial);
+			throw digestFailure(publicUrl(url), sha256, expected, problem);
 		}
 		return { path: await keep(sha256, fileName), sha256, origin: 'download' };
 	});
@@ -4719,7 +4719,7 @@ const removePublicDirs = async (tempDir) => {
 const STALE_MS = (/* unused pure expression or super */ null && (24 * 3_600_000));
 const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 	const kinds = [
-		{ folder: cacheDir, prefix: PARTIALS },
+		{ folder: cacheDir, prefix: PARTIAL_PREFIX },
 		{ folder: tempDir, prefix: PUBLIC_DIR_PREFIX },
 	];
 	for (const { folder, prefix } of kinds) {
@@ -4746,7 +4746,7 @@ const post = async () => {
 	const token = inputText('github-token');
 	const ci = githubCi(makeRedactor([token]));
 	try {
-		await cleanUpAfterMainStep(ci, detectPlace('github', process.env), {
+		await cleanUpAfterMainStep(ci, detectEnvironment('github', process.env), {
 			at: savedState(STATE.at),
 			partial: savedState(STATE.partial),
 			finished: savedState(STATE.finished) !== '',

@@ -1,5 +1,5 @@
 /** Shell commands that messages advise. docs/develop/decisions.md explains the design. */
-import { inert, shellWord } from './text.js'
+import { escapeForLog, shellWord } from './text.js'
 
 /** One argument, or a list of them. */
 type Arguments = string | number | readonly string[]
@@ -8,11 +8,11 @@ type Arguments = string | number | readonly string[]
  * Every command that this process has built. Messages are joined and passed on as plain strings, so the
  * layout looks commands up here. A marker inside the text could be forged by a host.
  */
-const built = new Set<string>()
+const builtCommands = new Set<string>()
 
 const remember = (command: string): string => {
-  // The second form is what reaches the word wrapping.
-  built.add(command).add(inert(command))
+  // Word wrapping sees the command after `escapeForLog` was applied.
+  builtCommands.add(command).add(escapeForLog(command))
   return command
 }
 
@@ -47,7 +47,8 @@ export const splitAtCommands = (message: string): readonly TextPiece[] => {
     .filter(({ text }) => text !== '')
 }
 
-const commandsIn = (message: string): string[] => [...built].filter((command) => message.includes(command))
+const commandsIn = (message: string): string[] =>
+  [...builtCommands].filter((command) => message.includes(command))
 
 /** Splits a text at single spaces, but keeps each command together, so that it can be copied. */
 export const unbreakableUnits = (text: string): readonly string[] => {

@@ -1,18 +1,19 @@
 import { endsWithCommand, punctuate } from './advised-command.js'
+/** `Failure`, the error type for expected failures, and the structured advice that it carries. */
 
-/** A run that a refusal advises, for programs. Its inputs are those of the refused run, but for these. */
+/** A machine-readable run that a refusal advises. It has the refused run's inputs, with these changes. */
 export interface AdvisedRun {
-  /** Inputs with their new values. An empty one is left out. */
+  /** Inputs with their new values. An empty value means that the input is omitted. */
   readonly set?: Readonly<Record<string, string>>
-  /** Inputs that get the values of an earlier run, which only its workflow knows. */
+  /** Inputs that must get the values of an earlier run, which etcd-deploy does not know. */
   readonly asBefore?: readonly string[]
   /** The addresses whose lines stay in `hosts`, without `leave`. */
   readonly onlyHosts?: readonly string[]
-  /** True if it only clears the way, so that the refused run is repeated after it. */
+  /** True if this run only removes an obstacle, and the refused run must be repeated afterwards. */
   readonly isFirst?: true
 }
 
-/** The advice of a failure, with the same advice as data. Only `next` is reported. */
+/** The advice of a failure, as text and as data. Only `next` appears in reports. */
 export interface NextStep {
   readonly next: string
   /**
@@ -20,7 +21,7 @@ export interface NextStep {
    * or warns against a run, so that a caller who appends "run again" must not add a command either.
    */
   readonly nextRun?: AdvisedRun | null | undefined
-  /** If `next` ends by asking to run again: the words before that, which may be empty. */
+  /** If `next` ends with "run again", the text before that, which may be empty. */
   readonly fixFirst?: string | undefined
 }
 
@@ -40,23 +41,21 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
   readonly next?: string | undefined
   /** The items, if several things failed. Each gets its own line. */
   readonly each?: readonly string[] | undefined
-  /** The kinds of the findings or health problems behind it, each once. They stay when sentences change. */
+  /** The distinct kinds of the findings or health problems behind it. Unlike the texts, they are stable. */
   readonly kinds?: readonly string[] | undefined
-  /** The runs that the advice asks for, each once. Absent if it asks for none, or takes a person. */
+  /** The distinct runs that the advice asks for. Absent if there are none, or manual work is needed. */
   readonly advice?: readonly AdvisedRun[] | undefined
-  /** Name of the member whose service status and journal help to understand it. */
+  /** The name of the member whose service status and journal help to explain the failure. */
   readonly member?: string | undefined
-  /**
-   * True if the failure describes the cluster itself, so that a diagnosis adds nothing about other members.
-   */
+  /** True if the failure already describes the whole cluster, so that no diagnosis needs to be added. */
   readonly isDiagnosed?: boolean
   /** The independent reasons that `why` joins with semicolons. The log gives each its own line. */
   readonly causes?: readonly Cause[] | undefined
   /** The facts behind the texts in `each`, by text. The log lays them out and merges them. */
   readonly problems?: ReadonlyMap<string, Problem> | undefined
-  /** The hosts that `where` or the subjects of `causes` name. The log merges problems that they share. */
+  /** The hosts in `where` or in the subjects of `causes`. The log merges problems that they share. */
   readonly hosts?: readonly NamedHost[] | undefined
-  /** The parts of a `what` that also contains the state and a list, as released reports have it. */
+  /** Set if `what` also contains the state and a list, as released reports require: its separate parts. */
   readonly whatInParts?:
     | { readonly what: string; readonly state: string; readonly items: readonly string[] }
     | undefined
@@ -113,14 +112,18 @@ export const retryAfter = (fix: string): NextStep => ({
 /** Has no command, because only the user can choose the new values. */
 export const retryWithOtherInputs = (change: string): NextStep => ({ ...retryAfter(change), nextRun: null })
 
-export const runOf = (operation: string, inputs?: AdvisedRun['set']): AdvisedRun => ({
+export const advisedRun = (operation: string, inputs?: AdvisedRun['set']): AdvisedRun => ({
   set: { operation, ...inputs },
 })
 
-export const stepIn = ({ next, nextRun, fixFirst }: Partial<NextStep> | FailureFacts): NextStep | undefined =>
+export const nextStepOf = ({
+  next,
+  nextRun,
+  fixFirst,
+}: Partial<NextStep> | FailureFacts): NextStep | undefined =>
   next === undefined ? undefined : { next, nextRun, fixFirst }
 
-/** Joins steps, each once. The first step that has a run, or rules one out, decides the command. */
+/** Joins distinct steps. The first step that has a run, or rules one out, determines the command. */
 export const joinSteps = (steps: readonly NextStep[]): NextStep => ({
   next: [...new Set(steps.map(({ next }) => next))].join('; '),
   nextRun: steps.find(({ nextRun }) => nextRun !== undefined)?.nextRun,
@@ -161,7 +164,7 @@ export class Failure extends Error {
   }
 }
 
-/** A time limit of ours has passed without a reply. */
+/** A request timed out without a reply. */
 export class NoAnswer extends Error {}
 
 export const kindsOf = (causes: readonly { readonly kind: string }[]): readonly string[] => [
@@ -189,7 +192,7 @@ export const listOfProblems = (
   items: readonly { readonly where: string; readonly what: string }[],
 ): ProblemList => {
   const entries = items.map(
-    ({ where, what }) => [`${where}: ${what}`, { where, what: withoutStop(what) }] as const,
+    ({ where, what }) => [`${where}: ${what}`, { where, what: withoutPeriod(what) }] as const,
   )
   return { each: entries.map(([text]) => text), problems: new Map(entries) }
 }
@@ -198,12 +201,12 @@ export const errorSentence = (error: unknown): string =>
   error instanceof Error ? error.message : `unexpected failure: ${String(error)}`
 
 /** Removes the final full stop, so that a sentence can be part of another. */
-export const withoutStop = (sentence: string): string =>
+export const withoutPeriod = (sentence: string): string =>
   endsWithCommand(sentence) ? sentence : sentence.replace(/\.$/, '')
 
 /** Returns "WHAT: WHY" of a Failure, or another error's message, for quoting in another failure. */
 export const errorClause = (error: unknown): string => {
-  if (!(error instanceof Failure)) return withoutStop(errorSentence(error))
+  if (!(error instanceof Failure)) return withoutPeriod(errorSentence(error))
   const { what, why } = error.facts
   return `${what}${why ? `: ${why}` : ''}`
 }
@@ -223,7 +226,7 @@ export type ReportedFailure = Omit<
 >
 
 export const failureFacts = (error: unknown): ReportedFailure => {
-  if (!(error instanceof Failure)) return { what: withoutStop(errorSentence(error)) }
+  if (!(error instanceof Failure)) return { what: withoutPeriod(errorSentence(error)) }
   const { what, where, why, state, next, each, kinds, advice, member } = error.facts
   return { what, where, why, state, next, each, kinds, advice, member }
 }

@@ -12,9 +12,9 @@ export const realPath = (path: string): string =>
 
 /** Returns the root of the Git work tree that an absolute path is in, or undefined if it is in none. */
 export const repositoryRoot = (path: string): string | undefined => {
-  for (let folder = realPath(path); ; folder = dirname(folder)) {
-    if (existsSync(join(folder, '.git'))) return folder
-    if (folder === dirname(folder)) return undefined
+  for (let directory = realPath(path); ; directory = dirname(directory)) {
+    if (existsSync(join(directory, '.git'))) return directory
+    if (directory === dirname(directory)) return undefined
   }
 }
 
@@ -34,7 +34,7 @@ const addIgnoreRules = async (path: string, rules: readonly string[]): Promise<v
 }
 
 /** Returns the output of a git command that only reads, or undefined if it fails or git cannot run. */
-export const askGit = (directory: string, ...args: readonly string[]): Promise<string | undefined> =>
+export const queryGit = (directory: string, ...args: readonly string[]): Promise<string | undefined> =>
   new Promise((done) => {
     const options = { env: { PATH: process.env['PATH'], HOME: process.env['HOME'] }, timeout: 10_000 }
     // core.fsmonitor would run a command from the repository's configuration.
@@ -46,7 +46,7 @@ export const askGit = (directory: string, ...args: readonly string[]): Promise<s
 /** Returns a file that is tracked although a rule ignores it. Empty if there is none, or git cannot run. */
 const findTrackedFile = async (directory: string, patterns: readonly string[]): Promise<string> => {
   const args = ['ls-files', '--cached', '--ignored', '--exclude-standard', '--', ...patterns]
-  return (await askGit(directory, ...args))?.split('\n')[0] ?? ''
+  return (await queryGit(directory, ...args))?.split('\n')[0] ?? ''
 }
 
 /**

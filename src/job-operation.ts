@@ -38,7 +38,7 @@ export const runOperation = async (job: Job, { yes }: CommandLine): Promise<Oper
     isAtTerminal,
     beforeExit: printMemberStates,
     say: (line) => ci.info(line),
-    doing: () => (run ? run.live.doing() || `the work ${run.progress.at}` : ''),
+    doing: () => (run ? run.live.describe() || `the work ${run.progress.at}` : ''),
   })
   const { signal, abort } = cancellation
   const start = (inputs: Inputs, log = ci): Run =>
@@ -56,8 +56,8 @@ export const runOperation = async (job: Job, { yes }: CommandLine): Promise<Oper
     const parse = (found: Job['source'], keyring?: Keyring) =>
       readJobInputs({ ...job, source: found }, keyring)
     if (clusterName !== undefined) {
-      const { performDescribed } = await import(
-        /* webpackChunkName: "terminal" */ './terminal/described-run.js'
+      const { performOnConfiguredCluster: performDescribed } = await import(
+        /* webpackChunkName: "terminal" */ './terminal/configured-run.js'
       )
       return performDescribed({ ...job, clusterName, isApproved: yes, signal, start, parse })
     }

@@ -5,11 +5,11 @@ import type { CommandLine } from './command-line/arguments.js'
 import { type Inputs, readInputs } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
 import { userKnownHosts, collectInputTexts, type ReadInput, readTextFile } from './inputs/source.js'
-import { BY_GITLAB, BY_VARIABLE, BY_WORKFLOW, inputFailure, PLANS_FOR } from './inputs/table.js'
-import { detectPlace } from './place.js'
+import { GITLAB_WORDING, GENERIC_WORDING, GITHUB_WORDING, inputFailure, PLANS_FOR } from './inputs/table.js'
+import { detectEnvironment } from './run-environment.js'
 import { makeSecretRegistry, maskableLines } from './report/redact.js'
 import { limitAnnotations } from './run/ending/finish.js'
-import { PARTIAL } from './runner/archive.js'
+import { OWN_PARTIAL_PREFIX } from './runner/archive.js'
 import type { Keyring } from './ssh/keyring.js'
 
 export type Job = Awaited<ReturnType<typeof openJob>> & { readonly onlyPlans?: true }
@@ -22,19 +22,19 @@ export const openJob = async (commandLine: CommandLine) => {
   const startedAt = new Date()
   const { env, stdout, stderr } = process
   const system = detectSystem(env)
-  const place = detectPlace(system, env, commandLine.resultsDir)
+  const place = detectEnvironment(system, env, commandLine.resultsDir)
   const keeper = makeSecretRegistry()
   const annotations = limitAnnotations(
     await openCi(system, {
       redact: keeper.redact,
       env,
       stderr,
-      folder: place.resultsDir,
+      directory: place.resultsDir,
       stdout: commandLine.json ? stderr : stdout,
     }),
   )
   const { ci } = annotations
-  ci.state(STATE.partial, PARTIAL)
+  ci.state(STATE.partial, OWN_PARTIAL_PREFIX)
   const keepSecret = (secret: string): void => {
     keeper.keep(secret)
     for (const part of maskableLines(secret)) ci.mask(part)
@@ -74,7 +74,7 @@ export const readJobInputs = (
   const inputs = readInputs(source.read, process.env, startedAt, {
     ...source,
     keyring,
-    secrets: system === 'github' ? BY_WORKFLOW : system === 'gitlab' ? BY_GITLAB : BY_VARIABLE,
+    secrets: system === 'github' ? GITHUB_WORDING : system === 'gitlab' ? GITLAB_WORDING : GENERIC_WORDING,
   })
   const knownHosts = source.from['ssh-known-hosts']
   if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')

@@ -3,7 +3,7 @@ import { STATE } from './ci/port.js'
 import { rerunWarning } from './ci/rerun.js'
 import { isPlanOnly } from './cluster/operations.js'
 import type { CommandLine } from './command-line/arguments.js'
-import { isFleetWord } from './inputs/table.js'
+import { isFleetOperation } from './inputs/table.js'
 import { runOperation } from './job-operation.js'
 import { reportResult } from './job-report.js'
 import { type Job, openJob, withInputsOfLaterDeploy } from './job.js'
@@ -11,7 +11,7 @@ import { planKind } from './plan/plan-kind.js'
 import { isCancelled } from './run/ending/cancel.js'
 import { prepareNotification } from './run/forge.js'
 import { isLoginKeyMissing } from './ssh/failure-kinds.js'
-import { askYesOrNo, promptOfProcess } from './terminal/question.js'
+import { askYesOrNo, processPrompt } from './terminal/question.js'
 
 /** The exit status for invalid inputs. On GitHub an action ends only with 0 or 1. */
 const BAD_INPUT = 2
@@ -38,7 +38,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   const job = await openJob(commandLine)
   const rerun = job.system === 'github' && rerunWarning(process.env)
   if (rerun) job.ci.warning(rerun)
-  const isFleet = commandLine.all || isFleetWord(job.source.read('operation'))
+  const isFleet = commandLine.all || isFleetOperation(job.source.read('operation'))
   const end = await (isFleet ? runForFleet(job, commandLine) : runForCluster(job, commandLine))
   if (end.hasInvalidInput && job.system !== 'github' && !commandLine.exitCode) process.exitCode = BAD_INPUT
   if (commandLine.exitCode && end.failure === undefined && end.plansChange) process.exitCode = CHANGES
@@ -64,7 +64,7 @@ const runForCluster = async (job: Job, commandLine: CommandLine): Promise<JobEnd
 const runForFleet = async (job: Job, commandLine: CommandLine): Promise<JobEnd> => {
   const { ci, system } = job
   const { env, execArgv, argv } = process
-  const prompt = promptOfProcess()
+  const prompt = processPrompt()
   if (system !== 'github') for (const warning of job.source.warnings) ci.warning(warning)
   const { runFleet } = await import(/* webpackChunkName: "fleet" */ './fleet/run.js')
   const end = await runFleet({

@@ -2,7 +2,7 @@ import { githubCi, inputText, savedState } from './ci/github.js'
 import { STATE } from './ci/port.js'
 import { errorSentence } from './failure.js'
 import { type Notification, notify } from './forge/notify.js'
-import { detectPlace } from './place.js'
+import { detectEnvironment } from './run-environment.js'
 import { makeRedactor } from './report/redact.js'
 import { cleanUpAfterMainStep } from './run/ending/clean-up.js'
 import { jsonFields } from './text.js'
@@ -16,7 +16,7 @@ const post = async (): Promise<void> => {
   const token = inputText('github-token')
   const ci = githubCi(makeRedactor([token]))
   try {
-    await cleanUpAfterMainStep(ci, detectPlace('github', process.env), {
+    await cleanUpAfterMainStep(ci, detectEnvironment('github', process.env), {
       at: savedState(STATE.at),
       partial: savedState(STATE.partial),
       finished: savedState(STATE.finished) !== '',

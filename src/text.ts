@@ -20,7 +20,7 @@ export const visible = (text: string): string =>
     )
 
 /**
- * Makes foreign text safe to show on one line: line ends become ` / `, tabs become spaces, and long text is
+ * Makes untrusted text safe to show on one line: line ends become ` / `, tabs become spaces, and long text is
  * truncated.
  */
 export const visibleLine = (text: string, maxLength = 300): string => {
@@ -41,7 +41,7 @@ export const visibleLine = (text: string, maxLength = 300): string => {
  * anywhere (actions/runner src/Runner.Common/ActionCommand.cs). Other systems obey `##vso[` and
  * `##teamcity[`.
  */
-export const inert = (text: string): string =>
+export const escapeForLog = (text: string): string =>
   visible(text)
     .split('\n')
     .map((line) => line.replace(/^(\s*):(?=:)/u, (_, blanks: string) => `${blanks}${codePointLabel(':')}`))
@@ -55,16 +55,16 @@ const codePointLabel = (character: string): string =>
  * Trims the characters that match `noise` from both ends. Takes linear time, unlike a pattern such as
  * `[x]+$`.
  */
-export const withoutEnds = (text: string, noise: RegExp): string =>
-  withoutTail(withoutHead(text, noise), noise)
+export const trimMatching = (text: string, noise: RegExp): string =>
+  trimEndMatching(trimStartMatching(text, noise), noise)
 
-export const withoutHead = (text: string, noise: RegExp): string => {
+export const trimStartMatching = (text: string, noise: RegExp): string => {
   let start = 0
   while (start < text.length && noise.test(text.charAt(start))) start++
   return text.slice(start)
 }
 
-export const withoutTail = (text: string, noise: RegExp): string => {
+export const trimEndMatching = (text: string, noise: RegExp): string => {
   let end = text.length
   while (end > 0 && noise.test(text.charAt(end - 1))) end--
   return text.slice(0, end)
@@ -92,10 +92,10 @@ export interface StyledText {
   readonly tone?: 'strong' | 'faint' | 'good' | 'warning' | 'bad'
 }
 
-/** Quotes a word for a command that is shown. A line end becomes a label, to keep the command on one line. */
+/** Quotes an argument for display. A line end becomes a label, to keep the command on one line. */
 export const singleQuoted = (word: string): string =>
   `'${word.replaceAll("'", "'\\''").replaceAll('\n', codePointLabel('\n'))}'`
 
-/** Like `singleQuoted`, but leaves a word as it is if a shell would. */
+/** Like `singleQuoted`, but only quotes an argument that needs it. */
 export const shellWord = (word: string): string =>
   /^[\w@%+:,./-][\w@%+=:,./~-]*$/.test(word) ? word : singleQuoted(word)

@@ -1,9 +1,9 @@
 /** Word wrapping for terminals. Pipes and CI logs keep whole lines, so that they can be searched. */
 import { unbreakableUnits } from './advised-command.js'
 import { isInCi } from './ci/port.js'
-import { inert, visible } from './text.js'
+import { escapeForLog, visible } from './text.js'
 
-/** Wraps text that is already redacted. A secret that spans two lines could no longer be found. */
+/** Wraps text. Redact it first, because a secret that is split across lines can no longer be found. */
 export type Wrapper = (text: string) => string
 
 type BreakLines = (text: string, columns: number) => string
@@ -22,7 +22,7 @@ export const wrapperFor = async (
       .split('\n')
       .flatMap((line) => wrapLine(line, columns, wrapAnsi))
     // Wrapping can move a host's `::` to the start of a line, where it would be a workflow command.
-    return inert(lines.join('\n'))
+    return escapeForLog(lines.join('\n'))
   }
 }
 
@@ -52,10 +52,10 @@ const wrapLine = (line: string, columns: number, breakLines: BreakLines): readon
   if (VERBATIM.some((pattern) => pattern.test(line))) return [line]
   const lead = LEAD.exec(line)![0]
   const units = joinEquations(unbreakableUnits(line.slice(lead.length)))
-  // The library gets stand-ins, because it would break inside a unit, and normalizes Unicode in paths.
-  const standIns = units.map((unit) => unit.replace(/\s/g, '_') || '_').join(' ')
+  // The library gets placeholders, because it would break inside a unit, and normalizes Unicode in paths.
+  const placeholders = units.map((unit) => unit.replace(/\s/g, '_') || '_').join(' ')
   const rowsAfter = (indent: number): readonly string[] =>
-    breakLines(standIns, Math.max(columns - indent, MIN_TEXT_COLUMNS)).split('\n')
+    breakLines(placeholders, Math.max(columns - indent, MIN_TEXT_COLUMNS)).split('\n')
   if (rowsAfter(lead.length).length === 1) return [line]
   // In a plan, the continuation of an entry without a bullet would look like the next entry.
   const indent = lead.length + (/^ {1,7}$/.test(lead) ? 2 : 0)

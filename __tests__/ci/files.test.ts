@@ -15,8 +15,8 @@ describe('the CI adapter that writes result files', () => {
   const redact = (text: string): string => text.replaceAll('hunter22', '***')
   const open = (maxBytes = Infinity, place = folder): Ci =>
     fileCi(plainLog({ print: (text) => void log.push(text), redact, debugging: false }), {
-      folder: place,
-      form: { ...SHELL, maxBytes },
+      directory: place,
+      dialect: { ...SHELL, maxBytes },
       setFailed: () => (failed = true),
     })
   const text = (name: string): Promise<string> => readFile(join(folder, name), 'utf8')

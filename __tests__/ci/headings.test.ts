@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { withLateHeadings } from '../../src/ci/headings.js'
+import { withLazyHeadings } from '../../src/ci/headings.js'
 import { plainLog } from '../../src/ci/log.js'
 import type { Log } from '../../src/ci/port.js'
 
@@ -7,7 +7,7 @@ const open = (debugging = false) => {
   const lines: string[] = []
   const plain = plainLog({ print: (line) => void lines.push(line), redact: String, debugging })
   const group: Log['group'] = (title, work) => plain.group(title, work).finally(() => lines.push('end'))
-  return { lines, log: withLateHeadings<Log>({ ...plain, group }) }
+  return { lines, log: withLazyHeadings<Log>({ ...plain, group }) }
 }
 
 describe('the heading of a log section', () => {

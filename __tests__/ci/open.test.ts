@@ -28,7 +28,7 @@ describe('the log and output adapter for the detected CI system', () => {
       env,
       stdout,
       stderr: stdout,
-      folder,
+      directory: folder,
     })
   }
 

@@ -4,7 +4,7 @@ import { INPUT_FLAGS, parseProgramArguments, SWITCHES } from '../../src/command-
 
 const flagsOf = (...words: string[]) => Object.fromEntries(parseProgramArguments(words).flags)
 const faultsOf = (...words: string[]) =>
-  parseProgramArguments(words).faults.map(({ word, rule }) => `${word} ${rule}`.trim())
+  parseProgramArguments(words).errors.map(({ argument, rule }) => `${argument} ${rule}`.trim())
 
 describe('flag parsing', () => {
   const cases: readonly [name: string, words: string[], flags: Record<string, string[]>][] = [
@@ -59,11 +59,11 @@ describe('flag parsing', () => {
     const valued = INPUT_FLAGS.filter((name) => !SWITCHES.has(name) && name !== 'operation')
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.constantFrom(...valued), fc.string({ unit: 'binary' }))), (given) => {
-        const { flags, faults } = parseProgramArguments([
+        const { flags, errors } = parseProgramArguments([
           'plan',
           ...given.map(([name, value]) => `--${name}=${value}`),
         ])
-        expect(faults).toEqual([])
+        expect(errors).toEqual([])
         for (const [name] of given) {
           expect(flags.get(name)).toEqual(given.filter(([other]) => other === name).map(([, value]) => value))
         }
@@ -76,8 +76,8 @@ describe('flag parsing', () => {
       fc.property(
         fc.array(fc.oneof(fc.string(), fc.constantFrom('--hosts', '--canary', '--', '-h'))),
         (words) => {
-          const { faults } = parseProgramArguments(['deploy', 'hunter22', ...words])
-          expect(JSON.stringify(faults)).not.toContain('hunter22')
+          const { errors } = parseProgramArguments(['deploy', 'hunter22', ...words])
+          expect(JSON.stringify(errors)).not.toContain('hunter22')
         },
       ),
     )
@@ -143,8 +143,8 @@ describe("parsing the subcommand and the CLI's own options", () => {
     [['plann', '--hosts', 'a'], 'unknown', 'plan'],
     [['hunter22'], 'unknown', ''],
     [[''], 'unknown', ''],
-  ])('reads %j as the request "%s" with the argument "%s"', (words, asksFor, about) => {
-    expect(parseProgramArguments(words)).toMatchObject({ asksFor, about })
+  ])('reads %j as the request "%s" with the argument "%s"', (words, command, argument) => {
+    expect(parseProgramArguments(words)).toMatchObject({ command, argument })
   })
 
   it.each([
@@ -161,7 +161,7 @@ describe("parsing the subcommand and the CLI's own options", () => {
 it.each(['false', '@file', ''])('a boolean flag takes the next argument %j as its value', (value) =>
   expect(parseProgramArguments(['--authentication', value])).toMatchObject({
     flags: new Map([['authentication', [value]]]),
-    faults: [],
+    errors: [],
   }),
 )
 
@@ -170,16 +170,16 @@ it.each(['authentication', 'hardening', 'local-http-listener'])(
   (name) => {
     expect(parseProgramArguments([`--${name}`, `--no-${name}`])).toMatchObject({
       flags: new Map([[name, ['true', 'false']]]),
-      faults: [],
+      errors: [],
     })
   },
 )
 
 it.each([
-  [['--json', 'TRUE'], { json: true, faults: [] }],
-  [['--exit-code=True'], { exitCode: true, faults: [] }],
-  [['--json=False'], { json: false, faults: [] }],
-  [['--json=yes'], { faults: [{ word: '--json' }] }],
+  [['--json', 'TRUE'], { json: true, errors: [] }],
+  [['--exit-code=True'], { exitCode: true, errors: [] }],
+  [['--json=False'], { json: false, errors: [] }],
+  [['--json=yes'], { errors: [{ argument: '--json' }] }],
 ])('a boolean CLI option accepts true and false in any case, and rejects other values: %j', (words, read) =>
   expect(parseProgramArguments(['plan', ...words])).toMatchObject(read),
 )
@@ -187,8 +187,8 @@ it.each([
 describe('the etcdctl subcommand', () => {
   it('takes a cluster and flags like status, and passes on everything after -- unchanged', () => {
     const line = parseProgramArguments('etcdctl production --ssh-port 2 -- get --help -- --json'.split(' '))
-    expect(line).toMatchObject({ asksFor: 'etcdctl', faults: [], json: false })
-    expect(line.passedOn).toEqual(['get', '--help', '--', '--json'])
+    expect(line).toMatchObject({ command: 'etcdctl', errors: [], json: false })
+    expect(line.etcdctlArgs).toEqual(['get', '--help', '--', '--json'])
     expect(Object.fromEntries(line.flags)).toEqual({
       cluster: ['production'],
       'ssh-port': ['2'],
@@ -197,9 +197,12 @@ describe('the etcdctl subcommand', () => {
   })
 
   it('has its own help, and rejects flags that would have no effect', () => {
-    expect(parseProgramArguments(['etcdctl', '--help'])).toMatchObject({ asksFor: 'help', about: 'etcdctl' })
-    expect(parseProgramArguments(['etcdctl', '--json', '--', 'version']).faults).toMatchObject([
-      { word: '--json' },
+    expect(parseProgramArguments(['etcdctl', '--help'])).toMatchObject({
+      command: 'help',
+      argument: 'etcdctl',
+    })
+    expect(parseProgramArguments(['etcdctl', '--json', '--', 'version']).errors).toMatchObject([
+      { argument: '--json' },
     ])
   })
 })
@@ -209,7 +212,7 @@ describe('arguments for several clusters', () => {
     expect(flagsOf('overview', 'eu')).toEqual({ operation: ['overview'], cluster: ['eu'] }))
 
   it('include --all, and --parallel from 1 to 64', () => {
-    expect(parseProgramArguments(['status', '--all'])).toMatchObject({ all: true, parallel: 10, faults: [] })
+    expect(parseProgramArguments(['status', '--all'])).toMatchObject({ all: true, parallel: 10, errors: [] })
     expect(parseProgramArguments(['status', '--parallel', '2', '--all'])).toMatchObject({ parallel: 2 })
     for (const value of ['0', '65', '1.5', 'x', ''])
       expect(faultsOf('status', `--parallel=${value}`)).toEqual([

@@ -4,7 +4,7 @@ import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { Failure } from '../../src/failure.js'
 import { readInputs } from '../../src/inputs/read.js'
 import { collectInputTexts, userKnownHosts } from '../../src/inputs/source.js'
-import { BY_VARIABLE } from '../../src/inputs/table.js'
+import { GENERIC_WORDING } from '../../src/inputs/table.js'
 import { ca, knownHost } from '../inputs/setting.js'
 import { now } from '../pki/now.js'
 
@@ -87,7 +87,7 @@ const answerTo = (typed: string): string => {
   const fallbacks = { 'ssh-known-hosts': () => userKnownHosts(ENV, readFile) }
   const source = collectInputTexts({ env: ENV, commandLine, plugin: false, readFile, fallbacks })
   try {
-    readInputs(source.read, ENV, now, { ...source, secrets: BY_VARIABLE })
+    readInputs(source.read, ENV, now, { ...source, secrets: GENERIC_WORDING })
     return ''
   } catch (error) {
     if (!(error instanceof Failure)) throw error

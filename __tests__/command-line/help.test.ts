@@ -4,7 +4,7 @@ import { OPERATION_VALUES } from '../../src/cluster/operations.js'
 import { answerWithoutRun } from '../../src/command-line/help.js'
 import { inputsUsedBy } from '../../src/command-line/inputs-used.js'
 import { COMMANDS, INIT_FLAGS, parseProgramArguments } from '../../src/command-line/arguments.js'
-import { HIDDEN_INPUTS, INPUT_NAMES } from '../../src/inputs/table.js'
+import { MASKED_INPUTS, INPUT_NAMES } from '../../src/inputs/table.js'
 import { ACTION_YML } from '../inputs/setting.js'
 
 const tell = (words: readonly string[], env: NodeJS.ProcessEnv = {}, bare = words.length === 0) =>
@@ -39,7 +39,7 @@ describe('the help text', () => {
   })
 
   it('shows secrets only in the @FILE form', () => {
-    for (const name of HIDDEN_INPUTS) expect(help).toContain(`  --${name} @FILE\n`)
+    for (const name of MASKED_INPUTS) expect(help).toContain(`  --${name} @FILE\n`)
   })
 
   it('fits on a 24-line screen with the prompt, and lists every operation', () => {
@@ -135,8 +135,8 @@ describe('the CLI, before it starts an operation,', () => {
     const calls = [...text.matchAll(/^ {2}etcd-deploy (.*)$/gm)]
     expect(calls).not.toEqual([])
     for (const [, call] of calls) {
-      const { faults, flags } = parseProgramArguments(call!.split(' '))
-      expect(faults).toEqual([])
+      const { errors, flags } = parseProgramArguments(call!.split(' '))
+      expect(errors).toEqual([])
       expect(flags.get('operation')).toEqual([operation])
       expect(['operation', ...Object.values(inputsUsedBy(operation)).flat()]).toEqual(
         expect.arrayContaining([...flags.keys()]),

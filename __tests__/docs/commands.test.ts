@@ -19,11 +19,11 @@ const wordsOf = (command: string): readonly string[] =>
 
 /** Returns the problems that the CLI would report and the flags that it would ignore, whatever their values. */
 const problemsOf = (command: string): readonly string[] => {
-  const { asksFor, faults, flags } = parseProgramArguments(wordsOf(command))
+  const { command: asksFor, errors, flags } = parseProgramArguments(wordsOf(command))
   const known = [...INPUT_NAMES, ...(asksFor === 'init' ? Object.keys(INIT_FLAGS) : [])]
   return [
     ...(asksFor === 'unknown' ? ['unknown operation'] : []),
-    ...faults.map(({ word, rule }) => `${word} ${rule}`),
+    ...errors.map(({ argument, rule }) => `${argument} ${rule}`),
     ...[...flags.keys()].filter((name) => !known.includes(name)),
     ...(asksFor === 'run' ? unusedFlags(flags).map((name) => `${name} is not used by the operation`) : []),
   ]

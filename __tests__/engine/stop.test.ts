@@ -8,7 +8,7 @@ import {
   thenRunAgain,
 } from '../../src/engine/rollout-failure.js'
 import { createState } from '../../src/engine/state.js'
-import { Failure, RETRY, RESUME, retryAfter, runOf } from '../../src/failure.js'
+import { Failure, RETRY, RESUME, retryAfter, advisedRun } from '../../src/failure.js'
 
 const member = (name: string, unconfirmed: boolean, roll = true) => ({
   name,
@@ -45,7 +45,7 @@ describe('the error of a stopped rolling change', () => {
     expect(failure.facts.nextRun).toEqual({})
     expect(failure.withFacts({ next: 'start sshd' }).facts.nextRun).toBeUndefined()
     expect(rolloutFailure({ ...work, slowMember: 'etcd-1' }, { what: 'it failed' }).facts.nextRun).toEqual(
-      runOf('diagnose'),
+      advisedRun('diagnose'),
     )
   })
 
@@ -92,7 +92,7 @@ it.each([{ next: 'free some space' }, retryAfter('free some space'), RETRY, RESU
   },
 )
 
-it.each([runOf('plan'), null])(
+it.each([advisedRun('plan'), null])(
   'a wrapping error keeps the next run (%j) that the underlying error advises',
   (nextRun) => {
     expect(

@@ -31,6 +31,6 @@ it.each([
   ['get a --user root:hunter2', 'etcd-deploy etcdctl [CLUSTER] -- member list'],
   ['get a --hosts 10.0.0.1', 'etcd-deploy etcdctl [CLUSTER] -- member list'],
 ])('"etcd-deploy etcdctl %s" without -- fails and suggests: %s', (typed, advice) => {
-  const { passedOn = [], beforeDashes } = parseProgramArguments(['etcdctl', ...typed.split(' ')])
-  expect(() => readEtcdctlCall(passedOn, beforeDashes)).toThrow(advice)
+  const { etcdctlArgs = [], beforeDashes } = parseProgramArguments(['etcdctl', ...typed.split(' ')])
+  expect(() => readEtcdctlCall(etcdctlArgs, beforeDashes)).toThrow(advice)
 })

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { plainLog } from '../../src/ci/log.js'
-import { type Concurrency, openLauncher } from '../../src/fleet/side-by-side.js'
+import { type Concurrency, openLauncher } from '../../src/fleet/launcher.js'
 
 /** Runs each script in its own Node process. `mark` creates a file, and `after` waits for one. */
 const launch = async (
@@ -24,7 +24,7 @@ const launch = async (
   })
   const tools = `process.chdir(process.env.FOLDER); const say = console.error, mark = (n) => fs.writeFileSync(n, '')
     const after = (n, act) => fs.existsSync(n) ? act() : setTimeout(after, 20, n, act);`
-  const calls = scripts.map((script, n) => ({ title: `run ${n}`, words: ['-e', tools + script] }))
+  const calls = scripts.map((script, n) => ({ title: `run ${n}`, args: ['-e', tools + script] }))
   const ends = await launcher.run(calls, { limit: 2, stopsAtFailure: false, isQuiet: false, ...concurrency })
   return { lines, ends }
 }
@@ -39,13 +39,13 @@ it('a run for several clusters starts them in parallel, and prints their logs on
     {},
   )
   expect(lines).toEqual(['== run 0', 'a1', 'a2', '== run 1', 'b1', '== run 2', 'c1'])
-  expect(ends[1]).toEqual({ stdout: 'report\n', fault: 'ended with status 3', log: [] })
+  expect(ends[1]).toEqual({ stdout: 'report\n', exitProblem: 'ended with status 3', log: [] })
 })
 
 it('a run for several clusters starts no further cluster after a failure', async () => {
   const scripts = ["process.kill(process.pid, 'SIGKILL')", "say('b')"]
   const { lines, ends } = await launch(scripts, { limit: 1, stopsAtFailure: true })
-  expect(ends).toEqual([{ stdout: '', fault: 'was ended by SIGKILL', log: [] }, undefined])
+  expect(ends).toEqual([{ stdout: '', exitProblem: 'was ended by SIGKILL', log: [] }, undefined])
   expect(lines).toEqual(['== run 0'])
 })
 
@@ -58,5 +58,9 @@ it('a run for several clusters forwards a signal to each child run, waits for th
     (line) => void (line === 'ready' && process.emit('SIGHUP', 'SIGHUP')),
   )
   expect(lines.filter((line) => line === 'cancelled')).toHaveLength(2)
-  expect(ends.map((end) => end?.fault)).toEqual(['ended with status 1', 'ended with status 1', undefined])
+  expect(ends.map((end) => end?.exitProblem)).toEqual([
+    'ended with status 1',
+    'ended with status 1',
+    undefined,
+  ])
 })

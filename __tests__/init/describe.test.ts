@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import { renderUnit } from '../../src/etcd/unit/unit.js'
-import type { InputTexts } from '../../src/init/decisions.js'
+import type { InputTexts } from '../../src/init/types.js'
 import { inputsForMembers, otherEtcdServices } from '../../src/init/describe.js'
 import { parseForSurvey } from '../../src/init/request.js'
 import { checkAuthority } from '../../src/pki/authority.js'

@@ -1,6 +1,6 @@
 import { dirname, relative } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import type { InitRequest } from '../../src/init/decisions.js'
+import type { InitRequest } from '../../src/init/types.js'
 import type { NewFile } from '../../src/init/files.js'
 import { parseForSurvey } from '../../src/init/request.js'
 import { setupFile } from '../../src/init/setup-steps.js'

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import type { Dialog } from '../../src/init/dialog.js'
 import { knownHostsFor, logInConfirmingHostKeys } from '../../src/init/log-in.js'
-import type { InputTexts } from '../../src/init/decisions.js'
+import type { InputTexts } from '../../src/init/types.js'
 import { parseForSurvey } from '../../src/init/request.js'
 import { fingerprint, openSshKey } from '../ssh/keys.js'
 import { lineFor, startServer, type TestServer, userKey } from '../ssh/server.js'

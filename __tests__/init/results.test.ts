@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { type NewFile, writeNewFiles } from '../../src/init/files.js'
-import type { InitRequest, InputTexts } from '../../src/init/decisions.js'
+import type { InitRequest, InputTexts } from '../../src/init/types.js'
 import { parseForSurvey } from '../../src/init/request.js'
-import { type Findings, keyFiles, terminalSteps } from '../../src/init/results.js'
+import { type SurveyResult, keyFiles, terminalSteps } from '../../src/init/results.js'
 import { setupFile } from '../../src/init/setup-steps.js'
 import { NEW_CLUSTER } from '../../src/init/survey.js'
 import { createCa } from '../../src/pki/new-ca.js'
@@ -47,7 +47,7 @@ const findings = (more: InputTexts = {}) => {
   return { inputs, isNewCluster: true, desired: parseForSurvey(inputs, {}).desired }
 }
 
-const nextSteps = (asked: InitRequest, found: Findings, keys: readonly NewFile[]): string =>
+const nextSteps = (asked: InitRequest, found: SurveyResult, keys: readonly NewFile[]): string =>
   setupFile(asked, found, { keys, toCommit: [] }).text
 
 it('the next steps after init abbreviate the home directory, and name it once for all hosts', () => {

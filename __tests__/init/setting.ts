@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { writeNewFiles } from '../../src/init/files.js'
-import { describeInRepository } from '../../src/init/repository.js'
-import type { InputTexts } from '../../src/init/decisions.js'
+import { repositoryFiles } from '../../src/init/repository.js'
+import type { InputTexts } from '../../src/init/types.js'
 import { readInitRequest } from '../../src/init/request.js'
 import { NEW_CLUSTER } from '../../src/init/survey.js'
 import { workflowFiles } from '../../src/init/workflows.js'
@@ -55,7 +55,7 @@ export const newRepository = (files: Readonly<Record<string, string | Buffer>> =
     init: async (words: readonly string[], found: InputTexts = {}) => {
       const asked = await request(...words)
       const inputs = { ...FOR_BLANK_HOSTS, ...found }
-      const { config, files: beside } = describeInRepository(asked, inputs)
+      const { config, files: beside } = repositoryFiles(asked, inputs)
       const workflows = workflowFiles(asked, inputs)
       writeNewFiles([...beside, ...workflows], config)
       return workflows

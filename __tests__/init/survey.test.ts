@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parseExecStart } from '../../src/etcd/unit/parse-unit.js'
-import type { InputTexts } from '../../src/init/decisions.js'
+import type { InputTexts } from '../../src/init/types.js'
 import { directoriesToOmit, NEW_CLUSTER } from '../../src/init/survey.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
 import { makePlan } from '../../src/plan/make-plan.js'

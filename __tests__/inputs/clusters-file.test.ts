@@ -8,7 +8,7 @@ import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { isFileKey, parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { readInputs } from '../../src/inputs/read.js'
 import { collectInputTexts, readTextFile } from '../../src/inputs/source.js'
-import { HIDDEN_INPUTS, renderProblem } from '../../src/inputs/table.js'
+import { MASKED_INPUTS, renderProblem } from '../../src/inputs/table.js'
 import { ACTION_YML, deploy, now, problemsIn } from './setting.js'
 
 const problemsOf = (text: string, isPullRequest = false): readonly string[] =>
@@ -183,7 +183,7 @@ describe('cluster file validation', () => {
       expect.stringContaining('non-breaking space'),
     ]))
 
-  it.each([...HIDDEN_INPUTS])('rejects %s without printing its value', (key) => {
+  it.each([...MASKED_INPUTS])('rejects %s without printing its value', (key) => {
     expect(problemsOf(cluster(`${key}: hunter22`))).toEqual([expect.stringContaining(`f:3: ${key} must not`)])
     for (const value of ['hunter22', '@hunter22', '!hunter22', '*hunter22', '|hunter22', '"hunter22'])
       expect(problemsOf(cluster(`${key}: ${value}`)).join()).not.toContain('hunter22')

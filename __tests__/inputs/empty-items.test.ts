@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { parseClustersFile } from '../../src/inputs/clusters-file.js'
-import { LISTS } from '../../src/inputs/empty-items.js'
+import { LIST_INPUTS } from '../../src/inputs/empty-items.js'
 import { collectInputTexts } from '../../src/inputs/source.js'
 import { deploy, healthByEndpoints, problemsIn, readWith, type Texts } from './setting.js'
 
@@ -73,7 +73,7 @@ describe('empty items in any list', () => {
     'gone-members': ['etcd-4', { ...deploy, operation: 'plan-destroy' }],
   }
 
-  it.each(LISTS)('cause a warning in %s, and are skipped', (input) => {
+  it.each(LIST_INPUTS)('cause a warning in %s, and are skipped', (input) => {
     const [item, others] = EXAMPLES[input]!
     const { desired, warnings } = readWith({ ...others, [input]: JSON.stringify([item, '']) })
     expect(warnings).toContain(`${input}: item 2 of 2 is empty; ${ADVICE}`)

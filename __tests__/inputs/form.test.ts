@@ -1,6 +1,6 @@
 import { createPrivateKey } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
-import { holdsPrivateKey } from '../../src/inputs/looks-secret.js'
+import { containsPrivateKey } from '../../src/inputs/looks-secret.js'
 import { secretTexts } from '../../src/inputs/secrets.js'
 import { inputReaderFor } from '../../src/inputs/source.js'
 import { INPUT_NAMES, SECRET_INPUTS } from '../../src/inputs/table.js'
@@ -51,7 +51,7 @@ const SOME = ['ssh-user', 'hosts', 'archive-sha256', 'etcd-args', 'before-member
 const BOTH: readonly (readonly [string, string])[] = Object.entries(FORMS)
 
 describe.each(BOTH)('a private key as %s', (_, text) => {
-  it('is detected', () => expect(holdsPrivateKey(text)).toBe(true))
+  it('is detected', () => expect(containsPrivateKey(text)).toBe(true))
 
   it('is rejected in inputs that are not secrets, without being printed', () => {
     for (const input of text === FORMS['base64'] ? OTHERS : SOME) {
@@ -72,7 +72,7 @@ describe.each(BOTH)('a private key as %s', (_, text) => {
 it.each(Object.entries(FOLDED))('%s is detected as a private key at any line width', (_, text) => {
   const widths = Array.from({ length: 100 }, (_, index) => index + 4)
   const missed = widths.filter(
-    (width) => !holdsPrivateKey(text.match(RegExp(`[^]{1,${width}}`, 'g'))!.join('\n')),
+    (width) => !containsPrivateKey(text.match(RegExp(`[^]{1,${width}}`, 'g'))!.join('\n')),
   )
   expect(missed).toEqual([])
 })
@@ -110,14 +110,14 @@ describe('private key detection', () => {
     ['certificate-sans', 'a-very-long-name-that-someone-gave-to-a-host-1.example.com'],
   ])('does not mistake the %s value %j for a key', (input, text) => {
     expect(problemsIn({ ...deploy, [input]: text })).toEqual([])
-    expect(holdsPrivateKey(text)).toBe(false)
+    expect(containsPrivateKey(text)).toBe(false)
   })
 
   it('takes time linear in the length of the text', () => {
     const time = (length: number): number => {
       const text = 'A1b2-'.repeat(length / 5)
       const from = process.cpuUsage().user
-      for (let turn = 0; turn < 5; turn++) holdsPrivateKey(text)
+      for (let turn = 0; turn < 5; turn++) containsPrivateKey(text)
       return process.cpuUsage().user - from
     }
     time(20_000)

@@ -199,7 +199,7 @@ describe('parsing a random line of the hosts input', () => {
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
         const parsed = parseHostLine(text)
         if (!parsed.ok) {
-          expect(parsed.faults.length).toBeGreaterThan(0)
+          expect(parsed.errors.length).toBeGreaterThan(0)
           return
         }
         expect(parsed.value.address).toMatch(/^[a-z0-9.:_-]+$/)
@@ -213,6 +213,6 @@ const parseHostLineFails = (text: string): boolean => !parseHostLine(text).ok
 
 const mustRead = (text: string): HostLine => {
   const parsed = parseHostLine(text)
-  if (!parsed.ok) throw new Error(`${text}: ${parsed.faults[0]?.rule}`)
+  if (!parsed.ok) throw new Error(`${text}: ${parsed.errors[0]?.rule}`)
   return parsed.value
 }

@@ -5,7 +5,7 @@ import { parsePrefixes } from '../../src/inputs/prefixes.js'
 /** Resolves a list of prefixes against a snapshot that contains the keys in `stored`. */
 const settled = (text: string, stored: readonly string[]) => {
   const list = parsePrefixes(text)
-  if (!list.ok) throw new Error(list.faults[0]!.rule)
+  if (!list.ok) throw new Error(list.errors[0]!.rule)
   const { keys, unclear } = list.value
   return resolvePrefixes(keys, unclear, (prefix) => stored.some((key) => key.startsWith(prefix)))
 }
@@ -116,7 +116,7 @@ describe('the list of key prefixes to restore', () => {
     ['a,'.repeat(10_001), 'at most 10000'],
   ])('is rejected if it is invalid (case %#)', (text, rule) =>
     expect(parsePrefixes(text)).toMatchObject({
-      faults: [{ rule: expect.stringContaining(rule) as unknown }],
+      errors: [{ rule: expect.stringContaining(rule) as unknown }],
     }),
   )
 })

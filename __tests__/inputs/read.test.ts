@@ -4,7 +4,7 @@ import { OPERATION_VALUES } from '../../src/cluster/operations.js'
 import { Failure } from '../../src/failure.js'
 import { readInputs, wantsSummary } from '../../src/inputs/read.js'
 import { inputReaderFor } from '../../src/inputs/source.js'
-import { INPUT_NAMES, SECRET_INPUTS, DEFAULT_PLACES } from '../../src/inputs/table.js'
+import { INPUT_NAMES, SECRET_INPUTS, NEW_CLUSTER_DEFAULTS } from '../../src/inputs/table.js'
 import { OUTPUT_NAMES } from '../../src/report/outputs.js'
 import {
   ACTION_YML,
@@ -53,7 +53,7 @@ describe('action.yml', () => {
     },
   )
 
-  it.each(Object.entries(DEFAULT_PLACES))(
+  it.each(Object.entries(NEW_CLUSTER_DEFAULTS))(
     'has no default for %s, and documents that a new cluster gets %s',
     (name, value) => {
       expect(defaults[name]).toBe('')

@@ -6,7 +6,7 @@ import { readAction } from '../../script/generators/action-tables.js'
 import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { readInputs } from '../../src/inputs/read.js'
 import { collectInputTexts, readTextFile, type Source } from '../../src/inputs/source.js'
-import { HIDDEN_INPUTS, INPUT_NAMES, renderProblem, variableOf } from '../../src/inputs/table.js'
+import { MASKED_INPUTS, INPUT_NAMES, renderProblem, variableOf } from '../../src/inputs/table.js'
 import { ACTION_YML, deploy, now } from './setting.js'
 
 interface Given {
@@ -154,7 +154,7 @@ describe('validation of flags and variables', () => {
     expect(problemsOf(given)).toEqual(problems)
   })
 
-  it.each([...HIDDEN_INPUTS])('rejects the secret %s on the command line without printing it', (name) => {
+  it.each([...MASKED_INPUTS])('rejects the secret %s on the command line without printing it', (name) => {
     const given = { words: [`--${name}`, 'hunter22'] }
     expect(problemsOf(given)).toEqual([
       `${name} (secret) must not be given on the command line, which every user of the machine can read: set it in the environment ` +

@@ -153,7 +153,7 @@ describe('client-certificates', () => {
 it('the error for a prefix in users that ends with a star suggests two spellings that both work', () => {
   const withPrefix = (item: string) => parseUsers(`{"c": {"readwrite": [${item}]}}`)
   expect(withPrefix('"/a/*"')).toMatchObject({
-    faults: [{ rule: expect.stringMatching(/remove the star.* write '\["PREFIX\*"\]'/) as string }],
+    errors: [{ rule: expect.stringMatching(/remove the star.* write '\["PREFIX\*"\]'/) as string }],
   })
   expect(withPrefix('"/a/"')).toMatchObject({ value: [{ grants: [{ prefix: '/a/' }] }] })
   expect(withPrefix(`'["/a/*"]'`)).toMatchObject({ value: [{ grants: [{ prefix: '/a/*' }] }] })

@@ -10,7 +10,7 @@ const problemsOfStep = (texts: Texts): readonly string[] => {
   const env = Object.fromEntries(
     Object.entries(texts).map(([name, text]) => [`INPUT_${name.toUpperCase()}`, text]),
   )
-  const commandLine = { flags: new Map(), faults: [] }
+  const commandLine = { flags: new Map(), errors: [] }
   const source = collectInputTexts({ env, commandLine, plugin: false, readFile: () => '' })
   try {
     readInputs(source.read, {}, now, source)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Failure, runOf } from '../../src/failure.js'
+import { Failure, advisedRun } from '../../src/failure.js'
 import { inputFailure } from '../../src/inputs/table.js'
 import { blockedFailure, blocked } from '../../src/plan/blocked.js'
 import { aboutMembers, type Finding } from '../../src/plan/plan.js'
@@ -46,7 +46,7 @@ describe('a printed error', () => {
 
   it('has separate lines for the cause, the state, the next step and the suggested command', () => {
     const facts = { where: 'n2', what: 'not healthy', why: 'etcd exited', state: 'n2 was rolled back' }
-    expect(shown(new Failure({ ...facts, next: 'run the backup operation', nextRun: runOf('backup') })))
+    expect(shown(new Failure({ ...facts, next: 'run the backup operation', nextRun: advisedRun('backup') })))
       .toMatchInlineSnapshot(`
       "Error: n2: not healthy.
         Cause: etcd exited.

@@ -8,7 +8,7 @@ import {
   type FailureFacts,
   RETRY,
   retryWithOtherInputs,
-  runOf,
+  advisedRun,
 } from '../../src/failure.js'
 import { commandFailure, type FailuresByExitCode } from '../../src/host/refusal.js'
 import { advisedRunOf } from '../../src/report/next-run.js'
@@ -36,7 +36,11 @@ it.each<[string, Failure, AdvisedRun | undefined]>([
   ['members with different data', failure(DIVERGED_STEP), undefined],
   ['a list of problems', failure({ next: FIX_LISTED_PROBLEMS }), undefined],
   ['a sentence without data', failure({ next: 'run the restore operation, then run again' }), undefined],
-  ['a refusal with advice', failure({ ...RETRY, advice: [runOf('plan')] }), { set: { operation: 'plan' } }],
+  [
+    'a refusal with advice',
+    failure({ ...RETRY, advice: [advisedRun('plan')] }),
+    { set: { operation: 'plan' } },
+  ],
 ])('an error suggests the right command to run next, or none, for %s', (_, error, run) => {
   expect(advisedRunOf(errorParts(error, String))).toEqual(run)
 })

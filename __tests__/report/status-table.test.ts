@@ -174,8 +174,8 @@ describe('the status table', () => {
     const row = statusLines(checked({ endpoints: [up(1, { ...SILENT, name: 'a\x1b[2J' })] }))[2]!
     const printed: string[] = []
     const settings = { print: (text: string) => void printed.push(text), redact: String, debugging: false }
-    plainLog(settings).toned?.(row)
-    plainLog({ ...settings, style: COLOURS }).toned?.(row)
+    plainLog(settings).styled?.(row)
+    plainLog({ ...settings, style: COLOURS }).styled?.(row)
     expect(printed[0]).not.toContain('\x1b')
     expect(printed[1]).toContain('a{U+001B}[2J \x1b[31m  down  \x1b[39m')
   })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Operation } from '../../src/cluster/operations.js'
 import { parseProgramArguments } from '../../src/command-line/arguments.js'
-import { Failure, type FailureFacts, failureFacts, RESUME, runOf } from '../../src/failure.js'
+import { Failure, type FailureFacts, failureFacts, RESUME, advisedRun } from '../../src/failure.js'
 import { collectInputTexts } from '../../src/inputs/source.js'
 import { PLAN_NOT_APPROVED, planAgain } from '../../src/plan/blocked.js'
 import type { Stage, StageKind } from '../../src/plan/stage.js'
@@ -69,7 +69,7 @@ it.each<[string, Operation, Work]>([
 
 it('the plan command that a failed run with expect-plan suggests includes the advised inputs', () => {
   expect(failedRun('deploy', FIRST_UPDATED, { advice: [{ set: { prune: 'true' } }] })).toMatchObject({
-    advice: [runOf('plan', { prune: 'true' })],
+    advice: [advisedRun('plan', { prune: 'true' })],
     command: 'etcd-deploy plan prod --prune',
   })
 })
@@ -77,7 +77,7 @@ it('the plan command that a failed run with expect-plan suggests includes the ad
 it('a failed run with expect-plan suggests no plan command if its error asks for another command, or for none', () => {
   const commandOf = (nextRun: FailureFacts['nextRun']) =>
     failedRun('deploy', FIRST_UPDATED, { next: 'check it', nextRun }).command
-  expect(commandOf(runOf('diagnose'))).toBe('etcd-deploy diagnose prod')
+  expect(commandOf(advisedRun('diagnose'))).toBe('etcd-deploy diagnose prod')
   expect(commandOf(null)).toBeUndefined()
 })
 

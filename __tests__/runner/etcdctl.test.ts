@@ -7,8 +7,8 @@ import {
   etcdctlFromArchive,
   requireTools,
   programOnPath,
-  runEtcdctlHere,
-  whyNoEtcdctl,
+  runLocalEtcdctl,
+  whyToolUnusable,
 } from '../../src/runner/etcdctl.js'
 import { makeArchive, withFolder } from './mirror.fixture.js'
 
@@ -22,7 +22,7 @@ const withProgram = <T>(script: string, work: (program: string) => Promise<T>): 
 describe('running etcdctl on the runner', () => {
   it('returns the exit code, stdout and stderr separately, and passes arguments unchanged', () =>
     withProgram('echo "out $2"; echo err >&2; exit 1', async (program) =>
-      expect(await runEtcdctlHere([program, 'endpoint', 'a "b" $c\n*'], 20_000)).toEqual({
+      expect(await runLocalEtcdctl([program, 'endpoint', 'a "b" $c\n*'], 20_000)).toEqual({
         code: 1,
         stdout: 'out a "b" $c\n*\n',
         stderr: 'err\n',
@@ -39,7 +39,7 @@ describe('running etcdctl on the runner', () => {
       }
       Object.assign(process.env, secret)
       try {
-        const { stdout } = await runEtcdctlHere([program], 20_000)
+        const { stdout } = await runLocalEtcdctl([program], 20_000)
         expect(stdout).toMatch(/^PATH=/m)
         expect(stdout).not.toMatch(/ETCDCTL|INPUT|TOKEN/)
       } finally {
@@ -53,8 +53,8 @@ describe('running etcdctl on the runner', () => {
       const path = process.env['PATH']
       process.env['PATH'] = `${folder}:${path}`
       try {
-        await expect(runEtcdctlHere(['etcdctl'], 50)).rejects.toThrow('did not end within 50 ms')
-        expect((await runEtcdctlHere(['etcdctl'], 60_000)).code).toBe(125)
+        await expect(runLocalEtcdctl(['etcdctl'], 50)).rejects.toThrow('did not end within 50 ms')
+        expect((await runLocalEtcdctl(['etcdctl'], 60_000)).code).toBe(125)
       } finally {
         process.env['PATH'] = path
       }
@@ -72,32 +72,32 @@ describe('running etcdctl on the runner', () => {
         vi.unstubAllEnvs()
         log.mockRestore()
       })
-      expect(await runEtcdctlHere(['/bin/true'], 20_000)).toMatchObject({ code: 0 })
+      expect(await runLocalEtcdctl(['/bin/true'], 20_000)).toMatchObject({ code: 0 })
       expect(log).not.toHaveBeenCalled()
     }))
 
   it('terminates a hung etcdctl and reports the timeout', () =>
     withProgram('sleep 60', async (program) => {
-      await expect(runEtcdctlHere([program, '--key=/k', 'endpoint', 'health'], 1000)).rejects.toThrow(
+      await expect(runLocalEtcdctl([program, '--key=/k', 'endpoint', 'health'], 1000)).rejects.toThrow(
         /\/etcdctl endpoint health was not finished on this machine: it did not end within 1000 ms; its outcome is unknown; check/,
       )
     }))
 
   it('fails if another process kills etcdctl', () =>
     withProgram('kill -9 $$', async (program) => {
-      await expect(runEtcdctlHere([program], 60_000)).rejects.toThrow(
+      await expect(runLocalEtcdctl([program], 60_000)).rejects.toThrow(
         /etcdctl was not finished .*: it was killed; /,
       )
     }))
 
   it('kills an etcdctl that ignores SIGTERM', () =>
     withProgram("trap '' TERM; while :; do sleep 1; done", async (program) => {
-      await expect(runEtcdctlHere([program], 1000)).rejects.toThrow(/did not end within 1000 ms/)
+      await expect(runLocalEtcdctl([program], 1000)).rejects.toThrow(/did not end within 1000 ms/)
     }))
 
   it('returns exit status 127 for a missing binary', () =>
     withFolder(async (folder) => {
-      const { code, stderr } = await runEtcdctlHere([join(folder, 'none')], 20_000)
+      const { code, stderr } = await runLocalEtcdctl([join(folder, 'none')], 20_000)
       expect(code).toBe(127)
       expect(stderr).toMatch(/none/)
     }))
@@ -147,7 +147,7 @@ describe('the check that etcdctl works on the runner', () => {
     withFolder(async (folder) => {
       const etcdctl = join(folder, 'etcdctl')
       writeFileSync(etcdctl, text, { mode: 0o755 })
-      const said = await whyNoEtcdctl(etcdctl)
+      const said = await whyToolUnusable(etcdctl)
       if (why === undefined) expect(said).toBeUndefined()
       else expect(said).toMatch(why)
     }),
@@ -161,7 +161,7 @@ describe('getting etcdctl from a release archive', () => {
       const cacheDir = join(folder, 'cache')
       const etcdctl = await etcdctlFromArchive(archive, cacheDir)
       expect(etcdctl).toBe(join(cacheDir, archive.sha256, 'etcdctl'))
-      expect((await runEtcdctlHere([etcdctl, 'version'], 20_000)).stdout).toBe('made version\n')
+      expect((await runLocalEtcdctl([etcdctl, 'version'], 20_000)).stdout).toBe('made version\n')
       expect(readdirSync(cacheDir)).toEqual([archive.sha256])
       expect(readdirSync(join(cacheDir, archive.sha256))).toEqual(['etcdctl'])
       for (const spoil of [
@@ -170,7 +170,7 @@ describe('getting etcdctl from a release archive', () => {
       ]) {
         spoil()
         expect(await etcdctlFromArchive(archive, cacheDir)).toBe(etcdctl)
-        expect((await runEtcdctlHere([etcdctl, 'version'], 20_000)).stdout).toBe('made version\n')
+        expect((await runLocalEtcdctl([etcdctl, 'version'], 20_000)).stdout).toBe('made version\n')
       }
       expect(readdirSync(join(cacheDir, archive.sha256))).toEqual(['etcdctl'])
     }))

@@ -9,7 +9,7 @@ import {
   hookEnvironment,
   runSigner,
   runHook,
-  type Signing,
+  type SignerOptions,
   environmentWithCredentials,
 } from '../../src/runner/shell.js'
 
@@ -207,7 +207,7 @@ describe('the environment of a hook', () => {
   })
 })
 
-const signing = (more: Partial<Signing> = {}): Signing => ({
+const signing = (more: Partial<SignerOptions> = {}): SignerOptions => ({
   request: 'a request\n',
   holder: { member: 'etcd-1' },
   days: 90,
@@ -224,7 +224,7 @@ describe('ca-sign-command', () => {
     expect(await runSigner(command, signing())).toBe('a request\netcd-1 90 v none\n')
   })
 
-  it.each<[string, string, Partial<Signing>, string]>([
+  it.each<[string, string, Partial<SignerOptions>, string]>([
     [
       'exits with an error',
       'cat >/dev/null; echo "permission denied" >&2; exit 2',

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
 import { FILES } from '../../src/ci/files.js'
-import { HIDDEN_INPUTS, INPUT_NAMES, type InputName } from '../../src/inputs/table.js'
+import { MASKED_INPUTS, INPUT_NAMES, type InputName } from '../../src/inputs/table.js'
 
 const path = (name: string): URL => new URL(`../../${name}`, import.meta.url)
 const file = (name: string): string => readFileSync(path(name), 'utf8')
@@ -39,7 +39,7 @@ describe('docs/other-ci.md and docs/cli.md', () => {
     expect(used.length).toBeGreaterThan(8)
     for (const [, name, value] of used) {
       expect(INPUT_NAMES).toContain(name)
-      if (HIDDEN_INPUTS.has(name as InputName)) expect(value).toMatch(/^[= ]@/)
+      if (MASKED_INPUTS.has(name as InputName)) expect(value).toMatch(/^[= ]@/)
     }
   })
 

@@ -51,8 +51,8 @@ it('the CLI prints every output with --json', async () => {
 })
 
 it('the CLI prompts at the terminal even if both output streams are piped', async () => {
-  const program = `const { askYesOrNo, promptOfProcess } = require('./src/terminal/question.ts')
-    askYesOrNo(promptOfProcess(), 'Go on?').then((answer) => console.log('answer', answer))`
+  const program = `const { askYesOrNo, processPrompt } = require('./src/terminal/question.ts')
+    askYesOrNo(processPrompt(), 'Go on?').then((answer) => console.log('answer', answer))`
   const line = `${quote(process.execPath)} --import tsx -e ${quote(program)} 2>&1 | cat`
   const child = spawn('script', ['-qec', line, '/dev/null'], {
     cwd: pathOf('.'),

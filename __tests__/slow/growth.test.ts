@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { openForm } from '../../src/inputs/form.js'
+import { createForm } from '../../src/inputs/form.js'
 import { IS_LONG_RUN } from '../long.js'
 import { growsTooFast, growths, hangs } from '../parsers/growth.js'
 import { PARSERS } from '../parsers/registry.js'
@@ -30,9 +30,9 @@ describe('parsing time grows linearly with the input', () => {
 
   it('when many different problems are checked against many passwords', () => {
     const read = (text: string) => {
-      const form = openForm((name) => (name === 'user-passwords' ? text : ''))
+      const form = createForm((name) => (name === 'user-passwords' ? text : ''))
       for (const line of text.split('\n'))
-        form.fault('hosts', { value: `#${line}`, rule: 'bad', example: '' })
+        form.reject('hosts', { value: `#${line}`, rule: 'bad', example: '' })
     }
     const grow = (characters: number) =>
       Array.from({ length: characters / 16 }, (_, index) => `u${index}=secret${index}`).join('\n')

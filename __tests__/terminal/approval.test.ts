@@ -113,12 +113,12 @@ it.each([
 it('after approval, the log does not repeat the plan, but prints all later lines', () => {
   const printed: string[] = []
   const print = (line: string): void => void printed.push(line)
-  const { first, second, shown } = logWithoutRepeats({ info: print, warning: print } as Ci)
+  const { first, second, markShown } = logWithoutRepeats({ info: print, warning: print } as Ci)
   for (const log of [first, second]) {
     log.info('restart a')
     log.warning('careful')
   }
-  shown('the summary')
+  markShown('the summary')
   second.info('the summary')
   second.info('restart a')
   expect(printed).toEqual(['restart a', 'careful', 'restart a'])

@@ -17,7 +17,7 @@ const linesOfStatus = async (more: Readonly<Record<string, string>>): Promise<re
     'ssh-known-hosts': anyHost,
     ...more,
   })
-  const commandLine = { flags: new Map(given.map(([name, value]) => [name, [value]])), faults: [] }
+  const commandLine = { flags: new Map(given.map(([name, value]) => [name, [value]])), errors: [] }
   const lines: string[] = []
   await readWithFoundKeys({
     ci: { info: (line: string) => void lines.push(line) } as Ci,

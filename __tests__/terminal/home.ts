@@ -32,7 +32,7 @@ export const homeWith = (files: Readonly<Record<string, string>>) => {
     const words = Object.entries({ operation: 'health', config, ...flags })
     const source = collectInputTexts({
       env,
-      commandLine: { flags: new Map(words.map(([name, value]) => [name, [value]])), faults: [] },
+      commandLine: { flags: new Map(words.map(([name, value]) => [name, [value]])), errors: [] },
       plugin: false,
       readFile: readTextFile,
       where: 'terminal',

@@ -46,7 +46,7 @@ describe('an SSH login from the CLI', () => {
     async (type) => {
       const key = openSshKey(type)
       const { logIn } = await serverFor(key, { '.ssh/id_ed25519': wrong, '.ssh/id_rsa': key })
-      expect((await logIn()).line).toBe('Using SSH keys from ~/.ssh/id_ed25519, ~/.ssh/id_rsa.')
+      expect((await logIn()).logLine).toBe('Using SSH keys from ~/.ssh/id_ed25519, ~/.ssh/id_rsa.')
     },
   )
 
@@ -65,8 +65,8 @@ describe('an SSH login from the CLI', () => {
     const { logIn, agentWith } = await serverFor(right, {
       '.config/etcd-deploy/127.0.0.1/etcd-deploy': wrong,
     })
-    const { line } = await logIn({ env: await agentWith(right) })
-    expect(line).toBe('Using SSH keys from ~/.config/etcd-deploy/127.0.0.1/etcd-deploy, the agent.')
+    const { logLine } = await logIn({ env: await agentWith(right) })
+    expect(logLine).toBe('Using SSH keys from ~/.config/etcd-deploy/127.0.0.1/etcd-deploy, the agent.')
   })
 
   it('expands the tokens of IdentityFile', async () => {
@@ -74,7 +74,7 @@ describe('an SSH login from the CLI', () => {
       '.ssh/config': 'IdentityFile %d/%r-%h',
       'root-127.0.0.1': right,
     })
-    expect((await logIn()).line).toBe('Using SSH keys from ~/root-127.0.0.1.')
+    expect((await logIn()).logLine).toBe('Using SSH keys from ~/root-127.0.0.1.')
   })
 
   it('respects IdentitiesOnly, and uses a public key file to select a key in the agent', async () => {
@@ -89,7 +89,7 @@ describe('an SSH login from the CLI', () => {
   it('uses the agent in IdentityAgent', async () => {
     const { logIn, agentWith } = await serverFor(right, { '.ssh/config': 'IdentityAgent "$HOME/agent"' })
     await agentWith(right)
-    expect((await logIn()).line).toBe('Using SSH keys from the agent.')
+    expect((await logIn()).logLine).toBe('Using SSH keys from the agent.')
   })
 
   it('offers the certificate next to a key first', async () => {

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { writeKeyNote } from '../../src/init/key-notes.js'
+import { writeKeyRecord } from '../../src/init/key-records.js'
 import { createCa } from '../../src/pki/new-ca.js'
 import { testCertificates } from '../ssh/certificates.js'
 import { openSshKey } from '../ssh/keys.js'
@@ -28,7 +28,7 @@ const afterInit = (
 ) => {
   const made = homeWith({ ...folderOf('keys'), ...more })
   const own = Object.fromEntries(Object.entries(files).map(([input, name]) => [input, join(made.home, name)]))
-  writeKeyNote(
+  writeKeyRecord(
     { hosts, folder: join(made.home, 'keys'), files: own },
     { HOME: made.home },
     expect.unreachable,
@@ -43,22 +43,22 @@ describe('the CA and SSH keys that init stored for the CLI', () => {
     ['all hosts replaced', { hosts: ['192.0.2.4'], 'ca-cert': '@../keys/ca.pem' }],
   ])('are found with %s', async (_, cluster) => {
     const { find, secrets } = afterInit()
-    const { source, line } = await find(cluster, DEPLOY)
+    const { source, logLine } = await find(cluster, DEPLOY)
     expect(source.read('ca-cert')).toBe(ours.certificatePem.trim())
     expect(source.read('ca-key')).toBe(ours.privateKeyPem().trim())
     expect(secrets).toContain(ours.privateKeyPem().trim())
-    expect(line).toMatch(/^Using SSH keys from ~\/keys\/etcd-deploy; (ca.pem, )?ca-key.pem in ~\/keys\.$/)
+    expect(logLine).toMatch(/^Using SSH keys from ~\/keys\/etcd-deploy; (ca.pem, )?ca-key.pem in ~\/keys\.$/)
   })
 
   it('are listed with the name of their input if the user chose the file', async () => {
-    const { line } = await afterInit({ pw: 'secret' }, { 'sudo-password': 'pw' }).find({ hosts })
-    expect(line).toContain('; sudo-password from ~/pw;')
+    const { logLine } = await afterInit({ pw: 'secret' }, { 'sudo-password': 'pw' }).find({ hosts })
+    expect(logLine).toContain('; sudo-password from ~/pw;')
   })
 
   it('are not used for other hosts, and the searched path is reported', async () => {
-    const { source, caKeyLack } = await afterInit().find({ hosts: ['192.0.2.4'] }, DEPLOY)
+    const { source, missingCaKeyHint } = await afterInit().find({ hosts: ['192.0.2.4'] }, DEPLOY)
     expect(source.read('ca-cert')).toBe('')
-    expect(caKeyLack).toBe('the key of ca-cert is not in ~/.config/etcd-deploy/192.0.2.4/ca-key.pem')
+    expect(missingCaKeyHint).toBe('the key of ca-cert is not in ~/.config/etcd-deploy/192.0.2.4/ca-key.pem')
   })
 
   it('are found without a cluster name, by matching hosts against the known_hosts file beside them', async () => {
@@ -97,7 +97,9 @@ describe('the CA and SSH keys that init stored for the CLI', () => {
   it('are found if an editor saved the index file with a byte order mark and CRLF', async () => {
     const note = `\ufeff{\r\n"hosts": ["192.0.2.3"],\r\n"folder": "~/moved"\r\n}\r\n`
     const { find } = homeWith({ ...folderOf('moved'), '.config/etcd-deploy/x.json': note })
-    expect((await find({ hosts })).line).toBe('Using SSH keys from ~/moved/etcd-deploy; ca.pem in ~/moved.')
+    expect((await find({ hosts })).logLine).toBe(
+      'Using SSH keys from ~/moved/etcd-deploy; ca.pem in ~/moved.',
+    )
   })
 
   it('are still found if another index file is damaged, with a warning', async () => {
@@ -132,21 +134,21 @@ describe('the stored CA key', () => {
 
   it('is reported by plan if deploy would not find it', async () => {
     const plan = { flags: { operation: 'plan' } }
-    expect((await afterInit().find({ hosts }, plan)).caKeyLack).toBeUndefined()
+    expect((await afterInit().find({ hosts }, plan)).missingCaKeyHint).toBeUndefined()
     const { find } = homeWith({})
-    expect((await find({ hosts }, plan)).caKeyLack).toContain('192.0.2.1/ca-key.pem')
+    expect((await find({ hosts }, plan)).missingCaKeyHint).toContain('192.0.2.1/ca-key.pem')
     expect(
-      (await find({ hosts }, { flags: { ...plan.flags, 'ca-sign-command': 'sign' } })).caKeyLack,
+      (await find({ hosts }, { flags: { ...plan.flags, 'ca-sign-command': 'sign' } })).missingCaKeyHint,
     ).toBeUndefined()
   })
 
   it('is not used for another CA', async () => {
-    const { source, caKeyLack } = await afterInit({ new: other.certificatePem }).find(
+    const { source, missingCaKeyHint } = await afterInit({ new: other.certificatePem }).find(
       { hosts, 'ca-cert': '@../new' },
       DEPLOY,
     )
     expect(source.read('ca-key')).toBe('')
-    expect(caKeyLack).toBe('the key of ca-cert is not in ~/keys/ca-key.pem')
+    expect(missingCaKeyHint).toBe('the key of ca-cert is not in ~/keys/ca-key.pem')
   })
 })
 
@@ -155,13 +157,13 @@ describe("the index file of init's keys", () => {
 
   it('does not overwrite an existing one', () => {
     const { home } = afterInit()
-    writeKeyNote(note, { XDG_CONFIG_HOME: join(home, '.config') }, expect.unreachable)
+    writeKeyRecord(note, { XDG_CONFIG_HOME: join(home, '.config') }, expect.unreachable)
     expect(readdirSync(join(home, '.config/etcd-deploy'))).toEqual(['192.0.2.1-2.json', '192.0.2.1.json'])
   })
 
   it('only causes a warning if it cannot be written', () => {
     const printed: string[] = []
-    writeKeyNote(note, { HOME: homeWith({ '.config': '' }).home }, (line) => void printed.push(line))
+    writeKeyRecord(note, { HOME: homeWith({ '.config': '' }).home }, (line) => void printed.push(line))
     expect(printed.join()).toContain('Warning: later commands will not find the keys in /keys by themselves')
   })
 })

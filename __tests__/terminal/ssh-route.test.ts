@@ -59,10 +59,13 @@ describe('logins resolved through ~/.ssh/config', () => {
       undefined,
     ],
   ])('get the right user and port with %s', async (_, config, values, logins) => {
-    const { source, line } = await withConfig(config, { '.ssh/more': 'User eve' }).find({ hosts, ...values })
+    const { source, logLine } = await withConfig(config, { '.ssh/more': 'User eve' }).find({
+      hosts,
+      ...values,
+    })
     const expected = logins ? [`192.0.2.1 ssh=${logins[0]} name=one`, `192.0.2.2 ssh=${logins[1]}`] : hosts
     expect(source.read('hosts')).toBe(expected.join('\n'))
-    expect(line.includes('logins of ~/.ssh/config')).toBe(logins !== undefined)
+    expect(logLine.includes('logins of ~/.ssh/config')).toBe(logins !== undefined)
   })
 
   it('look up the alias after ssh=, and keep the user from that line', async () => {
@@ -125,13 +128,13 @@ describe('jump hosts and proxy commands from ~/.ssh/config', () => {
   })
 
   it('come with a list of the options that are ignored', async () => {
-    const { line } = await withConfig('BindAddress 192.0.2.7\nStrictHostKeyChecking no').find({ hosts })
-    expect(line).toContain('ignoring in ~/.ssh/config: BindAddress, StrictHostKeyChecking.')
+    const { logLine } = await withConfig('BindAddress 192.0.2.7\nStrictHostKeyChecking no').find({ hosts })
+    expect(logLine).toContain('ignoring in ~/.ssh/config: BindAddress, StrictHostKeyChecking.')
   })
 
   it('are reported as ignored if ssh is not installed', async () => {
-    const { line } = await withConfig('User bob').find({ hosts }, { env: { PATH: '/nonexistent' } })
-    expect(line).toBe(
+    const { logLine } = await withConfig('User bob').find({ hosts }, { env: { PATH: '/nonexistent' } })
+    expect(logLine).toBe(
       'Using SSH keys from ~/.ssh/id_ed25519; ignoring in ~/.ssh/config: all of it, because ssh cannot be started.',
     )
   })
@@ -150,13 +153,13 @@ describe('host keys for the CLI', () => {
         '.ssh/known_hosts': lineOf('192.0.2.1', 22, otherBlob),
       },
     )
-    const { source, line } = await find({ hosts })
+    const { source, logLine } = await find({ hosts })
     expect(linesIn(source.read('ssh-known-hosts'))).toEqual([
       lineOf('192.0.2.1'),
       revoked,
       lineOf('192.0.2.2'),
     ])
-    expect(line).toContain('host keys of ~/my hosts, ~/more')
+    expect(logLine).toContain('host keys of ~/my hosts, ~/more')
   })
 
   it('come only from the cluster file for its hosts, and from known_hosts for a jump host in the SSH config', async () => {

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { formatByteProgress } from '../../src/time/format.js'
-import { type Live, makeActivityReporter, makeDownloadLogger } from '../../src/time/live.js'
+import { type ActivityReporter, makeActivityReporter, makeDownloadLogger } from '../../src/time/live.js'
 
 /** Returns the distinct progress messages during `work`. Each tick advances a fake clock by 1000 ms. */
-const toldDuring = async (work: (live: Live, tick: () => Promise<void>) => Promise<void>) => {
+const toldDuring = async (work: (live: ActivityReporter, tick: () => Promise<void>) => Promise<void>) => {
   let now = 0
   const told: string[] = []
   const live = makeActivityReporter((text, ms) => void told.push(`${text} ${ms}`), {
@@ -52,7 +52,7 @@ describe('the progress line of a running phase', () => {
     const told = await toldDuring(async (live, tick) => {
       live.set('to a', 'a')
       live.set('to b', 'b')
-      expect(live.doing()).toBe('to a; to b')
+      expect(live.describe()).toBe('to a; to b')
       await tick()
       live.clear('a')
       await tick()

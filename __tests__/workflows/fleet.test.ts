@@ -8,7 +8,7 @@ import { readAction } from '../../script/generators/action-tables.js'
 import { isOperationName, OPERATIONS } from '../../src/cluster/operations.js'
 import { NEVER_FOR_ALL } from '../../src/command-line/arguments.js'
 import { isFileKey } from '../../src/inputs/clusters-file.js'
-import { DEFAULTS, HIDDEN_INPUTS, INPUT_NAMES, variableOf } from '../../src/inputs/table.js'
+import { DEFAULTS, MASKED_INPUTS, INPUT_NAMES, variableOf } from '../../src/inputs/table.js'
 import { example, namesUsed, OUR_ACTION, type Step, textOf, type Workflow } from './workflow.js'
 
 const fleet = parse(textOf('.github/workflows/fleet.yml')) as Workflow
@@ -62,7 +62,7 @@ describe('the fleet workflow', () => {
     expect(wanted.filter((name) => !isFileKey(name) && !given.includes(name))).toEqual([])
     expect(Object.keys(takes.secrets)).toEqual(
       expect.arrayContaining(
-        wanted.filter((name) => HIDDEN_INPUTS.has(name)).map((name) => variableOf(name, '')),
+        wanted.filter((name) => MASKED_INPUTS.has(name)).map((name) => variableOf(name, '')),
       ),
     )
   })

@@ -1,8 +1,8 @@
 import { stringify } from 'yaml'
-import { GUARDS, unexpandedVariableOf } from '../../src/inputs/safeguards.js'
+import { GUARD_INPUTS, unexpandedVariableOf } from '../../src/inputs/safeguards.js'
 import {
   CREDENTIAL_INPUTS,
-  HIDDEN_INPUTS,
+  MASKED_INPUTS,
   type InputName,
   inputsWhere,
   variableOf,
@@ -51,7 +51,7 @@ export const gitlabTemplate = (yaml: string): string => {
     '# Made from action.yml by script/generate. How to use it: docs/other-ci.md',
     '# Set these as CI/CD variables of the project, either masked (base64-encoded) or of type File:',
     ...CREDENTIAL_INPUTS.filter(isOffered).map(
-      (name) => `#   ${variableOf(name)}${HIDDEN_INPUTS.has(name) ? ' (secret)' : ''}`,
+      (name) => `#   ${variableOf(name)}${MASKED_INPUTS.has(name) ? ' (secret)' : ''}`,
     ),
     stringify({ spec }, { lineWidth: 120 }).trimEnd(),
     '---',
@@ -62,7 +62,7 @@ export const gitlabTemplate = (yaml: string): string => {
 
 const unexpandedGuards = [
   '    # These distinguish an omitted input from one whose variable is empty, which causes a warning.',
-  ...GUARDS.map(
+  ...GUARD_INPUTS.map(
     (name) => `    ${unexpandedVariableOf(name)}: { value: '$[[ inputs.${name} ]]', expand: false }`,
   ),
 ]

@@ -14,7 +14,7 @@ import type { NewPair } from '../plan/member-setup.js'
 import type { PlannedUnit, ReadyPlan } from '../plan/plan.js'
 import type { Item, Stage } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
-import type { Live } from '../time/live.js'
+import type { ActivityReporter } from '../time/live.js'
 import type { Snapshot } from './snapshot.js'
 
 /** A certificate and its key, as PEM. */
@@ -90,7 +90,7 @@ export interface StageContext {
   /** Records a change in the host's journal. Never rejects, because the change is already done. */
   readonly audit: (host: MemberAtSite, what: string) => Promise<void>
   /** The progress line. */
-  readonly live: Pick<Live, 'set' | 'clear'>
+  readonly live: Pick<ActivityReporter, 'set' | 'clear'>
   /** Runs work in a log group with this title, which is printed at once if the work `changesHosts`. */
   readonly group: <T>(title: string, work: () => Promise<T>, changesHosts?: boolean) => Promise<T>
   /** Marks the run as having changed hosts. Called before a stage writes. */

@@ -4,7 +4,7 @@ import { parentOf } from '../cluster/paths.js'
 import { deliverSnapshot, protectSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatByteProgress } from '../time/format.js'
-import type { Live } from '../time/live.js'
+import type { ActivityReporter } from '../time/live.js'
 
 /**
  * Bundles a verified snapshot with functions that copy it to hosts and keep backups from deleting it.
@@ -13,7 +13,7 @@ import type { Live } from '../time/live.js'
 export const makeSnapshotSource = (
   snapshot: ChosenSnapshot,
   read: () => AsyncIterable<Uint8Array>,
-  live: Live,
+  live: ActivityReporter,
   holder?: HostSession,
 ): SnapshotSource => {
   async function* readWithProgress() {

@@ -28,7 +28,7 @@ import {
   healthAnswer,
 } from '../etcd/api/replies.js'
 import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/storage/data.js'
-import { Failure, type NextStep, RETRY, retryAfter, runOf } from '../failure.js'
+import { Failure, type NextStep, RETRY, retryAfter, advisedRun } from '../failure.js'
 import { runEtcdctl, saveSnapshotPaced } from '../host/etcdctl.js'
 import { explainStderr } from '../host/refusal.js'
 import { type ScratchRefusal, withNewSnapshotRestored } from '../host/scratch-member.js'
@@ -169,7 +169,7 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
   if (differs !== undefined)
     throw fail(differs, {
       next: 'run again, and run health, which compares all members',
-      nextRun: runOf('health'),
+      nextRun: advisedRun('health'),
     })
   return at === NEWEST ? scratch.revision : revision
 }

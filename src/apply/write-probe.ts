@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto'
 import type { Desired } from '../cluster/desired.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
 import type { WriteGap } from '../engine/driver.js'
-import { errorSentence, withoutStop } from '../failure.js'
+import { errorSentence, withoutPeriod } from '../failure.js'
 import { isLeaseGone, type LeasedWriter } from '../observe/gateway.js'
 import { waitAtMost, rejectIfLate } from '../time/abort.js'
 import { type Congestion, type Link, watchCongestion } from './congestion.js'
@@ -64,7 +64,7 @@ class LeasedKey {
         await rejectIfLate(this.#put(), tryMs)
         return undefined
       } catch (error) {
-        reasons.push(`${member}: ${withoutStop(errorSentence(error))}`)
+        reasons.push(`${member}: ${withoutPeriod(errorSentence(error))}`)
         this.#failOver()
       }
     }

@@ -3,9 +3,10 @@ import { join } from 'node:path'
 import { errorSentence } from '../failure.js'
 import { visible } from '../text.js'
 import type { Ci, ErrorLog } from './port.js'
+/** Reports results through files, for CI systems without GitHub's commands and for terminals. */
 
 /** A dotenv dialect: its quoting and its limits. */
-export interface DotenvForm {
+export interface DotenvDialect {
   readonly quote: (value: string) => string
   /** The size limit of the whole file. */
   readonly maxBytes: number
@@ -13,7 +14,7 @@ export interface DotenvForm {
 }
 
 /** The dialect for `. ./etcd-deploy.env` in a shell. */
-export const SHELL: DotenvForm = {
+export const SHELL: DotenvDialect = {
   quote: (value) => (/^[\w.:/@%+,-]*$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`),
   maxBytes: Infinity,
   maxLines: Infinity,
@@ -24,7 +25,7 @@ export const SHELL: DotenvForm = {
  * larger file, or one with more variables, fails the job. 20 is the default of a self-managed instance:
  * https://docs.gitlab.com/ci/yaml/artifacts_reports/#artifactsreportsdotenv
  */
-export const GITLAB: DotenvForm = {
+export const GITLAB: DotenvDialect = {
   quote: (value) => value.split('$').join('$$'),
   maxBytes: 5 * 1024,
   maxLines: 20,
@@ -35,7 +36,7 @@ export const GITLAB: DotenvForm = {
  */
 const PREFIX = 'ETCD_DEPLOY_OUTPUT_'
 
-/** Outputs that are set even in runs that have nothing to list in them. */
+/** Outputs that are `[]` or `null`, and not an empty string, if a run has nothing to list. */
 const LISTS = ['snapshots', 'findings', 'remaining']
 
 /**
@@ -45,16 +46,16 @@ const LISTS = ['snapshots', 'findings', 'remaining']
  */
 export const formatDotenv = (
   outputs: ReadonlyMap<string, string>,
-  { quote, maxBytes, maxLines }: DotenvForm,
+  { quote, maxBytes, maxLines }: DotenvDialect,
 ): { readonly text: string; readonly leftOut: readonly string[] } => {
   const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]))
-  // Lines that say nothing must not take the place, or the bytes, of a value.
+  // Drop blank lines first, so that they do not use up the limits.
   const blank = [...outputs].filter(
     ([name, value]) => value === '' || (LISTS.includes(name) && ['[]', 'null'].includes(value)),
   )
   for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines))) lines.delete(name)
   const leftOut: string[] = []
-  // `findings` goes first, so that it never displaces an output that older pipelines read.
+  // `findings` is dropped first, so that it never displaces an output that older pipelines read.
   const weight = (name: string): number => (name === 'findings' ? Infinity : byteLength(lines.get(name)))
   const byLength = [...lines.keys()].sort((a, b) => weight(b) - weight(a))
   let total = [...lines.values()].reduce((sum, line) => sum + byteLength(line), 0)
@@ -93,9 +94,9 @@ export const FILES = {
 } as const
 
 export interface FileResults {
-  /** The folder for the files; undefined writes none. */
-  readonly folder: string | undefined
-  readonly form: DotenvForm
+  /** The directory for the files. If undefined, none are written. */
+  readonly directory: string | undefined
+  readonly dialect: DotenvDialect
   /** Called once if the run failed. */
   readonly setFailed: () => void
 }
@@ -105,8 +106,8 @@ export interface FileResults {
  * redact their texts. It first removes the result files of an earlier run, which could be mistaken for this
  * run's.
  */
-export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults): Ci => {
-  if (folder !== undefined) removeEarlierResults(folder)
+export const fileCi = (log: ErrorLog, { directory, dialect, setFailed }: FileResults): Ci => {
+  if (directory !== undefined) removeEarlierResults(directory)
   const outputs = new Map<string, string>()
   const logged = new Set<string>()
   const logOnce = (what: string, print: () => void): void => {
@@ -114,9 +115,9 @@ export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults):
     logged.add(what)
   }
   const write = (name: string, text: string): void => {
-    if (folder === undefined) return
-    mkdirSync(folder, { recursive: true })
-    writeFileSync(join(folder, name), visible(text))
+    if (directory === undefined) return
+    mkdirSync(directory, { recursive: true })
+    writeFileSync(join(directory, name), visible(text))
   }
   return {
     ...log,
@@ -125,7 +126,7 @@ export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults):
     output: (name, value) => {
       // The metrics need their line ends, so they get a file of their own.
       outputs.set(name, name === 'metrics' ? '' : value)
-      const { text, leftOut } = formatDotenv(outputs, form)
+      const { text, leftOut } = formatDotenv(outputs, dialect)
       for (const left of leftOut) {
         logOnce(left, () =>
           log.notice(
@@ -156,20 +157,20 @@ export const reportName = (startedAt: string): string =>
   `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`
 
 /**
- * Checks whether a folder has an earlier run's result files, which this run should then replace. JSON reports
- * do not count: one may have been copied there for inspection.
+ * Checks whether a directory has an earlier run's result files, which this run should then replace. JSON
+ * reports are ignored, because one may have been copied there for inspection.
  */
-export const holdsResults = (folder: string): boolean =>
-  Object.values(FILES).some((name) => existsSync(join(folder, name)))
+export const containsResults = (directory: string): boolean =>
+  Object.values(FILES).some((name) => existsSync(join(directory, name)))
 
 const isResultFileName = (name: string): boolean =>
   Object.values<string>(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name)
 
-const removeEarlierResults = (folder: string): void => {
+const removeEarlierResults = (directory: string): void => {
   try {
-    for (const name of readdirSync(folder).filter(isResultFileName))
-      rmSync(join(folder, name), { force: true })
+    for (const name of readdirSync(directory).filter(isResultFileName))
+      rmSync(join(directory, name), { force: true })
   } catch {
-    // Either the folder does not exist, or writing to it will fail too and report the error.
+    // Either the directory does not exist, or writing to it will fail too and report the error.
   }
 }

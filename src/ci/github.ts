@@ -1,6 +1,6 @@
 import * as core from '@actions/core'
 import { renderMessage } from '../message.js'
-import { inert, visible } from '../text.js'
+import { escapeForLog, visible } from '../text.js'
 import { throttleLines } from './log.js'
 import type { Ci, StateName } from './port.js'
 
@@ -13,14 +13,14 @@ const ANNOTATION_LIMIT = 3500
  * `::stop-commands::` from a host would make the runner print later keys instead of masking them.
  */
 export const githubCi = (redact: (text: string) => string): Ci => {
-  const sanitize = (text: string): string => inert(redact(text))
+  const sanitize = (text: string): string => escapeForLog(redact(text))
   /** Wraps an annotation function, so that a text that is too long is first logged in full. */
   const annotation =
-    (say: (text: string) => void) =>
+    (annotate: (text: string) => void) =>
     (text: string): void => {
       const whole = sanitize(text)
       if (whole.length > ANNOTATION_LIMIT) core.info(whole)
-      say(truncateAnnotation(whole))
+      annotate(truncateAnnotation(whole))
     }
   return {
     group: (title, work) => core.group(sanitize(title), work),
@@ -39,14 +39,14 @@ export const githubCi = (redact: (text: string) => string): Ci => {
       try {
         core.saveState(name, value)
       } catch {
-        // The post step then knows less, which is no reason to fail.
+        // The post step can run without this value.
       }
     },
     summary: async (markdown) => {
       // A runner without a summary page sets no file; that is no reason to fail.
       if (process.env['GITHUB_STEP_SUMMARY']) await core.summary.addRaw(visible(markdown), true).write()
     },
-    // GitHub shows no such report by itself.
+    // GitHub does not display JUnit reports.
     testReport: () => Promise.resolve(),
     fail: annotation(core.setFailed),
   }

@@ -2,21 +2,21 @@ import type { Log } from './port.js'
 
 interface Section {
   readonly title: string
-  /** Resolves once the section is closed in the log; undefined while its heading is not printed. */
+  /** Resolves once the section is closed in the log. Undefined until its heading is printed. */
   shown?: Promise<void>
-  readonly over: Promise<void>
+  /** Resolves when the section's work ends. */
+  readonly ended: Promise<void>
 }
 
 /**
- * Wraps a log so that the heading of a section is printed before its first line or notice, and not at all if
- * it has none. Warnings and progress are understood without it. With debug output every heading is printed at
- * once.
+ * Wraps a log so that a section's heading is printed just before its first line or notice, and never for an
+ * empty section. Warnings and progress need no heading. With debug output, headings are printed immediately.
  */
-export const withLateHeadings = <L extends Log>(log: L): L => {
+export const withLazyHeadings = <L extends Log>(log: L): L => {
   const sections: Section[] = []
   const showHeading = (): void => {
     const section = sections.at(-1)
-    if (section) section.shown ??= log.group(section.title, () => section.over)
+    if (section) section.shown ??= log.group(section.title, () => section.ended)
   }
   const belowHeading =
     <T>(print: (line: T) => void) =>
@@ -26,7 +26,7 @@ export const withLateHeadings = <L extends Log>(log: L): L => {
     }
   const group: Log['group'] = async (title, work) => {
     let end = (): void => {}
-    const section: Section = { title, over: new Promise((resolve) => (end = resolve)) }
+    const section: Section = { title, ended: new Promise((resolve) => (end = resolve)) }
     sections.push(section)
     if (log.debugging) showHeading()
     try {
@@ -43,6 +43,6 @@ export const withLateHeadings = <L extends Log>(log: L): L => {
     showHeading,
     info: belowHeading(log.info),
     notice: belowHeading(log.notice),
-    ...(log.toned && { toned: belowHeading(log.toned) }),
+    ...(log.styled && { styled: belowHeading(log.styled) }),
   }
 }

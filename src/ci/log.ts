@@ -1,5 +1,5 @@
 import { renderMessage } from '../message.js'
-import { inert, type StyledText } from '../text.js'
+import { escapeForLog, type StyledText } from '../text.js'
 import type { Wrapper } from '../wrap.js'
 import type { ErrorLog } from './port.js'
 
@@ -21,7 +21,7 @@ export const throttleLines = (
   }
 }
 
-export interface PlainLog {
+export interface PlainLogOptions {
   /** Prints a text and adds a line end. */
   readonly print: (text: string) => void
   /** Prints warnings, errors and progress; default `print`. */
@@ -40,7 +40,7 @@ export interface Style {
   readonly line: (text: string) => string
   readonly warning: (text: string) => string
   readonly error: (text: string) => string
-  /** Absent: the pieces of a line are printed as they are. */
+  /** If absent, `StyledText` is printed without styles. */
   readonly tones?: Readonly<Record<NonNullable<StyledText['tone']>, (text: string) => string>>
 }
 
@@ -59,8 +59,8 @@ export const plainLog = ({
   style = PLAIN,
   redact,
   debugging,
-}: PlainLog): ErrorLog => {
-  const sanitize = (line: string): string => inert(redact(line))
+}: PlainLogOptions): ErrorLog => {
+  const sanitize = (line: string): string => escapeForLog(redact(line))
   const info = (line: string): void => print(style.line(wrap(sanitize(line))))
   const aside = (line: string): void => printError(wrapError(sanitize(line)))
   return {
@@ -69,7 +69,7 @@ export const plainLog = ({
       return work()
     },
     info,
-    toned: (pieces) =>
+    styled: (pieces) =>
       print(
         pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join(''),
       ),
@@ -126,7 +126,7 @@ const ERASE = '\x1b[0K'
  * (https://docs.gitlab.com/ci/jobs/job_logs/#custom-collapsible-sections). GitLab has no command for masking
  * or annotations.
  */
-export const gitlabLog = (plain: PlainLog, now: () => number = Date.now): ErrorLog => {
+export const gitlabLog = (plain: PlainLogOptions, now: () => number = Date.now): ErrorLog => {
   let sections = 0
   const mark = (what: 'start' | 'end', name: string, title: string): void =>
     plain.print(`${ERASE}section_${what}:${Math.floor(now() / 1000)}:${name}\r${ERASE}${title}`)
@@ -135,7 +135,7 @@ export const gitlabLog = (plain: PlainLog, now: () => number = Date.now): ErrorL
     group: async (title, work) => {
       sections += 1
       const name = `etcd_deploy_${sections}`
-      mark('start', name, inert(plain.redact(title)))
+      mark('start', name, escapeForLog(plain.redact(title)))
       try {
         return await work()
       } finally {
@@ -145,7 +145,7 @@ export const gitlabLog = (plain: PlainLog, now: () => number = Date.now): ErrorL
   }
 }
 
-export interface TerminalLog extends PlainLog {
+export interface TerminalLogOptions extends PlainLogOptions {
   /** Writes text without adding a line end. */
   readonly write: (text: string) => void
   /** Returns the current number of columns. */
@@ -161,13 +161,13 @@ const DEFAULT_COLUMNS = 80
 /**
  * Returns a log for a terminal. Progress is one line that is updated in place and erased before other output.
  */
-export const terminalLog = ({ write, width, ...plain }: TerminalLog): ErrorLog => {
-  let shown = false
+export const terminalLog = ({ write, width, ...plain }: TerminalLogOptions): ErrorLog => {
+  let isProgressShown = false
   const erasingProgress =
     (print: (text: string) => void) =>
     (text: string): void => {
-      if (shown) write(ERASE_LINE)
-      shown = false
+      if (isProgressShown) write(ERASE_LINE)
+      isProgressShown = false
       print(text)
     }
   const { print, printError = print } = plain
@@ -175,9 +175,9 @@ export const terminalLog = ({ write, width, ...plain }: TerminalLog): ErrorLog =
     ...plainLog({ ...plain, print: erasingProgress(print), printError: erasingProgress(printError) }),
     progress: (line) => {
       // A line that wraps could not be erased completely.
-      const [first = ''] = inert(plain.redact(line)).split('\n')
+      const [first = ''] = escapeForLog(plain.redact(line)).split('\n')
       write(`${ERASE_LINE}${[...first].slice(0, (width() || DEFAULT_COLUMNS) - 1).join('')}`)
-      shown = true
+      isProgressShown = true
     },
   }
 }

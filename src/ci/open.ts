@@ -2,8 +2,8 @@ import type { Writable } from 'node:stream'
 import { waitAtMost } from '../time/abort.js'
 import { wrapperFor } from '../wrap.js'
 import { GITLAB, SHELL, fileCi, type FileResults } from './files.js'
-import { withLateHeadings } from './headings.js'
-import { gitlabLog, plainLog, type PlainLog, COLOURS, supportsColour, terminalLog } from './log.js'
+import { withLazyHeadings } from './headings.js'
+import { gitlabLog, plainLog, type PlainLogOptions, COLOURS, supportsColour, terminalLog } from './log.js'
 import type { System, Ci } from './port.js'
 
 export interface CiSettings {
@@ -11,8 +11,8 @@ export interface CiSettings {
   readonly env: NodeJS.ProcessEnv
   readonly stdout: NodeJS.WriteStream
   readonly stderr: NodeJS.WriteStream
-  /** The folder for result files, on systems that use them; undefined writes none. */
-  readonly folder: string | undefined
+  /** The directory for result files, on systems that use them. If undefined, none are written. */
+  readonly directory: string | undefined
 }
 
 /**
@@ -20,12 +20,12 @@ export interface CiSettings {
  * result files of an earlier run are deleted.
  */
 export const openCi = async (system: System, settings: CiSettings): Promise<Ci> =>
-  withLateHeadings(await OPENERS[system](settings))
+  withLazyHeadings(await OPENERS[system](settings))
 
 const OPENERS: Readonly<Record<System, (settings: CiSettings) => Ci | Promise<Ci>>> = {
   github: async ({ redact }) => (await import('./github.js')).githubCi(redact),
   gitlab: (settings) =>
-    fileCi(gitlabLog(logSettings(settings)), { ...resultSettings(settings), form: GITLAB }),
+    fileCi(gitlabLog(logSettings(settings)), { ...resultSettings(settings), dialect: GITLAB }),
   woodpecker: (settings) => fileCi(plainLog(logSettings(settings)), resultSettings(settings)),
   'command-line': async (settings) => {
     const { stdout, stderr, env } = settings
@@ -44,15 +44,15 @@ const OPENERS: Readonly<Record<System, (settings: CiSettings) => Ci | Promise<Ci
   },
 }
 
-const logSettings = ({ redact, env, stdout }: CiSettings): PlainLog => ({
+const logSettings = ({ redact, env, stdout }: CiSettings): PlainLogOptions => ({
   print: (text) => stdout.write(`${text}\n`),
   redact,
   debugging: env['ETCD_DEPLOY_DEBUG'] === 'true' || env['CI_DEBUG_TRACE'] === 'true',
 })
 
-const resultSettings = ({ folder }: CiSettings): FileResults => ({
-  folder,
-  form: SHELL,
+const resultSettings = ({ directory }: CiSettings): FileResults => ({
+  directory,
+  dialect: SHELL,
   setFailed: () => {
     process.exitCode = 1
   },

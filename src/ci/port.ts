@@ -7,7 +7,7 @@ import type { StyledText } from '../text.js'
  * secret.
  */
 export const STATE = {
-  /** The position of the run: `during "Plan"`. */
+  /** What the run is doing, as a phrase such as `during "Plan"`. */
   at: 'at',
   /** The name prefix of this run's unfinished files in the cache. */
   partial: 'partial',
@@ -23,13 +23,13 @@ export type StateName = (typeof STATE)[keyof typeof STATE]
 export interface Log {
   /** Runs `work` in a titled section, collapsible if the system supports that. */
   group<T>(title: string, work: () => Promise<T>): Promise<T>
-  /** Prints the title of the current section now. Absent in a log that never holds a title back. */
+  /** Prints the title of the current section now. Absent in a log that prints titles immediately. */
   readonly showHeading?: () => void
   info(line: string): void
   /** Prints a line that is not part of the result to standard error. Absent in GitHub's log. */
   readonly aside?: (line: string) => void
-  /** Prints one line from its pieces, in their colours. Absent in a log that never has colours. */
-  readonly toned?: (pieces: readonly StyledText[]) => void
+  /** Prints one line from styled pieces. Absent in a log without colours. */
+  readonly styled?: (pieces: readonly StyledText[]) => void
   /**
    * Shows the progress of work that has lasted for `ms`. A terminal updates it in place. Other logs print it
    * now and then, and only if the work takes long.
@@ -79,7 +79,7 @@ export const detectSystem = (env: NodeJS.ProcessEnv): System => {
   return 'command-line'
 }
 
-/** Checks whether a CI system runs the command, also an unknown one. Jenkins does not set `CI`. */
+/** Checks whether any CI system runs the CLI, including an unknown one. Jenkins does not set `CI`. */
 export const isInCi = (env: NodeJS.ProcessEnv): boolean =>
   detectSystem(env) !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL'])
 

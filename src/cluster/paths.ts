@@ -1,4 +1,4 @@
-import { withoutTail } from '../text.js'
+import { trimEndMatching } from '../text.js'
 import type { EtcdFlag, FileRole, GivenPaths, Layout } from './desired.js'
 /** The paths that etcd-deploy uses on a host, and the results of searching a host for an existing member. */
 
@@ -112,7 +112,7 @@ export const releaseName = (version: string, sha256: string): string => `v${vers
  */
 export const SCRATCH_DIR_PREFIX = '/var/lib/.etcd-deploy-judge'
 
-export const withoutTrailingSlashes = (path: string): string => withoutTail(path, /\//)
+export const withoutTrailingSlashes = (path: string): string => trimEndMatching(path, /\//)
 
 /** Checks whether `path` is the directory or below it. Both must be absolute and normalized. */
 export const isWithin = (path: string, directory: string): boolean =>

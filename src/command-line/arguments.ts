@@ -4,10 +4,10 @@ import {
   type GivenFlags,
   CLUSTER_NAME,
   closestWord,
-  FLEET_WORDS,
+  FLEET_OPERATIONS,
   INPUT_NAMES,
   inputsOfType,
-  isFleetWord,
+  isFleetOperation,
 } from '../inputs/table.js'
 import { COMMAND_ADVICE, COMMAND_ALIASES, foreignOptionError, mistypedOptionError } from './suggestions.js'
 
@@ -16,20 +16,19 @@ export const SWITCHES: ReadonlySet<string> = inputsOfType('boolean')
 
 export const RESULTS_DIR = 'results-dir'
 
-/** The flags of OWN_FLAGS that take a value. */
-const WITH_VALUE: readonly string[] = [RESULTS_DIR, 'parallel']
+const OWN_FLAGS_WITH_VALUE: readonly string[] = [RESULTS_DIR, 'parallel']
 
-/** The clusters at a time with `--all`. Each takes a process. */
-const PARALLEL = { usual: 10, most: 64 }
+/** The number of clusters that `--all` runs at a time, each in its own process. */
+const PARALLEL = { default: 10, max: 64 }
 
-/** Operations that refuse `--all`: they lose data if they meet the wrong cluster. */
+/** These operations refuse `--all`, because they lose data if they run on the wrong cluster. */
 export const NEVER_FOR_ALL: readonly string[] = ['restore', 'restore-keys', 'destroy']
 
 /** Flags that are not inputs, with what each does. */
 export const OWN_FLAGS = {
   yes: 'Skips the confirmation prompt.',
   all: 'Runs for every cluster in etcd-clusters.yml. Ends with an overview.',
-  parallel: `Clusters at a time with --all (${PARALLEL.usual} by default).`,
+  parallel: `Clusters at a time with --all (${PARALLEL.default} by default).`,
   json: 'Prints the JSON report to stdout. The log goes to stderr.',
   'exit-code': 'Exits with 2 if the plan has changes. Any failure then exits with 1.',
   [RESULTS_DIR]: 'Directory for result files: the outputs, the summary, and the JUnit and JSON reports.',
@@ -70,10 +69,10 @@ export const INIT_FLAGS = {
 } as const
 /* eslint-enable no-restricted-syntax */
 
-/** Commands that are not operations. */
-export const OTHER_WORDS = ['init', 'etcdctl', 'replay', 'completion', 'help', 'version'] as const
+/** The subcommands that are not operations. */
+export const OTHER_COMMANDS = ['init', 'etcdctl', 'replay', 'completion', 'help', 'version'] as const
 
-export const COMMANDS: readonly string[] = [...OPERATION_VALUES, ...FLEET_WORDS, ...OTHER_WORDS]
+export const COMMANDS: readonly string[] = [...OPERATION_VALUES, ...FLEET_OPERATIONS, ...OTHER_COMMANDS]
 
 export const INPUT_FLAGS: readonly string[] = INPUT_NAMES
 
@@ -81,25 +80,25 @@ export const INPUT_FLAGS: readonly string[] = INPUT_NAMES
 export const FLAGS: readonly string[] = [...INPUT_FLAGS, ...Object.keys(OWN_FLAGS)]
 
 export const needsNoValue = (name: string): boolean =>
-  SWITCHES.has(name) || (Object.hasOwn(OWN_FLAGS, name) && !WITH_VALUE.includes(name))
+  SWITCHES.has(name) || (Object.hasOwn(OWN_FLAGS, name) && !OWN_FLAGS_WITH_VALUE.includes(name))
 
 export interface CommandLine extends GivenFlags {
-  /** The command; `unknown` if the first word is not one. */
-  readonly asksFor: 'run' | 'init' | 'etcdctl' | 'help' | 'version' | 'completion' | 'replay' | 'unknown'
+  /** `run` for an operation, and `unknown` if the first argument is not a subcommand. */
+  readonly command: 'run' | 'init' | 'etcdctl' | 'help' | 'version' | 'completion' | 'replay' | 'unknown'
   /** The command's argument (a shell, report or operation), or a suggestion for an unknown command. */
-  readonly about: string
+  readonly argument: string
   /** What to do instead of an unknown command that other tools have. */
   readonly advice?: string | undefined
   readonly json: boolean
   readonly exitCode: boolean
   readonly all: boolean
-  /** The most clusters at a time with `--all`. */
+  /** The maximum number of clusters at a time with `--all`. */
   readonly parallel: number
   readonly yes: boolean
   /** The value of `--results-dir`; empty if it was not given. */
   readonly resultsDir: string
-  /** The words after `--`, which are for etcdctl. Only that command has them. */
-  readonly passedOn?: readonly string[]
+  /** The arguments after `--`. Set only for the `etcdctl` subcommand. */
+  readonly etcdctlArgs?: readonly string[]
   /** The arguments between `etcdctl` and `--`. */
   readonly beforeDashes?: readonly string[]
 }
@@ -109,26 +108,29 @@ export interface CommandLine extends GivenFlags {
  * A value that begins with `--` must be written with `=`, unless it is a flag for `etcd-args`.
  * A bare `--version` asks for this program's version. With a value, it is the input of that name.
  */
-export const parseProgramArguments = (words: readonly string[]): CommandLine => {
-  if (words[0] === 'etcdctl') return parseEtcdctlCommand(words.slice(1))
+export const parseProgramArguments = (argv: readonly string[]): CommandLine => {
+  if (argv[0] === 'etcdctl') return parseEtcdctlCommand(argv.slice(1))
   const flags = new Map<string, string[]>()
-  const faults: { word: string; rule: string }[] = []
+  const errors: { argument: string; rule: string }[] = []
   const addValue = (name: string, value: string): void => {
     flags.set(name, [...(flags.get(name) ?? []), value])
   }
-  const [first = '', second = ''] = words
-  const asksFor = commandNamed(first, words)
-  const hasOperation = isOperationName(first) || isFleetWord(first)
-  const takesInputs = hasOperation || asksFor === 'init'
-  const takesArgument = asksFor !== 'run' && !first.startsWith('-')
-  const hasCluster = takesInputs && namesCluster(second)
+  const [first = '', second = ''] = argv
+  const command = identifyCommand(first, argv)
+  const hasOperation = isOperationName(first) || isFleetOperation(first)
+  const takesInputs = hasOperation || command === 'init'
+  const takesArgument = command !== 'run' && !first.startsWith('-')
+  const hasCluster = takesInputs && isClusterName(second)
   if (hasCluster) addValue('cluster', second)
-  const flagsStart = takesInputs || asksFor === 'unknown' ? 1 + Number(hasCluster) : takesArgument ? 2 : 0
-  readFlags(words.slice(flagsStart), { addValue, addFault: (word, rule) => void faults.push({ word, rule }) })
-  if (asksFor === 'init') faults.push(...initFaults(flags))
+  const flagsStart = takesInputs || command === 'unknown' ? 1 + Number(hasCluster) : takesArgument ? 2 : 0
+  readFlags(argv.slice(flagsStart), {
+    addValue,
+    addError: (argument, rule) => void errors.push({ argument, rule }),
+  })
+  if (command === 'init') errors.push(...initFlagErrors(flags))
   if (hasOperation) {
     if (flags.get('operation')?.some((other) => other !== first)) {
-      faults.push({ word: '--operation', rule: `is not ${first}, the operation in the first argument` })
+      errors.push({ argument: '--operation', rule: `is not ${first}, the operation in the first argument` })
     }
     flags.set('operation', [first])
   }
@@ -140,13 +142,13 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
   const takeOwnSwitch = (name: keyof typeof OWN_FLAGS): boolean => {
     const value = takeOwnFlag(name)?.toLowerCase() ?? 'false'
     if (value !== 'true' && value !== 'false')
-      faults.push({ word: `--${name}`, rule: 'has a value that is neither true nor false' })
+      errors.push({ argument: `--${name}`, rule: 'has a value that is neither true nor false' })
     return value === 'true'
   }
   const help = takeOwnFlag('help') !== undefined
-  const parallel = Number(takeOwnFlag('parallel') ?? PARALLEL.usual)
-  if (!Number.isInteger(parallel) || parallel < 1 || parallel > PARALLEL.most)
-    faults.push({ word: '--parallel', rule: `is not a whole number from 1 to ${PARALLEL.most}` })
+  const parallel = Number(takeOwnFlag('parallel') ?? PARALLEL.default)
+  if (!Number.isInteger(parallel) || parallel < 1 || parallel > PARALLEL.max)
+    errors.push({ argument: '--parallel', rule: `is not a whole number from 1 to ${PARALLEL.max}` })
   const options = {
     all: takeOwnSwitch('all'),
     parallel,
@@ -155,75 +157,79 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
     yes: takeOwnSwitch('yes'),
     resultsDir: takeOwnFlag(RESULTS_DIR) ?? '',
   }
-  if (options.all && asksFor === 'init') faults.push({ word: '--all', rule: 'cannot be used with init' })
+  if (options.all && command === 'init') errors.push({ argument: '--all', rule: 'cannot be used with init' })
   return help
-    ? { flags, faults, ...options, asksFor: 'help', about: takesInputs ? first : '' }
+    ? { flags, errors, ...options, command: 'help', argument: takesInputs ? first : '' }
     : {
         flags,
-        faults,
+        errors,
         ...options,
-        asksFor,
-        about: commandArgument(asksFor, first, second),
+        command,
+        argument: commandArgument(command, first, second),
         advice: COMMAND_ADVICE.get(first),
       }
 }
 
-/** Parses `[CLUSTER] [flags] -- WORDS`, which follow `etcdctl`. The flags are those of `status`. */
-const parseEtcdctlCommand = (words: readonly string[]): CommandLine => {
-  const end = words.includes('--') ? words.indexOf('--') : words.length
-  const own = words.slice(0, end)
+/** Parses `[CLUSTER] [flags] -- ARGS`, which follow `etcdctl`. The flags are those of `status`. */
+const parseEtcdctlCommand = (argv: readonly string[]): CommandLine => {
+  const end = argv.includes('--') ? argv.indexOf('--') : argv.length
+  const own = argv.slice(0, end)
   const line = parseProgramArguments(['status', ...own])
-  if (line.asksFor === 'help') return { ...line, about: 'etcdctl' }
+  if (line.command === 'help') return { ...line, argument: 'etcdctl' }
   const unused = Object.keys(OWN_FLAGS)
-    .filter((name) => own.some((word) => word.split('=')[0] === `--${name}`))
-    .map((name) => ({ word: `--${name}`, rule: 'does nothing for etcdctl, whose own flags come after --' }))
+    .filter((name) => own.some((argument) => argument.split('=')[0] === `--${name}`))
+    .map((name) => ({
+      argument: `--${name}`,
+      rule: 'does nothing for etcdctl, whose own flags come after --',
+    }))
   return {
     ...line,
-    asksFor: 'etcdctl',
-    faults: [...line.faults, ...unused],
-    passedOn: words.slice(end + 1),
+    command: 'etcdctl',
+    errors: [...line.errors, ...unused],
+    etcdctlArgs: argv.slice(end + 1),
     beforeDashes: own,
   }
 }
 
 /** An address that was given without `--hosts` is not a cluster name. */
-const namesCluster = (word: string): boolean => CLUSTER_NAME.test(word) && !/^\d+(?:\.\d+){3}/.test(word)
+const isClusterName = (argument: string): boolean =>
+  CLUSTER_NAME.test(argument) && !/^\d+(?:\.\d+){3}/.test(argument)
 
-const initFaults = (flags: GivenFlags['flags']): GivenFlags['faults'] =>
+const initFlagErrors = (flags: GivenFlags['flags']): GivenFlags['errors'] =>
   Object.keys(INIT_FLAGS)
     .filter((name) => flags.get(name)?.includes(''))
-    .map((name) => ({ word: `--${name}`, rule: 'has no value' }))
+    .map((name) => ({ argument: `--${name}`, rule: 'has no value' }))
 
 /**
- * Returns the argument of a command, or for an unknown command the nearest known one.
- * The unknown word itself is never shown: it may be a secret that lost its flag.
+ * Returns the argument of a subcommand, or the closest known subcommand for an unknown one.
+ * The unknown one is never shown, because it may be a secret whose flag was omitted.
  */
-const commandArgument = (asksFor: CommandLine['asksFor'], first: string, second: string): string => {
-  if (asksFor === 'unknown')
+const commandArgument = (command: CommandLine['command'], first: string, second: string): string => {
+  if (command === 'unknown')
     return (
       COMMAND_ALIASES.get(first) ??
       closestWord(first, COMMANDS) ??
       (isOperationName(second) ? `${second} CLUSTER` : '')
     )
-  return asksFor === 'run' || second.startsWith('-') ? '' : second
+  return command === 'run' || second.startsWith('-') ? '' : second
 }
 
-const commandNamed = (first: string, words: readonly string[]): CommandLine['asksFor'] => {
-  const command = OTHER_WORDS.find((word) => word === first)
-  if (command !== undefined) return command
-  if (words.length === 1 && ['--version', '-v', '-V'].includes(first)) return 'version'
-  return words.length === 0 || first.startsWith('-') || isOperationName(first) || isFleetWord(first)
+const identifyCommand = (first: string, argv: readonly string[]): CommandLine['command'] => {
+  const known = OTHER_COMMANDS.find((argument) => argument === first)
+  if (known !== undefined) return known
+  if (argv.length === 1 && ['--version', '-v', '-V'].includes(first)) return 'version'
+  return argv.length === 0 || first.startsWith('-') || isOperationName(first) || isFleetOperation(first)
     ? 'run'
     : 'unknown'
 }
 
 interface FlagCollector {
   readonly addValue: (name: string, value: string) => void
-  readonly addFault: (word: string, rule: string) => void
+  readonly addError: (argument: string, rule: string) => void
 }
 
-/** Splits words into flags, values and positional words. Unknown flags are kept. */
-const tokenize = (words: readonly string[]) => {
+/** Splits the arguments into flags, values and positional arguments. Unknown flags are kept. */
+const tokenize = (argv: readonly string[]) => {
   const options = Object.fromEntries(
     FLAGS.map((name) => [
       name,
@@ -231,11 +237,11 @@ const tokenize = (words: readonly string[]) => {
     ]),
   )
   // parseArgs would split `-ssh-user` into letters, and read its second dash as the end of the options.
-  const args = words.map((word) => (/^-[^-]/.test(word) ? word.slice(0, 2) : word))
+  const args = argv.map((argument) => (/^-[^-]/.test(argument) ? argument.slice(0, 2) : argument))
   const { tokens } = parseArgs({ args, options, strict: false, allowPositionals: true, tokens: true })
   return tokens.map((token) =>
     token.kind === 'option' && token.inlineValue === false
-      ? { ...token, value: words[token.index + 1]! }
+      ? { ...token, value: argv[token.index + 1]! }
       : token,
   )
 }
@@ -243,41 +249,42 @@ const tokenize = (words: readonly string[]) => {
 /** An argument that is the value of the switch before it: true, false, `@FILE`, or an empty variable. */
 const SWITCH_VALUE = /^(?:(?:true|false)?$|@)/i
 
-const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollector): void => {
-  const tokens = tokenize(words)
+const readFlags = (argv: readonly string[], { addValue, addError }: FlagCollector): void => {
+  const tokens = tokenize(argv)
   for (let at = 0; at < tokens.length; at++) {
     const token = tokens[at]!
     if (token.kind !== 'option' || !token.rawName.startsWith('--')) {
-      const word = words[token.index] ?? ''
-      if (word === '-h') addValue('help', 'true')
-      else addFault(...strayArgumentFault(word))
+      const argument = argv[token.index] ?? ''
+      if (argument === '-h') addValue('help', 'true')
+      else addError(...strayArgumentError(argument))
       // The value of a flag with one dash is not a second error.
-      if (word !== '-h' && /^-[a-z]/i.test(word) && tokens[at + 1]?.kind === 'positional') at++
+      if (argument !== '-h' && /^-[a-z]/i.test(argument) && tokens[at + 1]?.kind === 'positional') at++
       continue
     }
     const { name, value, rawName } = token
     const next = tokens[at + 1]
-    const nextWord = next?.kind === 'positional' && value === undefined ? next.value : undefined
+    const nextArgument = next?.kind === 'positional' && value === undefined ? next.value : undefined
     const negated = name.startsWith('no-') ? name.slice('no-'.length) : ''
     if (SWITCHES.has(negated)) {
       if (value === undefined) addValue(negated, 'false')
-      else addFault(rawName, `takes no value: it means that ${negated} is false`)
+      else addError(rawName, `takes no value: it means that ${negated} is false`)
     } else if (needsNoValue(name)) {
-      const explicit = nextWord !== undefined && SWITCH_VALUE.test(nextWord) ? nextWord : undefined
+      const explicit =
+        nextArgument !== undefined && SWITCH_VALUE.test(nextArgument) ? nextArgument : undefined
       if (explicit !== undefined) at++
       addValue(name, value ?? explicit ?? 'true')
     } else if (!FLAGS.includes(name)) {
-      // The word after an unknown flag counts as its value, because it may be a secret.
-      if (nextWord !== undefined) at++
+      // The argument after an unknown flag is taken as its value, because it may be a secret.
+      if (nextArgument !== undefined) at++
       const error = unknownOptionError(name)
-      if (error === undefined) addValue(name, value ?? nextWord ?? '')
-      else addFault(rawName, error)
+      if (error === undefined) addValue(name, value ?? nextArgument ?? '')
+      else addError(rawName, error)
     } else if (
       value === undefined ||
       (!token.inlineValue && value.startsWith('--') && !isEtcdFlag(name, value))
     ) {
-      addFault(rawName, 'has no value')
-      if (value !== undefined) return readFlags(words.slice(token.index + 1), { addValue, addFault })
+      addError(rawName, 'has no value')
+      if (value !== undefined) return readFlags(argv.slice(token.index + 1), { addValue, addError })
     } else {
       addValue(name, value)
     }
@@ -294,21 +301,21 @@ const unknownOptionError = (name: string): string | undefined => {
   return foreignOptionError(`--${name}`) ?? mistypedOptionError(name, [...FLAGS, ...negations])
 }
 
-const strayArgumentFault = (word: string): readonly [word: string, rule: string] => {
-  const option = word.split('=')[0]!
+const strayArgumentError = (argument: string): readonly [word: string, rule: string] => {
+  const option = argument.split('=')[0]!
   const error = option.startsWith('-') ? foreignOptionError(option) : undefined
   if (error !== undefined) return [option, error]
   return /^-[a-z]$/i.test(option)
     ? [option, 'is not an option; use --help to list the options']
-    : ['', describeStrayWord(word)]
+    : ['', describeStrayArgument(argument)]
 }
 
 /** The message never quotes the argument, which may be a secret that was given without its flag. */
-const describeStrayWord = (word: string): string => {
-  const [, flag = ''] = /^-([a-z][a-z-]+)(?:=|$)/.exec(word) ?? []
+const describeStrayArgument = (argument: string): string => {
+  const [, flag = ''] = /^-([a-z][a-z-]+)(?:=|$)/.exec(argument) ?? []
   const suggestion = closestWord(flag, FLAGS)
   if (suggestion !== undefined) return `has a flag with one dash: did you mean --${suggestion}?`
-  const hint = /^\d+(?:\.\d+){3}/.test(word)
+  const hint = /^\d+(?:\.\d+){3}/.test(argument)
     ? 'put addresses after --hosts'
     : 'the only positional argument is one cluster name, right after the operation'
   return `has an unexpected argument; ${hint}`

@@ -1,4 +1,4 @@
-/** The scripts with which shells complete a command line. */
+/** The completion scripts for bash, zsh and fish. */
 import { OPERATION_VALUES } from '../cluster/operations.js'
 import { type CliOption, INIT_OPTIONS, INPUT_OPTIONS, optionSummary, OWN_OPTIONS } from './options.js'
 import { COMMANDS, INPUT_FLAGS, SWITCHES } from './arguments.js'
@@ -9,15 +9,15 @@ const SHELLS: Readonly<Record<string, () => string>> = {
   fish: () => fishCompletionScript(),
 }
 
-/** The word after `completion` with which these scripts ask for the names in etcd-clusters.yml. */
+/** The scripts run `completion clusters` to list the names in etcd-clusters.yml. */
 export const CLUSTER_NAMES = 'clusters'
 
-const ASK_FOR_NAMES = `etcd-deploy completion ${CLUSTER_NAMES} 2>/dev/null`
+const LIST_CLUSTERS = `etcd-deploy completion ${CLUSTER_NAMES} 2>/dev/null`
 
-/** The first words after which a cluster's name may stand. */
+/** The subcommands that can be followed by a cluster name. */
 const BEFORE_CLUSTER = [...OPERATION_VALUES, 'etcdctl'].join(' ')
 
-const HELP_WORDS = [...new Set([...COMMANDS, 'inputs', 'outputs', ...INPUT_FLAGS])].join(' ')
+const HELP_TOPICS = [...new Set([...COMMANDS, 'inputs', 'outputs', ...INPUT_FLAGS])].join(' ')
 
 export const SHELL_NAMES: readonly string[] = Object.keys(SHELLS)
 
@@ -63,7 +63,7 @@ const completerOf = ({ name, type }: CliOption, completers: ValueCompleters): st
 const BASH: ValueCompleters = {
   none: '',
   choices: (words) => `offer='${words}'`,
-  cluster: `offer=$(${ASK_FOR_NAMES})`,
+  cluster: `offer=$(${LIST_CLUSTERS})`,
   path: '[[ $word = @* ]] || return 0',
   contents: 'word=@${word#@}',
   other: '',
@@ -95,7 +95,7 @@ ${bashValueCases()}
   elif [[ $last = 1 ]]; then offer='${COMMANDS.join(' ')}'
   elif [[ $last = 2 ]]; then case $option in
     completion) offer='${SHELL_NAMES.join(' ')}' ;;
-    help) offer='${HELP_WORDS}' ;;
+    help) offer='${HELP_TOPICS}' ;;
     replay) return 0 ;;
     ${BEFORE_CLUSTER.replaceAll(' ', '|')}) ${BASH.cluster} ;;
   esac
@@ -126,13 +126,13 @@ const zshOption = (option: CliOption): string =>
   `    '*--${option.name}${option.type === 'boolean' ? '' : '='}[${quotableSummary(option)}]${completerOf(option, ZSH)}'`
 
 const zshCompletionScript = (): string => `#compdef etcd-deploy
-_etcd_deploy_clusters() { compadd -- $(${ASK_FOR_NAMES}) }
+_etcd_deploy_clusters() { compadd -- $(${LIST_CLUSTERS}) }
 _etcd_deploy_at_file() { compset -P @ && _files }
 _etcd_deploy_contents() { if compset -P @; then _files; else compadd -S '' @; fi }
 _etcd_deploy_second() {
   case $line[1] in
     completion) compadd ${SHELL_NAMES.join(' ')} ;;
-    help) compadd ${HELP_WORDS} ;;
+    help) compadd ${HELP_TOPICS} ;;
     ${BEFORE_CLUSTER.replaceAll(' ', '|')}) _etcd_deploy_clusters ;;
     *) _files ;;
   esac
@@ -147,7 +147,7 @@ compdef _etcd_deploy etcd-deploy
 const FISH: ValueCompleters = {
   none: '-f',
   choices: (words) => `-x -a '${words}'`,
-  cluster: `-x -a '(${ASK_FOR_NAMES})'`,
+  cluster: `-x -a '(${LIST_CLUSTERS})'`,
   path: '-r',
   contents: `-x -a '(__etcd_deploy_at_file "@?")'`,
   other: `-x -a '(__etcd_deploy_at_file @)'`,
@@ -163,8 +163,8 @@ const fishCompletionScript = (): string =>
     FISH_AT_FILE,
     `complete -c etcd-deploy -n __fish_use_subcommand -f -a '${COMMANDS.join(' ')}'`,
     `complete -c etcd-deploy -n '__fish_seen_subcommand_from completion' -f -a '${SHELL_NAMES.join(' ')}'`,
-    `complete -c etcd-deploy -n '__fish_seen_subcommand_from help' -f -a '${HELP_WORDS}'`,
-    `complete -c etcd-deploy -n '__fish_seen_subcommand_from ${BEFORE_CLUSTER}; and __fish_is_nth_token 2' -f -a '(${ASK_FOR_NAMES})'`,
+    `complete -c etcd-deploy -n '__fish_seen_subcommand_from help' -f -a '${HELP_TOPICS}'`,
+    `complete -c etcd-deploy -n '__fish_seen_subcommand_from ${BEFORE_CLUSTER}; and __fish_is_nth_token 2' -f -a '(${LIST_CLUSTERS})'`,
     ...OPTIONS.map(
       (option) =>
         `complete -c etcd-deploy -l ${option.name} -d '${quotableSummary(option)}' ${completerOf(option, FISH)}`,

@@ -19,55 +19,56 @@ import {
   plainDescription,
 } from './options.js'
 import { type CommandLine, NEVER_FOR_ALL, RESULTS_DIR, SWITCHES } from './arguments.js'
+/** The CLI's help pages, and the other responses that need no run. */
 
-interface Entry {
-  /** What it does, for its one line in the main help: at most 64 characters. */
-  readonly does: string
-  /** The words after the operation in each example. */
+interface OperationHelp {
+  /** The line in the main help, of at most 64 characters. */
+  readonly summary: string
+  /** The arguments that follow the operation in each example. */
   readonly examples: readonly string[]
 }
 
 /** The operations in the order of the main help. Their inputs are in inputs/spec.ts. */
-const ENTRIES: Readonly<Record<Operation, Entry>> = {
-  status: { does: 'shows the members in a table, without waiting for them', examples: ['', 'production'] },
+const OPERATION_HELP: Readonly<Record<Operation, OperationHelp>> = {
+  status: { summary: 'shows the members in a table, without waiting for them', examples: ['', 'production'] },
   health: {
-    does: 'checks every member, and fails unless all are healthy',
+    summary: 'checks every member, and fails unless all are healthy',
     examples: ['', 'production --max-snapshot-age 48h', '--hosts 192.168.1.1,192.168.1.2,192.168.1.3'],
   },
   diagnose: {
-    does: 'explains why the cluster is full or slow, and how to fix it',
+    summary: 'explains why the cluster is full or slow, and how to fix it',
     examples: ['', 'production'],
   },
   deploy: {
-    does: 'creates, changes or upgrades the cluster, one member at a time',
+    summary: 'creates, changes or upgrades the cluster, one member at a time',
     examples: ['', 'production --version 3.6.15'],
   },
   backup: {
-    does: 'takes and verifies a snapshot, and deletes the oldest ones',
+    summary: 'takes and verifies a snapshot, and deletes the oldest ones',
     examples: ['', 'production --snapshot-download ~/backups'],
   },
-  snapshots: { does: 'lists the snapshots and the old data on all hosts', examples: [''] },
+  snapshots: { summary: 'lists the snapshots and the old data on all hosts', examples: [''] },
   'restore-keys': {
-    does: 'copies keys from a snapshot into the running cluster',
+    summary: 'copies keys from a snapshot into the running cluster',
     examples: ['--restore-from latest --restore-keys /shop/'],
   },
   restore: {
-    does: 'rebuilds the cluster from a snapshot',
+    summary: 'rebuilds the cluster from a snapshot',
     examples: ['--restore-from latest --confirm cdf818194e3a8c32'],
   },
-  defrag: { does: 'reclaims unused space in the databases, one member at a time', examples: [''] },
-  restart: { does: 'restarts etcd, one member at a time', examples: [''] },
+  defrag: { summary: 'reclaims unused space in the databases, one member at a time', examples: [''] },
+  restart: { summary: 'restarts etcd, one member at a time', examples: [''] },
   reboot: {
-    does: 'reboots the hosts that need it, one at a time',
+    summary: 'reboots the hosts that need it, one at a time',
     examples: ['', 'production --reboot-when always'],
   },
   destroy: {
-    does: 'stops and disables all members, and keeps their data by default',
+    summary: 'stops and disables all members, and keeps their data by default',
     examples: ['staging --confirm cdf818194e3a8c32'],
   },
 }
 
-/** The columns of the smallest usual terminal. */
+/** The width of a standard terminal. */
 const WIDTH = 80
 const INDENT = 6
 
@@ -90,19 +91,19 @@ const helpPage = (...blocks: readonly (readonly string[])[]): string =>
     .map((lines) => lines.join('\n'))
     .join('\n\n')}\n`
 
-const listedWord = (word: string, does: string): string => `  ${word.padEnd(14)}${does}`
+const commandRow = (command: string, summary: string): string => `  ${command.padEnd(14)}${summary}`
 
 /** The main help must fit on a screen of 24 lines. */
 const mainHelp = (): string =>
   helpPage(
     ['Usage: etcd-deploy OPERATION [CLUSTER] [--INPUT VALUE]...'],
     [
-      listedWord('init', 'writes etcd-clusters.yml for a new or existing cluster'),
-      ...Object.entries(ENTRIES).map(([word, { does }]) => listedWord(word, does)),
-      listedWord('plan', 'is a dry run of deploy; also plan-restore and so on'),
-      listedWord('clusters', 'validates etcd-clusters.yml and lists its clusters, offline'),
-      listedWord('overview', 'combines the reports of all clusters in one table'),
-      listedWord('etcdctl', 'runs etcdctl against the cluster, with the arguments after --'),
+      commandRow('init', 'writes etcd-clusters.yml for a new or existing cluster'),
+      ...Object.entries(OPERATION_HELP).map(([command, { summary }]) => commandRow(command, summary)),
+      commandRow('plan', 'is a dry run of deploy; also plan-restore and so on'),
+      commandRow('clusters', 'validates etcd-clusters.yml and lists its clusters, offline'),
+      commandRow('overview', 'combines the reports of all clusters in one table'),
+      commandRow('etcdctl', 'runs etcdctl against the cluster, with the arguments after --'),
     ],
     [
       'CLUSTER, or --all              selects clusters from etcd-clusters.yml',
@@ -111,22 +112,22 @@ const mainHelp = (): string =>
     ],
   )
 
-const operationHelp = (word: OperationName): string => {
-  const { operation } = operationAndMode(word)
-  const { does, examples } = ENTRIES[operation]
+const operationHelp = (command: OperationName): string => {
+  const { operation } = operationAndMode(command)
+  const { summary, examples } = OPERATION_HELP[operation]
   const plan = OPERATION_VALUES.find(
     (other) => isPlanOnly(other) && operationAndMode(other).operation === operation,
   )
-  const { featured, others } = inputsUsedBy(word)
+  const { featured, others } = inputsUsedBy(command)
   const unusedFlags = [
-    ...(isPlanOnly(word) ? ['yes'] : plan ? ['exit-code'] : ['exit-code', 'yes']),
+    ...(isPlanOnly(command) ? ['yes'] : plan ? ['exit-code'] : ['exit-code', 'yes']),
     ...(NEVER_FOR_ALL.includes(operation) ? ['all', 'parallel'] : []),
   ]
   const preview = plan ? ` ${plan} is a dry run, and changes nothing.` : ''
   return helpPage(
-    [`Usage: etcd-deploy ${word} [CLUSTER] [--INPUT VALUE]...`],
-    wrapText(`${operation} ${does}.${preview}`),
-    ['Examples:', ...examples.map((words) => `  etcd-deploy ${word} ${words}`.trimEnd())],
+    [`Usage: etcd-deploy ${command} [CLUSTER] [--INPUT VALUE]...`],
+    wrapText(`${operation} ${summary}.${preview}`),
+    ['Examples:', ...examples.map((args) => `  etcd-deploy ${command} ${args}`.trimEnd())],
     [
       'Common options:',
       ...[...inputsNamed(featured), ...RUN_OPTIONS.filter(({ name }) => !unusedFlags.includes(name))].flatMap(
@@ -190,10 +191,10 @@ const inputsHelp = (): string =>
   )
 
 const inputHelp = (input: CliOption): string => {
-  const users = OPERATION_VALUES.filter((word) =>
-    Object.values(inputsUsedBy(word)).flat().includes(input.name),
+  const operations = OPERATION_VALUES.filter((operation) =>
+    Object.values(inputsUsedBy(operation)).flat().includes(input.name),
   )
-  const usedBy = users.length === 0 ? '' : ` Used by ${users.join(', ')}.`
+  const usedBy = operations.length === 0 ? '' : ` Used by ${operations.join(', ')}.`
   return helpPage(optionLines(input), wrapText(`As a variable: ${variableOf(input.name)}.${usedBy}`))
 }
 
@@ -318,7 +319,7 @@ const summaryLines = (option: CliOption): readonly string[] => {
   )
 }
 
-/** An answer that needs no run. Its text is empty if the command line asks for more than that. */
+/** A response that needs no run. `text` is empty if the command line does need a run. */
 export interface Answer {
   readonly text: string
   /** The exit status. 2 means that the command line is wrong, and the text belongs on standard error. */
@@ -328,7 +329,7 @@ export interface Answer {
 export interface Invocation {
   /** The program was started without arguments, and not by a CI system. */
   readonly bare: boolean
-  /** A person has started it: its standard input is a terminal, and no CI system is detected. */
+  /** Standard input is a terminal, and no CI system is detected. */
   readonly atTerminal: boolean
   readonly env: NodeJS.ProcessEnv
   /** The version of this program. */
@@ -344,28 +345,28 @@ export const answerWithoutRun = (
   commandLine: CommandLine,
   { bare, atTerminal, env, version }: Invocation,
 ): Answer => {
-  const { asksFor, about } = commandLine
-  if (asksFor === 'help') return helpAbout(about)
-  if (asksFor === 'unknown')
-    return usageError('Unknown subcommand.', commandLine.advice ?? suggestOrList(about))
-  if (asksFor === 'version') return successAnswer(`${version}\n`)
-  if (asksFor === 'completion' && about !== CLUSTER_NAMES) {
-    const script = completionScript(about)
+  const { command, argument } = commandLine
+  if (command === 'help') return helpAbout(argument)
+  if (command === 'unknown')
+    return usageError('Unknown subcommand.', commandLine.advice ?? suggestOrList(argument))
+  if (command === 'version') return successAnswer(`${version}\n`)
+  if (command === 'completion' && argument !== CLUSTER_NAMES) {
+    const script = completionScript(argument)
     return script === undefined
       ? usageError('Missing or unsupported shell.', `Run: etcd-deploy completion ${SHELL_NAMES.join('|')}`)
       : successAnswer(script)
   }
   const isSet = (name: InputName): boolean =>
     commandLine.flags.has(name) || Boolean(env[variableOf(name)] || env[`INPUT_${name.toUpperCase()}`])
-  // In a pipeline, inputs without an operation are a deploy. A person who types that wants to know more.
-  const namesNoWork = atTerminal ? !isSet('operation') : bare && !INPUT_NAMES.some(isSet)
-  return asksFor === 'run' && namesNoWork ? { text: mainHelp(), code: 2 } : successAnswer('')
+  // In a pipeline, inputs without an operation mean deploy. At a terminal, print the help instead.
+  const lacksOperation = atTerminal ? !isSet('operation') : bare && !INPUT_NAMES.some(isSet)
+  return command === 'run' && lacksOperation ? { text: mainHelp(), code: 2 } : successAnswer('')
 }
 
 const suggestOrList = (suggestion: string | undefined): string =>
   suggestion ? `Did you mean ${suggestion}?` : 'For a list, run: etcd-deploy --help'
 
-/** The pages of help that are not about an operation or an input, by the word after `help`. */
+/** The help pages that are not about an operation or an input, by the argument of `help`. */
 const TOPICS: ReadonlyMap<string, () => string> = new Map([
   ['', mainHelp],
   ['help', mainHelp],
@@ -379,12 +380,12 @@ const TOPICS: ReadonlyMap<string, () => string> = new Map([
   ['completion', completionHelp],
 ])
 
-const helpAbout = (about: string): Answer => {
-  if (isOperationName(about)) return successAnswer(operationHelp(about))
-  const input = INPUT_OPTIONS.find(({ name }) => name === about)
-  const text = TOPICS.get(about)?.() ?? (input && inputHelp(input))
+const helpAbout = (topic: string): Answer => {
+  if (isOperationName(topic)) return successAnswer(operationHelp(topic))
+  const input = INPUT_OPTIONS.find(({ name }) => name === topic)
+  const text = TOPICS.get(topic)?.() ?? (input && inputHelp(input))
   if (text !== undefined) return successAnswer(text)
-  const suggestion = closestWord(about, [...OPERATION_VALUES, ...TOPICS.keys(), ...INPUT_NAMES])
+  const suggestion = closestWord(topic, [...OPERATION_VALUES, ...TOPICS.keys(), ...INPUT_NAMES])
   return usageError('Unknown help topic.', suggestOrList(suggestion))
 }
 

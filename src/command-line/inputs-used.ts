@@ -11,7 +11,7 @@ export interface InputsUsed {
 /** Returns the inputs that an operation uses, in the order of action.yml. */
 export const inputsUsedBy = (word: OperationName): InputsUsed => {
   const { operation, mode } = operationAndMode(word)
-  // A plan shows the digest that the operation itself then expects.
+  // A plan produces the digest, so it does not use `expect-plan`.
   const names = inputsWhere(({ usedBy }) => usedBy.includes(operation)).filter(
     (name) => mode === 'do' || name !== 'expect-plan',
   )

@@ -4,7 +4,7 @@ import { choicesOf, closestWord, isInputName } from '../inputs/table.js'
 const byAlias = (rows: readonly (readonly [readonly string[], string])[]): ReadonlyMap<string, string> =>
   new Map(rows.flatMap(([aliases, text]) => aliases.map((alias) => [alias, text] as const)))
 
-/** Other tools' names for our subcommands. */
+/** Other tools' names for etcd-deploy's subcommands. */
 export const COMMAND_ALIASES = byAlias([
   [['apply', 'create', 'install', 'update', 'upgrade'], 'deploy'],
   [['diff'], 'plan'],
@@ -51,8 +51,8 @@ export const foreignOptionError = (option: string): string | undefined => {
 }
 
 /**
- * Returns the error for an unknown `--name`, if `known` suggests more than the name of an input. The other
- * unknown options are reported along with the inputs.
+ * Returns the error for a `--name` that looks like a mistyped CLI flag or `--no-` form. Mistyped inputs and
+ * other unknown options are reported with the input errors instead.
  */
 export const mistypedOptionError = (name: string, known: readonly string[]): string | undefined => {
   const isNegated = name.startsWith('no-')

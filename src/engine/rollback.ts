@@ -5,7 +5,7 @@
 
 import { ROLLED_BACK_ENTRY, ROLLOUT_ENTRY } from '../cluster/roll/history.js'
 import { minorOf } from '../cluster/version.js'
-import { errorSentence, errorClause, withoutStop } from '../failure.js'
+import { errorSentence, errorClause, withoutPeriod } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import { PEERS_CANNOT_CONNECT, requireConnectedPeers } from './peers-with-tls.js'
 import {
@@ -215,7 +215,7 @@ export const awaitAndDescribeRollback = async (
   if (!verdict.ok) {
     const { reason, final } = verdict
     const why = engine.cancelledAt === undefined ? await whyUnhealthy(engine, member, reason, view) : reason
-    return `it was rolled back, but ${final ? 'is still not healthy' : 'is not healthy yet'}: ${withoutStop(why)}`
+    return `it was rolled back, but ${final ? 'is still not healthy' : 'is not healthy yet'}: ${withoutPeriod(why)}`
   }
   return `it was rolled back and is healthy${version === undefined ? '' : ` with ${version}`}`
 }

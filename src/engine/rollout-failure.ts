@@ -7,13 +7,13 @@ import {
   type FailureFacts,
   errorSentence,
   RUN_AGAIN,
-  withoutStop,
+  withoutPeriod,
   type NextStep,
   RESUME,
-  runOf,
+  advisedRun,
   replaceFacts,
   joinSteps,
-  stepIn,
+  nextStepOf,
 } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
 import type { RolloutTask, RolloutResult } from './driver.js'
@@ -201,7 +201,7 @@ export const rolloutFailure = (engine: EngineState, stop: StopReason): RolloutFa
     {
       what,
       where: member,
-      why: why && withoutStop(why),
+      why: why && withoutPeriod(why),
       state: states.join('; '),
       cause,
       kinds: stop.kinds,
@@ -214,8 +214,8 @@ export const rolloutFailure = (engine: EngineState, stop: StopReason): RolloutFa
 }
 
 const nextStepAfter = ({ slowMember, startingMember }: EngineState, stop: StopReason): NextStep => {
-  if (stop.cancelled) return stepIn(stop) ?? RESUME
-  const step = stepIn(stop) ?? FIX_AND_RESUME
+  if (stop.cancelled) return nextStepOf(stop) ?? RESUME
+  const step = nextStepOf(stop) ?? FIX_AND_RESUME
   if (startingMember !== undefined) {
     const longer = waitLongerAdvice(`${startingMember} was still starting and had not exited`)
     return { ...longer, next: `${longer.next}; otherwise ${step.next}` }
@@ -231,7 +231,7 @@ export const waitLongerAdvice = (situation: string): NextStep => ({
 
 const diagnoseSlowMember = (member: string): NextStep => ({
   next: `${member} answers but does not keep up, and the diagnose operation shows whether its disk or a link is slow`,
-  nextRun: runOf('diagnose'),
+  nextRun: advisedRun('diagnose'),
 })
 
 export const cancelledBefore = (engine: EngineState, what: string): RolloutFailure =>
@@ -255,7 +255,7 @@ export const causeFacts = (
   cause: unknown,
 ): Pick<StopReason, 'state' | keyof NextStep> & { readonly why: string } => {
   const { why, state } = cause instanceof Failure ? cause.facts : {}
-  const step = cause instanceof Failure ? stepIn(cause.facts) : undefined
+  const step = cause instanceof Failure ? nextStepOf(cause.facts) : undefined
   if (why === undefined || step === undefined) return { why: errorSentence(cause) }
   return { why, state, ...thenRunAgain(step) }
 }

@@ -2,7 +2,7 @@
 // `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
 
 import { lowestVersion } from '../cluster/version.js'
-import { errorClause, runOf } from '../failure.js'
+import { errorClause, advisedRun } from '../failure.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { requireNoCrash, watchForCrashes } from './crash-gate.js'
@@ -174,7 +174,7 @@ export const stopIfCancelledOrWritesStalled = (engine: EngineState): void => {
   throw rolloutFailure(engine, {
     what: `writes stopped for ${formatDuration(longest)}, longer than max-write-gap allows (${formatDuration(policy.maxWriteGapMs)})`,
     next: 'find the cause (the diagnose operation) or raise max-write-gap, then run again: the next run continues from here',
-    nextRun: runOf('diagnose'),
+    nextRun: advisedRun('diagnose'),
   })
 }
 

@@ -1,64 +1,64 @@
-/** Checks all clusters of a file without a host and without secrets, and sorts them into waves. */
+/** Validates every cluster in the cluster file, without hosts or secrets, and groups the clusters by wave. */
 import type { SshTarget } from '../cluster/member.js'
 import { memoize } from '../cluster/memoize.js'
-import type { ClustersFile, DescribedCluster } from '../inputs/clusters-file.js'
+import type { ClustersFile, ClusterEntry } from '../inputs/clusters-file.js'
 import { readPorts } from '../inputs/etcd.js'
-import { type Form, openForm, rejectMisplacedSecrets } from '../inputs/form.js'
+import { type Form, createForm, rejectMisplacedSecrets } from '../inputs/form.js'
 import { readMembers, resolveTarget } from '../inputs/members.js'
 import { parseSshTarget } from '../inputs/parse-host.js'
 import { readDesired } from '../inputs/read.js'
 import { collectInputTexts, type ReadInput } from '../inputs/source.js'
 import { checkKnownHosts, cleanKnownHosts, readSshDefaults } from '../inputs/ssh.js'
 import {
-  BY_VARIABLE,
+  GENERIC_WORDING,
   type InputName,
   type InputProblem,
   renderProblem,
   CREDENTIAL_INPUTS,
 } from '../inputs/table.js'
 import { knownHostsName, knownKeyTypes, parseKnownHosts } from '../ssh/known-hosts.js'
-import { someClusters } from './overview.js'
+import { formatClusterNames } from './overview.js'
 
-/** The most jobs in a matrix of GitHub. */
+/** GitHub's limit for the jobs of a matrix. */
 const MAX_MATRIX = 256
 
 /** Returns the clusters of each wave, the lowest wave first, and within it in the order of the file. */
-export const inWaves = (clusters: readonly DescribedCluster[]): readonly (readonly DescribedCluster[])[] => {
-  const waves = new Map<number, DescribedCluster[]>()
+export const groupByWave = (clusters: readonly ClusterEntry[]): readonly (readonly ClusterEntry[])[] => {
+  const waves = new Map<number, ClusterEntry[]>()
   for (const cluster of clusters.toSorted((a, b) => a.wave - b.wave))
     if (waves.get(cluster.wave)?.push(cluster) === undefined) waves.set(cluster.wave, [cluster])
   return [...waves.values()]
 }
 
 /** Returns the names in each wave. A wave that is too large for a matrix becomes several lists. */
-export const matrixLists = (clusters: readonly DescribedCluster[]): readonly (readonly string[])[] =>
-  inWaves(clusters).flatMap((wave) =>
+export const matrixLists = (clusters: readonly ClusterEntry[]): readonly (readonly string[])[] =>
+  groupByWave(clusters).flatMap((wave) =>
     Array.from({ length: Math.ceil(wave.length / MAX_MATRIX) }, (_, part) =>
       wave.slice(part * MAX_MATRIX, (part + 1) * MAX_MATRIX).map(({ name }) => name),
     ),
   )
 
-export interface CheckSetting {
+export interface CheckOptions {
   readonly env: NodeJS.ProcessEnv
   /** Returns the text of a file. Throws if it cannot be read. */
   readonly readFile: (path: string) => string
   readonly now: Date
-  /** Gets each warning about the inputs once, with the clusters that it concerns. */
+  /** Is called once for each warning, which lists the clusters that it concerns. */
   readonly warn?: (warning: string) => void
 }
 
-/** A problem, and the line that it is sorted by. Its `input` begins with the place in the file. */
-interface Placed extends InputProblem {
+/** A problem with the line that it is sorted by. `input` begins with the file and line. */
+interface LocatedProblem extends InputProblem {
   readonly line: number
 }
 
 /**
- * Returns the problems of the clusters' inputs in the order of their lines, each once however many clusters
- * inherit it. What a run may still bring, such as keys, is not missed. `file.problems` are not repeated.
+ * Returns the problems of the clusters' inputs in line order, each once however many clusters inherit it.
+ * Missing credentials are not reported, because a run supplies them. `file.problems` are not repeated.
  */
 export const checkClusters = (
   file: ClustersFile,
-  { env, readFile, now, warn }: CheckSetting,
+  { env, readFile, now, warn }: CheckOptions,
 ): InputProblem[] => {
   const hostKeys = memoize(hostKeyChecker)
   const options = {
@@ -68,100 +68,105 @@ export const checkClusters = (
     readFile: memoize(readFile),
     file,
   }
-  const owners = new Map<string, DescribedCluster>()
-  const found = new Map<string, { problem: Placed; clusters: string[] }>()
+  const owners = new Map<string, ClusterEntry>()
+  const found = new Map<string, { problem: LocatedProblem; clusters: string[] }>()
   const warned = new Map<string, string[]>()
   for (const cluster of file.clusters) {
     const operation = cluster.values.get('endpoints')?.text.trim() ? 'health' : 'plan'
-    const commandLine = { flags: new Map([['operation', [operation]]]), faults: [] }
+    const commandLine = { flags: new Map([['operation', [operation]]]), errors: [] }
     const source = collectInputTexts({ ...options, commandLine, cluster })
-    // One file of host keys often serves all clusters. To parse it for each would take quadratic time.
+    // All clusters often share one known_hosts file. Parsing it for each would take quadratic time.
     const read: ReadInput = (name) => (name === 'ssh-known-hosts' ? '' : source.read(name))
-    const reach = reachOf(read)
+    const hosts = readHostUsage(read)
     const knownHosts = source.read('ssh-known-hosts')
-    const form = openForm(read, BY_VARIABLE)
+    const form = createForm(read, GENERIC_WORDING)
     readDesired(form, env, now)
     for (const warning of [...source.warnings, ...form.warnings])
       if (warned.get(warning)?.push(cluster.name) === undefined) warned.set(warning, [cluster.name])
-    const own = [
-      ...form.problems.filter(({ input }) => !isLeftToTheRun(input as InputName, read)),
-      ...(knownHosts === '' ? [] : hostKeys(knownHosts)(reach.verified)),
-      ...claimPlaces(cluster, reach.places, owners),
+    const inputProblems = [
+      ...form.problems.filter(({ input }) => !isOmittedCredential(input as InputName, read)),
+      ...(knownHosts === '' ? [] : hostKeys(knownHosts)(hosts.verified)),
+      ...claimResources(cluster, hosts.resources, owners),
     ].map(({ input, ...problem }) => {
       const line = cluster.values.get(input as InputName)?.line ?? cluster.line
       return { ...problem, input: `${file.path}:${line}: ${input}`, line }
     })
-    // These name their line already. The input of a file that cannot be read would also seem empty.
-    const unread = source.problems.map((problem) => ({
+    // These problems already have a line. An input with an unreadable file is not also reported as empty.
+    const sourceProblems = source.problems.map((problem) => ({
       ...problem,
       line: Number.parseInt(problem.input.slice(file.path.length + 1)) || cluster.line,
     }))
-    for (const problem of [...unread, ...own.filter((one) => !unread.some((u) => u.input === one.input))]) {
+    for (const problem of [
+      ...sourceProblems,
+      ...inputProblems.filter((one) => !sourceProblems.some((u) => u.input === one.input)),
+    ]) {
       const key = renderProblem(problem)
       if (found.get(key)?.clusters.push(cluster.name) === undefined)
         found.set(key, { problem, clusters: [cluster.name] })
     }
   }
-  for (const [warning, clusters] of warned) warn?.(`${someClusters(clusters)}: ${warning}`)
+  for (const [warning, clusters] of warned) warn?.(`${formatClusterNames(clusters)}: ${warning}`)
   return [...found.values()]
     .sort((a, b) => a.problem.line - b.problem.line)
     .map(({ problem: { line, ...problem }, clusters }) => ({
       ...problem,
-      rule: `${problem.rule}${file.clusters.length > 1 ? ` [${someClusters(clusters)}]` : ''}`,
+      rule: `${problem.rule}${file.clusters.length > 1 ? ` [${formatClusterNames(clusters)}]` : ''}`,
     }))
 }
 
 /** The variables that decide where `~` is, and whether this is a pull request. */
 const NEEDED_VARIABLE = /^(?:HOME$|CHANGE_ID$|GITHUB_EVENT_NAME$|CI_|DRONE_)/
 
-const isLeftToTheRun = (input: InputName, read: ReadInput): boolean =>
+const isOmittedCredential = (input: InputName, read: ReadInput): boolean =>
   CREDENTIAL_INPUTS.includes(input) && read(input) === ''
 
-/** Something on a host that only one cluster can have. */
-interface Place {
-  /** The way to the host. Equal addresses behind different jump hosts or logins may be different hosts. */
-  readonly way: string
+/** A port, service name or data directory on a host, which only one cluster can use. */
+interface HostResource {
+  /** The SSH route. Equal addresses behind different jump hosts or logins may be different hosts. */
+  readonly route: string
   readonly address: string
   readonly what: string
 }
 
-/** Returns the logins whose host keys a run would verify, and what the members take on their hosts. */
-const reachOf = (read: ReadInput): { verified: readonly SshTarget[]; places: readonly Place[] } => {
-  const form = openForm(read)
+/** Returns the logins whose host keys a run would verify, and the resources that the members use. */
+const readHostUsage = (
+  read: ReadInput,
+): { verified: readonly SshTarget[]; resources: readonly HostResource[] } => {
+  const form = createForm(read)
   const [defaults, ports] = [readSshDefaults(form), readPorts(form)]
   const members = readMembers(form, { operation: 'health', mode: 'do' }, defaults, ports)?.members ?? []
-  const jumps = (form.askList('ssh-jump', parseSshTarget) ?? []).flatMap(
+  const jumps = (form.parseList('ssh-jump', parseSshTarget) ?? []).flatMap(
     (jump) => resolveTarget(jump, defaults) ?? [],
   )
   const perAddress = [`port ${ports.client}`, `port ${ports.peer}`]
   const perHost = (['service-name', 'data-dir'] as const).flatMap((name) =>
     read(name) ? `${name} ${read(name)}` : [],
   )
-  const places = members.flatMap(({ address, ssh }) => {
+  const resources = members.flatMap(({ address, ssh }) => {
     const hops = [...jumps, ssh].map(({ host, port }) => knownHostsName(host, port))
-    const way = [read('ssh-proxy-command'), ...hops].join(' ')
-    // Two addresses of one host can each have the port.
+    const route = [read('ssh-proxy-command'), ...hops].join(' ')
+    // Two clusters can use the same port on different addresses of one host.
     return [
-      ...perAddress.map((what) => ({ way: `${way} ${address}`, address, what })),
-      ...perHost.map((what) => ({ way, address, what })),
+      ...perAddress.map((what) => ({ route: `${route} ${address}`, address, what })),
+      ...perHost.map((what) => ({ route: route, address, what })),
     ]
   })
   const isStrict = members.length > 0 && read('ssh-host-key-checking').toLowerCase() !== 'accept-new'
-  return { verified: isStrict ? [...jumps, ...members.map(({ ssh }) => ssh)] : [], places }
+  return { verified: isStrict ? [...jumps, ...members.map(({ ssh }) => ssh)] : [], resources }
 }
 
-/** Enters a cluster's places in `owners`. Returns a problem for each earlier cluster with one of them. */
-const claimPlaces = (
-  cluster: DescribedCluster,
-  places: readonly Place[],
-  owners: Map<string, DescribedCluster>,
+/** Records a cluster's resources in `owners`. Returns a problem for each earlier cluster that shares one. */
+const claimResources = (
+  cluster: ClusterEntry,
+  resources: readonly HostResource[],
+  owners: Map<string, ClusterEntry>,
 ): readonly InputProblem[] => {
-  const clashes = new Map<DescribedCluster, Place>()
-  for (const place of places) {
-    const key = `${place.way}\n${place.what}`
+  const clashes = new Map<ClusterEntry, HostResource>()
+  for (const resource of resources) {
+    const key = `${resource.route}\n${resource.what}`
     const owner = owners.get(key) ?? cluster
     owners.set(key, owner)
-    if (owner !== cluster && !clashes.has(owner)) clashes.set(owner, place)
+    if (owner !== cluster && !clashes.has(owner)) clashes.set(owner, resource)
   }
   return [...clashes].map(([{ name, line }, { address, what }]) => ({
     input: 'hosts',
@@ -173,15 +178,15 @@ const claimPlaces = (
   }))
 }
 
-/** Reads a text of host keys. Returns a function that gives its problems for some logins. */
+/** Parses known_hosts once. Returns a function that reports its problems for a list of logins. */
 const hostKeyChecker = (given: string): ((logins: readonly SshTarget[]) => readonly InputProblem[]) => {
   const text = cleanKnownHosts(given)
   const problemsOf = (check: (form: Form) => void): readonly InputProblem[] => {
-    const form = openForm(() => '')
+    const form = createForm(() => '')
     check(form)
     return form.problems
   }
-  const withText = openForm((name) => (name === 'ssh-known-hosts' ? given : ''))
+  const withText = createForm((name) => (name === 'ssh-known-hosts' ? given : ''))
   rejectMisplacedSecrets(withText)
   checkKnownHosts(withText, text, { targets: [], strict: false })
   if (withText.problems.length > 0) return () => withText.problems

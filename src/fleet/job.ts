@@ -2,14 +2,14 @@
 import { type Ci, isInCi } from '../ci/port.js'
 import type { CommandLine } from '../command-line/arguments.js'
 import { Failure } from '../failure.js'
-import { clusterOfName, openClustersFile } from '../inputs/chosen-cluster.js'
-import { type ClustersFile, type DescribedCluster, MAX_PROBLEMS } from '../inputs/clusters-file.js'
+import { selectCluster, openClustersFile } from '../inputs/chosen-cluster.js'
+import { type ClustersFile, type ClusterEntry, MAX_PROBLEMS } from '../inputs/clusters-file.js'
 import { readTextFile, type Source } from '../inputs/source.js'
 import { type InputProblem, renderProblem, invalidInputFacts } from '../inputs/table.js'
 import { block, escapeMarkdown, layOut, table } from '../report/markdown.js'
 import type { OutputName } from '../report/outputs.js'
 import { count } from '../text.js'
-import { checkClusters, inWaves, matrixLists } from './check.js'
+import { checkClusters, groupByWave, matrixLists } from './check.js'
 import {
   MAX_PAGE_BYTES,
   makeOverview,
@@ -18,7 +18,7 @@ import {
   overviewHeadline,
   overviewLines,
   overviewPage,
-  someClusters,
+  formatClusterNames,
 } from './overview.js'
 import { readReports } from './reports.js'
 
@@ -32,7 +32,7 @@ export interface FleetJob {
   readonly redact: (text: string) => string
 }
 
-export interface FleetEnd {
+export interface FleetResult {
   /** The last line of the log if there is no failure. */
   readonly sentence: string
   readonly failure?: string | undefined
@@ -46,7 +46,7 @@ export interface FleetEnd {
   readonly plansChange?: boolean
 }
 
-/** The failure of a run that did not begin, because of its inputs. */
+/** Invalid inputs prevented the run from starting. */
 export class InvalidFleetInput extends Failure {}
 
 export const requireNoProblems = (problems: readonly InputProblem[]): void => {
@@ -57,48 +57,47 @@ export const requireNoProblems = (problems: readonly InputProblem[]): void => {
 }
 
 /**
- * Opens the file. Returns it with all its clusters, or with the one that the input `cluster` names. Throws
- * Failure with the problems of the run's inputs, of the file's form, and those that `check` finds.
+ * Opens the cluster file. Returns all its clusters, or only the one in the input `cluster`. Throws Failure
+ * with the problems of the run's inputs, of the file's structure, and those that `check` finds.
  */
 export const openFleet = (
   { source, env }: FleetJob,
   check: (file: ClustersFile) => readonly InputProblem[] = () => [],
-): { readonly file: ClustersFile; readonly clusters: readonly DescribedCluster[] } => {
+): { readonly file: ClustersFile; readonly clusters: readonly ClusterEntry[] } => {
   const name = source.read('cluster')
-  // A request for any cluster always returns a file, even if that file only reports the problem that it is
-  // missing.
-  const wish = {
+  // With any cluster name, `openClustersFile` always returns a file, and reports a missing one as a problem.
+  const request = {
     config: source.read('config'),
     cluster: name || 'all',
     hasHosts: false,
     isTerminal: !isInCi(env),
   }
-  const file = openClustersFile({ ...wish, env, readFile: readTextFile })!
-  const choice = name === '' || file.clusters.length === 0 ? undefined : clusterOfName(file, name)
+  const file = openClustersFile({ ...request, env, readFile: readTextFile })!
+  const choice = name === '' || file.clusters.length === 0 ? undefined : selectCluster(file, name)
   const unknown = choice && 'problem' in choice ? [choice.problem] : []
   requireNoProblems([...source.problems, ...unknown, ...file.problems, ...check(file)])
   return { file, clusters: choice && 'cluster' in choice ? [choice.cluster] : file.clusters }
 }
 
-/** Runs the operation `clusters`: checks the whole file, and names its clusters wave by wave. */
-export const listClusters = (job: FleetJob): FleetEnd => {
-  const setting = {
+/** Runs the operation `clusters`: validates the whole file, and lists its clusters by wave. */
+export const listClusters = (job: FleetJob): FleetResult => {
+  const options = {
     env: job.env,
     readFile: readTextFile,
     now: job.startedAt,
     warn: (text: string) => job.ci.warning(text),
   }
-  const { file, clusters } = openFleet(job, (opened) => checkClusters(opened, setting))
-  const waves = inWaves(clusters).map(
+  const { file, clusters } = openFleet(job, (opened) => checkClusters(opened, options))
+  const waves = groupByWave(clusters).map(
     (wave) => [String(wave[0]!.wave), wave.map(({ name }) => name)] as const,
   )
   for (const [number, names] of waves) job.ci.info(`wave ${number}: ${names.join(', ')}`)
   const lists = matrixLists(clusters)
   if (lists.length > waves.length)
     job.ci.notice('a matrix has at most 256 entries, so the output waves has several lists for a larger wave')
-  const size = `${count(file.clusters.length, 'cluster')} in ${count(inWaves(file.clusters).length, 'wave')}`
+  const size = `${count(file.clusters.length, 'cluster')} in ${count(groupByWave(file.clusters).length, 'wave')}`
   const sentence = `${file.path} is valid: ${size}`
-  const rows = waves.map(([number, names]) => [number, String(names.length), someClusters(names, 25)])
+  const rows = waves.map(([number, names]) => [number, String(names.length), formatClusterNames(names, 25)])
   const document = { clusters: lists.flat(), waves: lists }
   return {
     sentence: `${sentence}. No host was contacted.`,
@@ -115,39 +114,41 @@ export const listClusters = (job: FleetJob): FleetEnd => {
  * Runs the operation `overview`: evaluates the clusters of the file from the reports in the `reports`
  * directory.
  */
-export const showOverview = (job: FleetJob): FleetEnd => {
+export const showOverview = (job: FleetJob): FleetResult => {
   const { file, clusters } = openFleet(job)
-  const folder = job.source.read('reports')
-  if (folder === '')
+  const directory = job.source.read('reports')
+  if (directory === '')
     requireNoProblems([{ input: 'reports', value: '', rule: 'is empty', example: 'reports' }])
-  const reports = readReports(folder)
+  const reports = readReports(directory)
   job.ci.info(
-    `Read ${count(reports.summaries.length + reports.unreadable.length, 'report')} below ${folder}.`,
+    `Read ${count(reports.summaries.length + reports.unreadable.length, 'report')} below ${directory}.`,
   )
   const known = new Set(file.clusters.map(({ name }) => name))
-  const strangers = [...new Set(reports.summaries.map(({ cluster }) => cluster))].filter(
+  const unknownClusters = [...new Set(reports.summaries.map(({ cluster }) => cluster))].filter(
     (name) => !known.has(name),
   )
-  if (strangers.length > 0)
-    job.ci.warning(`the reports of ${someClusters(strangers)} are left out: ${file.path} has no such cluster`)
+  if (unknownClusters.length > 0)
+    job.ci.warning(
+      `the reports of ${formatClusterNames(unknownClusters)} are left out: ${file.path} has no such cluster`,
+    )
   const overview = makeOverview(clusters, reports, job.startedAt)
   return {
-    ...endWithOverview(job, overview),
+    ...printOverview(job, overview),
     plansChange: overview.clusters.some(({ drift }) => drift === 'changes'),
   }
 }
 
-export const endWithOverview = ({ ci }: FleetJob, overview: Overview): FleetEnd => {
+export const printOverview = ({ ci }: FleetJob, overview: Overview): FleetResult => {
   for (const line of overviewLines(overview)) ci.info(line)
   const error = overviewFailure(overview)
   const failure = error?.message
-  const isAllSeen = overview.clusters.every(({ health }) => health?.healthy)
+  const areAllHealthy = overview.clusters.every(({ health }) => health?.healthy)
   return {
     sentence: `${overviewHeadline(overview)}.`,
     failure,
     error,
     page: overviewPage(overview),
-    outputs: { healthy: failure ? 'false' : isAllSeen ? 'true' : '' },
+    outputs: { healthy: failure ? 'false' : areAllHealthy ? 'true' : '' },
     document: overview,
   }
 }

@@ -1,4 +1,4 @@
-/** Builds one result, one page and one table from the reports of many clusters. Has no side effects. */
+/** Evaluates the reports of many clusters, and renders them as a table and a summary page. */
 import { isPlanOnly, operationAndMode, OPERATIONS } from '../cluster/operations.js'
 import { inMebibytes, isNearQuota, shortSize } from '../cluster/sizes.js'
 import { Failure } from '../failure.js'
@@ -8,32 +8,32 @@ import { alignedColumns } from '../report/columns.js'
 import { block, escapeMarkdown, layOut, list, type Piece, table } from '../report/markdown.js'
 import { count, visibleLine } from '../text.js'
 import { formatAge, formatTimestamp } from '../time/format.js'
-import type { Reports, ReportSummary, Unreadable } from './reports.js'
+import type { Reports, ReportSummary, UnreadableReport } from './reports.js'
 
 /** From the worst to the best. Only `red` fails the run. */
 const STATES = ['red', 'yellow', 'green'] as const
 type State = (typeof STATES)[number]
 
-/** One cluster in the overview. What no report tells is null. */
+/** One cluster in the overview, as `--json` prints it. A value that no report contains is null. */
 export interface ClusterRow {
   readonly name: string
   readonly wave: number
   readonly state: State
-  /** Why it is red, a sentence each. */
+  /** The reasons for the state `red`. */
   readonly problems: readonly string[]
-  /** Why it is yellow, if it is not red. */
+  /** The reasons for the state `yellow`. */
   readonly concerns: readonly string[]
   /** The warnings of its runs. They do not change its state. */
   readonly warnings: readonly string[]
   readonly versions: readonly string[] | null
   readonly health: NonNullable<ReportSummary['health']> | null
-  /** How it differs from its inputs, by the newest `plan` or `deploy`. */
+  /** Whether the cluster differs from its inputs, according to the newest `plan` or `deploy`. */
   readonly drift: 'none' | 'changes' | 'refused' | null
   readonly certificateDaysLeft: number | null
   /** The time of the newest snapshot in ISO 8601, or `none`. */
   readonly backup: string | null
   readonly size: NonNullable<ReportSummary['size']> | null
-  /** The start of its newest run in ISO 8601, and that run's page. */
+  /** The start of the newest run, in ISO 8601. */
   readonly reportedAt: string | null
   readonly runUrl: string | null
 }
@@ -41,27 +41,27 @@ export interface ClusterRow {
 export interface Overview {
   /** ISO 8601. */
   readonly at: string
-  /** The worst first; equal ones in the order of the file. */
+  /** The worst state first, and otherwise in the order of the cluster file. */
   readonly clusters: readonly ClusterRow[]
-  readonly unreadable: readonly Unreadable[]
+  readonly unreadable: readonly UnreadableReport[]
 }
 
 /** A cluster that the overview must show. */
-export interface Expected {
+export interface ExpectedCluster {
   readonly name: string
   readonly wave: number
-  /** A reason to be red that no report can tell, such as that its run was not started. */
+  /** A failure that is in no report, such as a run that was not started. */
   readonly problem?: string | undefined
 }
 
 const DAY_MS = 86_400_000
 
 /** Evaluates each expected cluster from its reports. Reports of other clusters are left out. */
-export const makeOverview = (expected: readonly Expected[], reports: Reports, now: Date): Overview => {
+export const makeOverview = (expected: readonly ExpectedCluster[], reports: Reports, now: Date): Overview => {
   const byCluster = new Map(expected.map(({ name }) => [name, [] as ReportSummary[]]))
-  for (const summaries of reports.summaries.toSorted((a, b) => b.at - a.at))
-    byCluster.get(summaries.cluster)?.push(summaries)
-  const rows = expected.map((cluster) => judgeByReports(cluster, byCluster.get(cluster.name) ?? [], now))
+  for (const summary of reports.summaries.toSorted((a, b) => b.at - a.at))
+    byCluster.get(summary.cluster)?.push(summary)
+  const rows = expected.map((cluster) => evaluateCluster(cluster, byCluster.get(cluster.name) ?? [], now))
   const rank = ({ state, health }: ClusterRow): number =>
     2 * STATES.indexOf(state) + (health?.healthy === false ? 0 : 1)
   return {
@@ -72,41 +72,41 @@ export const makeOverview = (expected: readonly Expected[], reports: Reports, no
 }
 
 /**
- * Returns the reports that count: the newest of each operation. A plan gives way to a later run that carries
- * one out, and a check that found the cluster unhealthy to a later run that found it healthy.
+ * Returns the reports that still apply: the newest of each operation. A plan is superseded by a later run of
+ * its operation, and a check that found the cluster unhealthy by any later run that found it healthy.
  */
-const standingReports = (newestFirst: readonly ReportSummary[]): readonly ReportSummary[] => {
+const currentReports = (newestFirst: readonly ReportSummary[]): readonly ReportSummary[] => {
   const seen = new Set<string>()
   let isHealthySince = false
-  return newestFirst.filter(({ operation: word, health }) => {
-    const { operation } = operationAndMode(word)
-    const isCured = isHealthySince && health?.healthy === false && !OPERATIONS[operation].reportsChange
-    const isReplaced = seen.has(word) || (isPlanOnly(word) && seen.has(operation))
-    seen.add(word)
+  return newestFirst.filter(({ operation: operationName, health }) => {
+    const { operation } = operationAndMode(operationName)
+    const hasRecovered = isHealthySince && health?.healthy === false && !OPERATIONS[operation].reportsChange
+    const isReplaced = seen.has(operationName) || (isPlanOnly(operationName) && seen.has(operation))
+    seen.add(operationName)
     isHealthySince ||= health?.healthy === true
-    return !isReplaced && !isCured
+    return !isReplaced && !hasRecovered
   })
 }
 
-/** Takes each fact from the newest report that tells it. */
-const judgeByReports = (
-  { name, wave, problem }: Expected,
+/** Takes each value from the newest report that has it. `reports` are sorted newest first. */
+const evaluateCluster = (
+  { name, wave, problem }: ExpectedCluster,
   reports: readonly ReportSummary[],
   now: Date,
 ): ClusterRow => {
-  const standing = standingReports(reports)
-  const telling = (fact: keyof ReportSummary) => reports.find((summaries) => summaries[fact] !== undefined)
-  // What was seen before the last change is no longer true.
-  const current = (fact: keyof ReportSummary) =>
-    reports.find((summaries) => summaries[fact] !== undefined || summaries.changed)
-  const health = current('health')?.health
-  const versions = current('versions')?.versions
-  const size = telling('size')?.size
-  const days = certificateDaysAt(telling('certificateDays'), now)
+  const applicable = currentReports(reports)
+  const newestWith = (fact: keyof ReportSummary) => reports.find((report) => report[fact] !== undefined)
+  // Ignores reports from before the last change, which are out of date.
+  const newestSinceChange = (fact: keyof ReportSummary) =>
+    reports.find((report) => report[fact] !== undefined || report.changed)
+  const health = newestSinceChange('health')?.health
+  const versions = newestSinceChange('versions')?.versions
+  const size = newestWith('size')?.size
+  const days = certificateDaysAt(newestWith('certificateDays'), now)
   const deployed = reports.find(({ operation }) => operationAndMode(operation).operation === 'deploy')
   const drift = driftOf(deployed)
   const backup = newestBackupOf(reports)
-  const failures = standing.flatMap(({ operation, failure }) =>
+  const failures = applicable.flatMap(({ operation, failure }) =>
     failure === undefined ? [] : `${operation} failed: ${failure}`,
   )
   const problems = [
@@ -126,7 +126,7 @@ const judgeByReports = (
       : []),
     ...when(backup === 'none', 'there is no snapshot on its hosts'),
     ...when(size !== undefined && isNearQuota(size.bytes, size.quota), 'its database is near the quota'),
-    ...(current('causes')?.causes ?? []).map((cause) => `diagnose found that ${cause}`),
+    ...(newestSinceChange('causes')?.causes ?? []).map((cause) => `diagnose found that ${cause}`),
   ]
   return {
     name,
@@ -134,7 +134,7 @@ const judgeByReports = (
     state: problems.length > 0 ? 'red' : concerns.length > 0 ? 'yellow' : 'green',
     problems,
     concerns,
-    warnings: [...new Set(standing.flatMap(({ warnings }) => warnings))],
+    warnings: [...new Set(applicable.flatMap(({ warnings }) => warnings))],
     versions: versions ?? null,
     health: health ?? null,
     drift,
@@ -146,19 +146,19 @@ const judgeByReports = (
   }
 }
 
-/** Returns the days that a report counted, less the whole days since. */
-const certificateDaysAt = (summaries: ReportSummary | undefined, now: Date): number | undefined =>
-  summaries?.certificateDays === undefined
+/** Returns the days left according to a report, minus the whole days since that report. */
+const certificateDaysAt = (report: ReportSummary | undefined, now: Date): number | undefined =>
+  report?.certificateDays === undefined
     ? undefined
-    : summaries.certificateDays - Math.max(0, Math.floor((now.getTime() - summaries.at) / DAY_MS))
+    : report.certificateDays - Math.max(0, Math.floor((now.getTime() - report.at) / DAY_MS))
 
 /** A `deploy` that failed may have applied any part of its plan, so the drift is then unknown. */
-const driftOf = (summaries: ReportSummary | undefined): ClusterRow['drift'] => {
-  if (summaries?.plan === undefined) return null
-  if (summaries.plan.kind === 'blocked') return 'refused'
-  if (summaries.plan.kind === 'none') return 'none'
-  if (isPlanOnly(summaries.operation)) return 'changes'
-  return summaries.failure === undefined ? 'none' : null
+const driftOf = (report: ReportSummary | undefined): ClusterRow['drift'] => {
+  if (report?.plan === undefined) return null
+  if (report.plan.kind === 'blocked') return 'refused'
+  if (report.plan.kind === 'none') return 'none'
+  if (isPlanOnly(report.operation)) return 'changes'
+  return report.failure === undefined ? 'none' : null
 }
 
 const newestBackupOf = (reports: readonly ReportSummary[]): ClusterRow['backup'] => {
@@ -176,7 +176,7 @@ export const overviewHeadline = ({ clusters, unreadable }: Overview): string => 
   return `${count(clusters.length, 'cluster')}: ${counts.join(', ')}${unread}`
 }
 
-/** The most items that the last message of a run lists. */
+/** The maximum number of items in the run's final error message. */
 const MAX_ITEMS = 20
 
 /** Returns the failure of an overview that has a red cluster or an unreadable report, else undefined. */
@@ -188,18 +188,18 @@ export const overviewFailure = (overview: Overview): Failure | undefined => {
 }
 
 const problemItems = ({ clusters, unreadable }: Overview): readonly string[] => [
-  ...sharedSentences(clusters, 'problems'),
+  ...groupedMessages(clusters, 'problems'),
   ...unreadable.map(({ path, why }) => `${path} cannot be used: ${why}`),
 ]
 
-/** Names some clusters, and counts the rest: "a, b, c, d, e and 4 more". */
-export const someClusters = (names: readonly string[], shown = 5): string =>
+/** Lists the first names, and counts the rest: "a, b, c, d, e and 4 more". */
+export const formatClusterNames = (names: readonly string[], shown = 5): string =>
   names.length <= shown + 1
     ? names.join(', ')
     : `${names.slice(0, shown).join(', ')} and ${names.length - shown} more`
 
 /** Lists each sentence once, after the clusters that it is about. */
-export const sharedSentences = (
+export const groupedMessages = (
   rows: readonly ClusterRow[],
   kind: 'problems' | 'concerns' | 'warnings',
 ): readonly string[] => {
@@ -207,11 +207,11 @@ export const sharedSentences = (
   for (const row of rows)
     for (const sentence of row[kind])
       if (about.get(sentence)?.push(row.name) === undefined) about.set(sentence, [row.name])
-  return [...about].map(([sentence, names]) => `${someClusters(names)}: ${sentence}`)
+  return [...about].map(([sentence, names]) => `${formatClusterNames(names)}: ${sentence}`)
 }
 
 const HEAD = ['Cluster', 'Wave', 'Version', 'Health', 'Drift', 'Certificate', 'Backup', 'Size', 'Reported']
-const UNTOLD = 'unknown'
+const UNKNOWN = 'unknown'
 
 const quotaShare = (size: ClusterRow['size']): string =>
   size?.quota ? ` (${Math.floor((100 * size.bytes) / size.quota)} %)` : ''
@@ -222,12 +222,12 @@ const overviewCells = (row: ClusterRow, now: string): readonly string[] => {
   return [
     row.name,
     String(row.wave),
-    row.versions?.join(', ') ?? UNTOLD,
-    health ? `${health.healthy ? 'healthy' : 'unhealthy'} ${health.well}/${health.all}` : UNTOLD,
-    row.drift ?? UNTOLD,
-    days === null ? UNTOLD : days < 0 ? 'expired' : count(days, 'day'),
-    backup === null ? UNTOLD : backup === 'none' ? backup : ago(backup),
-    size ? `${inMebibytes(size.bytes)}${quotaShare(size)}` : UNTOLD,
+    row.versions?.join(', ') ?? UNKNOWN,
+    health ? `${health.healthy ? 'healthy' : 'unhealthy'} ${health.well}/${health.all}` : UNKNOWN,
+    row.drift ?? UNKNOWN,
+    days === null ? UNKNOWN : days < 0 ? 'expired' : count(days, 'day'),
+    backup === null ? UNKNOWN : backup === 'none' ? backup : ago(backup),
+    size ? `${inMebibytes(size.bytes)}${quotaShare(size)}` : UNKNOWN,
     row.reportedAt === null ? 'never' : ago(row.reportedAt),
   ]
 }
@@ -235,7 +235,7 @@ const overviewCells = (row: ClusterRow, now: string): readonly string[] => {
 /** Runs that are more recent than this, like those of `--all`, need no column for their age. */
 const RECENT_MS = 600_000
 
-/** Returns the cells for a terminal by their headings, shorter than on the page. Unknown ones are null. */
+/** Returns the short cells for a terminal, keyed by column heading. Unknown values are null. */
 const compactCells = (row: ClusterRow, now: string): Readonly<Record<string, string | null>> => {
   const { health, certificateDaysLeft: days, backup, size, reportedAt } = row
   const age = (time: string): number => Math.max(0, Date.parse(now) - Date.parse(time))
@@ -254,7 +254,7 @@ const compactCells = (row: ClusterRow, now: string): Readonly<Record<string, str
   }
 }
 
-/** Renders the table for a log, and below it why clusters are yellow. The failure says why they are red. */
+/** Renders the table for the log, and why clusters are yellow. `overviewFailure` explains the red ones. */
 export const overviewLines = ({ clusters, at }: Overview): readonly string[] => {
   const rows = clusters.map((row) => compactCells(row, at))
   const heading = Object.keys(rows[0] ?? {}).filter((title) =>
@@ -265,7 +265,7 @@ export const overviewLines = ({ clusters, at }: Overview): readonly string[] => 
       heading,
       rows.map((row) => heading.map((title) => row[title] ?? '?')),
     ),
-    ...sharedSentences(clusters, 'concerns').map((sentence) => `note: ${visibleLine(sentence)}`),
+    ...groupedMessages(clusters, 'concerns').map((sentence) => `note: ${visibleLine(sentence)}`),
   ]
 }
 
@@ -274,7 +274,7 @@ const LIGHTS: Readonly<Record<State, string>> = { red: '🔴', yellow: '🟡', g
 /** GitHub rejects a step summary above 1 MiB. */
 export const MAX_PAGE_BYTES = 900 * 1024
 
-/** Renders the overview as markdown. If the page would be too large, the best clusters are left out. */
+/** Renders the overview as Markdown. If the page would be too large, the healthiest clusters are omitted. */
 export const overviewPage = (overview: Overview): string => {
   const { clusters, at } = overview
   const problems = problemItems(overview)
@@ -286,9 +286,9 @@ export const overviewPage = (overview: Overview): string => {
       block(`## ${problems.length > 0 ? '❌' : '✅'} etcd: ${escapeMarkdown(overviewHeadline(overview))}`),
       table(['State', ...HEAD], rows),
       ...section('Problems', problems),
-      ...section('Needs attention', sharedSentences(clusters, 'concerns')),
-      { title: 'Warnings of the runs', pieces: section('Warnings', sharedSentences(clusters, 'warnings')) },
-      block(`<sub>As of ${at}. A value is "${UNTOLD}" if no report contains it.</sub>`),
+      ...section('Needs attention', groupedMessages(clusters, 'concerns')),
+      { title: 'Warnings of the runs', pieces: section('Warnings', groupedMessages(clusters, 'warnings')) },
+      block(`<sub>As of ${at}. A value is "${UNKNOWN}" if no report contains it.</sub>`),
     ],
     MAX_PAGE_BYTES,
   )

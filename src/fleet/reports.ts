@@ -1,4 +1,4 @@
-/** Reads the JSON reports of other runs. They are foreign text: no field is trusted to have its type. */
+/** Reads the JSON reports of other runs. They are untrusted, so the type of every field is checked. */
 import { opendirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { isOperationName, operationAndMode, OPERATIONS, type OperationName } from '../cluster/operations.js'
@@ -7,7 +7,7 @@ import { decodeUtf8OrUtf16 } from '../inputs/source.js'
 import { REPORT_SCHEMA } from '../report/json.js'
 import { visibleLine } from '../text.js'
 
-/** What one report tells about its cluster. Whatever it does not tell is undefined. Texts are one line. */
+/** What the overview needs from one report. Missing values are undefined, and every text is a single line. */
 export interface ReportSummary {
   readonly cluster: string
   readonly operation: OperationName
@@ -15,9 +15,10 @@ export interface ReportSummary {
   readonly at: number
   readonly runUrl: string | undefined
   readonly failure: string | undefined
-  /** True if its run changed the cluster. A snapshot is no such change. */
+  /** True if the run changed the cluster. Taking a snapshot is not a change. */
   readonly changed: boolean
   readonly warnings: readonly string[]
+  /** `well` is the number of healthy members, and `all` the total. `--json` prints these names. */
   readonly health: { readonly healthy: boolean; readonly well: number; readonly all: number } | undefined
   /** The releases that members serve, each once. */
   readonly versions: readonly string[] | undefined
@@ -25,21 +26,21 @@ export interface ReportSummary {
   /** The causes that `diagnose` has found. */
   readonly causes: readonly string[] | undefined
   readonly certificateDays: number | undefined
-  /** The time of the newest snapshot, like `at`; `none` if the run looked for one in vain. */
+  /** The time of the newest snapshot, like `at`; `none` if the run searched and found no snapshot. */
   readonly backupAt: number | 'none' | undefined
   /** The largest database and its quota, in bytes. The quota is 0 if unknown. */
   readonly size: { readonly bytes: number; readonly quota: number } | undefined
 }
 
 /** A file that should be a report and cannot be used. `why` is a clause. */
-export interface Unreadable {
+export interface UnreadableReport {
   readonly path: string
   readonly why: string
 }
 
 export interface Reports {
   readonly summaries: readonly ReportSummary[]
-  readonly unreadable: readonly Unreadable[]
+  readonly unreadable: readonly UnreadableReport[]
 }
 
 const MAX_REPORT_BYTES = 16 * 1024 * 1024
@@ -53,15 +54,15 @@ const MAX_SENTENCE = 2000
 const MAX_WARNINGS = 20
 
 /**
- * Reads every `*.json` below a folder, and follows no link to a folder. A missing folder holds no reports:
- * that is what a download of no artifacts leaves. Throws Failure if there are too many files.
+ * Reads every `*.json` below a directory, without following links to directories. A missing directory has no
+ * reports, because downloading zero artifacts creates none. Throws Failure if there are too many files.
  */
-export const readReports = (folder: string): Reports => {
+export const readReports = (directory: string): Reports => {
   const summaries: ReportSummary[] = []
-  const unreadable: Unreadable[] = []
+  const unreadable: UnreadableReport[] = []
   const refuse = (path: string, why: string): void =>
-    void unreadable.push({ path: visibleLine(relative(folder, path) || folder), why })
-  for (const path of jsonFilesBelow(folder, refuse)) {
+    void unreadable.push({ path: visibleLine(relative(directory, path) || directory), why })
+  for (const path of jsonFilesBelow(directory, refuse)) {
     const report = readOneReport(path)
     if (typeof report === 'string') refuse(path, report)
     else summaries.push(report)
@@ -73,18 +74,18 @@ const whyUnread = (error: unknown): string =>
   `it cannot be read: ${(error as NodeJS.ErrnoException).code ?? String(error)}`
 
 const jsonFilesBelow = (top: string, refuse: (path: string, why: string) => void): readonly string[] => {
-  const [folders, files] = [[top], [] as string[]]
+  const [directories, files] = [[top], [] as string[]]
   let entries = 0
-  for (const folder of folders) {
+  for (const directory of directories) {
     try {
-      const listing = opendirSync(folder)
+      const listing = opendirSync(directory)
       for (let entry = listing.readSync(); entry && ++entries <= MAX_ENTRIES; entry = listing.readSync()) {
-        if (entry.isDirectory()) folders.push(join(folder, entry.name))
-        else if (entry.name.toLowerCase().endsWith('.json')) files.push(join(folder, entry.name))
+        if (entry.isDirectory()) directories.push(join(directory, entry.name))
+        else if (entry.name.toLowerCase().endsWith('.json')) files.push(join(directory, entry.name))
       }
       listing.closeSync()
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') refuse(folder, whyUnread(error))
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') refuse(directory, whyUnread(error))
     }
     if (entries > MAX_ENTRIES) {
       const why = `it contains more than ${MAX_ENTRIES} files and directories`
@@ -97,9 +98,9 @@ const jsonFilesBelow = (top: string, refuse: (path: string, why: string) => void
 
 const readOneReport = (path: string): ReportSummary | string => {
   try {
-    const facts = statSync(path)
-    if (!facts.isFile()) return 'it is not a regular file'
-    if (facts.size > MAX_REPORT_BYTES) return 'it is larger than 16 MiB, the limit for a report'
+    const stats = statSync(path)
+    if (!stats.isFile()) return 'it is not a regular file'
+    if (stats.size > MAX_REPORT_BYTES) return 'it is larger than 16 MiB, the limit for a report'
     return parseReportSummary(decodeUtf8OrUtf16(readFileSync(path)))
   } catch (error) {
     return whyUnread(error)
@@ -118,7 +119,7 @@ const asWhole = (value: unknown): number | undefined =>
   Number.isSafeInteger(value) ? (value as number) : undefined
 const asTime = (value: unknown): number | undefined => asWhole(Date.parse(asLine(value, 40)))
 
-/** Returns what the text of a report tells, or as a clause why it cannot be used. */
+/** Parses a report. Returns a string with the reason if the report cannot be used. */
 export const parseReportSummary = (text: string): ReportSummary | string => {
   let report: Fields | undefined
   try {
@@ -139,7 +140,7 @@ export const parseReportSummary = (text: string): ReportSummary | string => {
   const diagnosis = asRecord(report['diagnosis'])
   const changed =
     report['changed'] === true && OPERATIONS[operationAndMode(operation).operation].reportsChange
-  // What members said before a change is no longer true after it.
+  // After a change, the member states from before it are out of date.
   const members = asRows(verdict?.['endpoints'] ?? (changed ? report['lastSeen'] : report['before']))
   const versions = [...new Set(members.map(({ version }) => asLine(version, 20)))].filter(Boolean)
   const warnings = Array.isArray(report['warnings']) ? report['warnings'].slice(0, MAX_WARNINGS) : []
@@ -148,7 +149,7 @@ export const parseReportSummary = (text: string): ReportSummary | string => {
     operation,
     at,
     runUrl: asLine(report['runUrl']) || undefined,
-    // A failure's list goes on in its line.
+    // Join the failure's list items into one line.
     failure:
       typeof failure === 'string'
         ? asLine(failure.replace(':\n- ', ': ').replaceAll('\n- ', '; '))
@@ -186,7 +187,7 @@ const largestDatabase = (members: readonly Fields[]): ReportSummary['size'] =>
     .filter(({ bytes }) => bytes > 0)
     .sort((a, b) => b.bytes - a.bytes)[0]
 
-/** Returns when the run took a snapshot, or else the time of the newest whole one of its cluster. */
+/** Returns the time of the run's own snapshot, or else of the cluster's newest complete snapshot. */
 const newestBackupIn = (report: Fields, at: number): ReportSummary['backupAt'] => {
   if (asRecord(report['snapshot'])) return at
   const search = asRecord(asRecord(report['status'])?.['snapshots'])

@@ -5,17 +5,17 @@ import { block, escapeMarkdown, layOut, list } from '../report/markdown.js'
 import { renderOutputs } from '../report/outputs.js'
 import { visible } from '../text.js'
 import { type AllJob, runForAll } from './all.js'
-import { type FleetEnd, type FleetJob, InvalidFleetInput, listClusters, showOverview } from './job.js'
+import { type FleetResult, type FleetJob, InvalidFleetInput, listClusters, showOverview } from './job.js'
 import { MAX_PAGE_BYTES } from './overview.js'
 
 /**
- * Runs `clusters`, `overview`, or else the operation for all clusters. Publishes the end as outputs, page,
- * JSON and last line, and fails the job if it is a failure.
+ * Runs `clusters`, `overview`, or an operation with `--all`. Publishes the result as outputs, summary page,
+ * JSON and the last log line, and fails the job on a failure.
  */
-export const runFleet = async (job: AllJob): Promise<FleetEnd> => {
+export const runFleet = async (job: AllJob): Promise<FleetResult> => {
   const { ci, source, commandLine, startedAt } = job
-  const end = await doFleetWork(job).catch((error: unknown) => endOfFailure(job, error))
-  const { failure } = end
+  const result = await dispatch(job).catch((error: unknown) => failureResult(job, error))
+  const { failure } = result
   const blank = { changed: false, healthy: false, commitLatencies: [], timings: [], warnings: [] }
   const outputs = {
     // Every run sets every output.
@@ -23,28 +23,28 @@ export const runFleet = async (job: AllJob): Promise<FleetEnd> => {
     clusters: '[]',
     waves: '[]',
     failure: failure ?? '',
-    ...end.outputs,
+    ...result.outputs,
   }
   try {
     for (const [name, value] of Object.entries(outputs)) ci.output(name, value)
-    if (wantsSummary(source.read)) await ci.summary(end.page)
+    if (wantsSummary(source.read)) await ci.summary(result.page)
   } catch (error) {
     ci.warning(`the results could not be written: ${errorSentence(error)}`)
   }
-  if (failure === undefined) ci.info(end.sentence)
-  else ci.fail(layOutError(end.error, job.redact))
-  const document = { operation: source.read('operation'), failure: failure ?? null, ...end.document }
+  if (failure === undefined) ci.info(result.sentence)
+  else ci.fail(layOutError(result.error, job.redact))
+  const document = { operation: source.read('operation'), failure: failure ?? null, ...result.document }
   if (commandLine.json) process.stdout.write(visible(`${JSON.stringify(document, undefined, 2)}\n`))
-  return end
+  return result
 }
 
-const doFleetWork = async (job: AllJob): Promise<FleetEnd> => {
-  const word = job.source.read('operation')
-  if (word === 'clusters') return listClusters(job)
-  return word === 'overview' ? showOverview(job) : runForAll(job)
+const dispatch = async (job: AllJob): Promise<FleetResult> => {
+  const operation = job.source.read('operation')
+  if (operation === 'clusters') return listClusters(job)
+  return operation === 'overview' ? showOverview(job) : runForAll(job)
 }
 
-const endOfFailure = ({ ci, redact }: FleetJob, error: unknown): FleetEnd => {
+const failureResult = ({ ci, redact }: FleetJob, error: unknown): FleetResult => {
   if (error instanceof Error && !(error instanceof Failure)) ci.info(error.stack ?? '')
   const failure = redact(errorSentence(error))
   const [head = '', ...items] = failure.split('\n- ')

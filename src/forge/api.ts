@@ -1,13 +1,13 @@
 /**
  * The REST API of GitHub, Gitea and Forgejo. It uses GitHub's HTTP client for actions, which supports the
- * proxies of self-hosted runners. Octokit would need undici for that, and sends the token to any next page.
+ * proxies of self-hosted runners. Octokit would need undici for that, and sends the token to any `next` link.
  */
 import type { IncomingHttpHeaders } from 'node:http'
 import { text as readText } from 'node:stream/consumers'
 import { HttpClient } from '@actions/http-client'
 import { errorSentence, Failure } from '../failure.js'
 import { withProxyVariables } from '../runner/proxy.js'
-import { jsonFields, visibleLine, withoutTail } from '../text.js'
+import { jsonFields, visibleLine, trimEndMatching } from '../text.js'
 import { pause, rejectIfLate, untilAborted } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 
@@ -17,7 +17,7 @@ const PAGE_SIZE = 100
 const MAX_PAGES = 100
 const ATTEMPTS = 3
 const FIRST_BACKOFF_MS = 1000
-/** GitHub asks for this wait after a rate limit without a time. A longer wait is not attempted. */
+/** GitHub's wait after a rate limit that specifies no time. A request that needs a longer wait fails. */
 const MAX_WAIT_MS = 60_000
 
 /** A request that failed. */
@@ -60,7 +60,7 @@ interface Reply {
 }
 
 export const openApi = (settings: ApiSettings): Api => {
-  const base = new URL(`${withoutTail(settings.url, /\//)}/`)
+  const base = new URL(`${trimEndMatching(settings.url, /\//)}/`)
   const isGitea = base.pathname.endsWith('/api/v1/')
   const call = async (method: string, path: string, body?: object) => {
     const url = new URL(path, base)
@@ -151,8 +151,8 @@ const rateLimitWaitMs = ({ status, headers, text }: Reply): number | undefined =
 }
 
 /**
- * Repeats `work` after a temporary error. It repeats the reads too, because a POST that got no response may
- * have succeeded, and repeating only that would create a second comment or issue.
+ * Retries all of `work` after a temporary error, including its reads. A POST without a response may have
+ * succeeded, so retrying only the POST could create a second comment or issue.
  */
 export const withRetries = async <T>(
   work: () => Promise<T>,

@@ -6,7 +6,7 @@ import { protectionWarning, readBranch } from './branch.js'
 import { findPlanComment, parsePlanMarker } from './plan-comment.js'
 import type { PullRequest } from './pushes.js'
 import {
-  type Access,
+  type ApiAccess,
   encodePath,
   openRepository,
   type Post,
@@ -21,7 +21,7 @@ export interface Approval {
   readonly digest: string
   readonly reviewer: string
   readonly pull: number
-  /** Set if the branch's protection does not back up the approval. */
+  /** Set if the branch's protection does not enforce the approval. */
   readonly warning: string | undefined
 }
 
@@ -45,7 +45,10 @@ class NotApproved extends Failure {
   }
 }
 
-const resultOrRefusal = async <T>(check: () => Promise<T>, { ci, signal }: Access): Promise<T | Refusal> => {
+const resultOrRefusal = async <T>(
+  check: () => Promise<T>,
+  { ci, signal }: ApiAccess,
+): Promise<T | Refusal> => {
   try {
     return await withRetries(check, { log: (line) => ci.info(line), signal })
   } catch (error) {
@@ -56,8 +59,8 @@ const resultOrRefusal = async <T>(check: () => Promise<T>, { ci, signal }: Acces
   }
 }
 
-/** Returns an approval only if every condition is verified. `unmet.next` is a way to avoid a new review. */
-export const findApproval = (request: ApprovalRequest, access: Access): Promise<Approval | Refusal> =>
+/** Returns an approval only if every condition is verified. `unmet.next` is how to avoid a new review. */
+export const findApproval = (request: ApprovalRequest, access: ApiAccess): Promise<Approval | Refusal> =>
   resultOrRefusal(() => verify(request, access), access)
 
 /**
@@ -66,7 +69,7 @@ export const findApproval = (request: ApprovalRequest, access: Access): Promise<
  */
 export const checkBeforeMerge = (
   { subject, digest }: { readonly subject: string; readonly digest: string },
-  access: Access,
+  access: ApiAccess,
 ): Promise<Refusal | undefined> =>
   resultOrRefusal(async () => {
     const { number } = (await pullRequestOfEvent(access.env)) ?? {}
@@ -89,7 +92,7 @@ export const checkBeforeMerge = (
     })
   }, access)
 
-const verify = async (request: ApprovalRequest, access: Access): Promise<Approval> => {
+const verify = async (request: ApprovalRequest, access: ApiAccess): Promise<Approval> => {
   const repository = await openRepository(access)
   const { commit, pull, comment } = await findPlannedMerge(repository, request, access)
   const digest = parsePlanMarker(comment.body ?? '')?.digest
@@ -107,13 +110,13 @@ const verify = async (request: ApprovalRequest, access: Access): Promise<Approva
   return { digest, reviewer: result.reviewer, pull: pull.number, warning }
 }
 
-const short = (commit: string): string => commit.slice(0, 7)
+const shortSha = (commit: string): string => commit.slice(0, 7)
 
 /** Finds the push's newest merge with a plan comment. A merge queue pushes several pull requests at once. */
 const findPlannedMerge = async (
   repository: Repository,
   { subject, indexWaitsMs = INDEX_WAITS_MS }: ApprovalRequest,
-  access: Access,
+  access: ApiAccess,
 ): Promise<{ commit: string; pull: PullRequest; comment: Post }> => {
   const { env } = access
   const isPush = env['GITHUB_EVENT_NAME'] === 'push'
@@ -125,7 +128,7 @@ const findPlannedMerge = async (
     if (pull === undefined) {
       const branch = requireVariable(env, 'GITHUB_REF').replace(/^refs\/heads\//, '')
       throw new NotApproved(
-        reason ?? `commit ${short(commit)} is not from a pull request that was merged into ${branch}`,
+        reason ?? `commit ${shortSha(commit)} is not from a pull request that was merged into ${branch}`,
         event && { next: 're-run this job if GitHub was slow to record a merge' },
       )
     }
@@ -140,7 +143,7 @@ const findMergedPull = async (
   { api, path }: Repository,
   commit: string,
   waitsMs: readonly number[],
-  { env, ci, signal }: Access,
+  { env, ci, signal }: ApiAccess,
 ): Promise<PullRequest | undefined> => {
   const ref = requireVariable(env, 'GITHUB_REF')
   for (let attempt = 0; ; attempt++) {
@@ -151,14 +154,14 @@ const findMergedPull = async (
     // Other branches may have weaker protection.
     const pull = pulls.find((each) => each?.merged_at && `refs/heads/${each.base.ref}` === ref)
     if (pull !== undefined || attempt === waitsMs.length) return pull
-    if (attempt === 0) ci.info(`Waiting for GitHub to list the pull request of commit ${short(commit)}.`)
+    if (attempt === 0) ci.info(`Waiting for GitHub to list the pull request of commit ${shortSha(commit)}.`)
     await pause(waitsMs[attempt]!, signal)
   }
 }
 
 /**
- * A digest is valid again after a revert, so the approved commit's files must still be those of the deployed
- * commit and of the branch's tip. If they cannot be compared, only the first attempt of a run is trusted.
+ * A git revert makes an old digest valid again, so the approved commit's files must still equal those of the
+ * deployed commit and the branch's tip. If they cannot be compared, only a run's first attempt is trusted.
  */
 const refuseIfOutdated = async (
   { api, path }: Repository,
@@ -178,12 +181,12 @@ const refuseIfOutdated = async (
     const changed = files.filter((_, index) => blobs[index] !== approved[index])
     if (ref !== undefined && changed.length > 0)
       throw new NotApproved(
-        `the approval is for commit ${short(commit)}, and a later commit has changed ${changed.join(', ')}`,
-        { next: `do nothing if the deploy of commit ${short(ref)} succeeds` },
+        `the approval is for commit ${shortSha(commit)}, and a later commit has changed ${changed.join(', ')}`,
+        { next: `do nothing if the deploy of commit ${shortSha(ref)} succeeds` },
       )
   }
   if (Number(env['GITHUB_RUN_ATTEMPT']) > 1 && (tip === undefined || approved[0] === undefined))
     throw new NotApproved(
-      `this is a re-run of commit ${short(commit)}, and the server does not show whether a later commit has changed the cluster's settings`,
+      `this is a re-run of commit ${shortSha(commit)}, and the server does not show whether a later commit has changed the cluster's settings`,
     )
 }

@@ -1,9 +1,9 @@
-// The post step bundles this file.
+// Posts the plan comment, or opens and closes the alert issue. The post step bundles this file too.
 import { githubRunUrl } from '../ci/run-url.js'
 import { explainApiError, unlessDenied, withRetries } from './api.js'
 import { findPlanComment, parsePlanMarker, planMarker } from './plan-comment.js'
 import {
-  type Access,
+  type ApiAccess,
   markerOf,
   openRepository,
   ownPosts,
@@ -13,22 +13,22 @@ import {
 } from './repository.js'
 import { isCommentApproved } from './reviews.js'
 
-/** What `notify` is to report. It holds no secret, so the main step can leave it to the post step. */
+/** What `notify` sends. It contains no secrets, so the main step can save it for the post step. */
 export type Notification = CommentNotification | IssueNotification
 
-interface About {
+interface NotificationBase {
   readonly cluster: string
   /** The subject for the marker, such as "production plan", then others that earlier runs may have used. */
   readonly subjects: readonly [string, ...string[]]
 }
 
-interface CommentNotification extends About {
+interface CommentNotification extends NotificationBase {
   readonly kind: 'comment'
   readonly digest: string
   readonly markdown: string
 }
 
-interface IssueNotification extends About {
+interface IssueNotification extends NotificationBase {
   readonly kind: 'issue'
   /** Absent if the run passed. The fingerprint stays the same while the problem does. */
   readonly problem?: { readonly fingerprint: string; readonly markdown: string }
@@ -40,7 +40,7 @@ const KINDS = {
 } as const
 
 /** Sends a notification, and reports a failure as a warning. Returns false if a cancel interrupted it. */
-export const notify = async (notification: Notification, access: Access): Promise<boolean> => {
+export const notify = async (notification: Notification, access: ApiAccess): Promise<boolean> => {
   const { ci, signal } = access
   const send = (): Promise<void> =>
     notification.kind === 'comment' ? updateComment(notification, access) : updateIssue(notification, access)
@@ -57,7 +57,7 @@ export const notify = async (notification: Notification, access: Access): Promis
   return true
 }
 
-/** The token permits asking Gitea for its version, which decides the address of a run. */
+/** The URL of a run depends on Gitea's version, which this requests from the API. */
 const runUrl = async ({ api }: Repository, env: NodeJS.ProcessEnv): Promise<string> => {
   const server = api.isGitea
     ? await unlessDenied(api.request<{ version: string }>('GET', 'version'))
@@ -65,7 +65,7 @@ const runUrl = async ({ api }: Repository, env: NodeJS.ProcessEnv): Promise<stri
   return githubRunUrl(env, server?.version)
 }
 
-const updateComment = async (notification: CommentNotification, access: Access): Promise<void> => {
+const updateComment = async (notification: CommentNotification, access: ApiAccess): Promise<void> => {
   const { cluster, subjects, digest, markdown } = notification
   const { ci, env } = access
   const pull = await pullRequestOfEvent(env)
@@ -104,8 +104,8 @@ const findOpenIssues = async (
   return ownPosts(repository, open, subjects).filter((issue) => !issue.pull_request)
 }
 
-/** Each comment precedes its edit, so the next run repeats a notification that stopped halfway. */
-const updateIssue = async ({ subjects, problem }: IssueNotification, access: Access): Promise<void> => {
+/** Comments before editing, so that the next run repeats a notification that was interrupted. */
+const updateIssue = async ({ subjects, problem }: IssueNotification, access: ApiAccess): Promise<void> => {
   const { ci, env } = access
   const repository = await openRepository(access)
   const { api, path } = repository

@@ -1,6 +1,6 @@
 /**
- * Servers only keep the author of a pull request from approving it. By default, a reviewer can push to
- * someone else's pull request, such as Renovate's, and then approve their own change.
+ * Finds who pushed a commit. Servers only prevent a pull request's author from approving it. By default, a
+ * reviewer can push to someone else's pull request, such as Renovate's, and then approve their own change.
  */
 import { jsonFields } from '../text.js'
 import { unlessDenied } from './api.js'

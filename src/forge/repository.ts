@@ -20,7 +20,7 @@ export interface Post {
 }
 
 /** What the action needs from the runner to use the API. */
-export interface Access {
+export interface ApiAccess {
   readonly env: NodeJS.ProcessEnv
   readonly token: string
   readonly signal?: AbortSignal | undefined
@@ -54,7 +54,7 @@ export const pullRequestOfEvent = async (env: NodeJS.ProcessEnv) => {
 /** Encodes the name of a branch or a file for an API path. */
 export const encodePath = (name: string): string => name.split('/').map(encodeURIComponent).join('/')
 
-export const openRepository = async ({ env, token, signal }: Access): Promise<Repository> => {
+export const openRepository = async ({ env, token, signal }: ApiAccess): Promise<Repository> => {
   const url = requireVariable(env, 'GITHUB_API_URL')
   const path = `repos/${requireVariable(env, 'GITHUB_REPOSITORY')}`
   const api = openApi({ url, token, signal })
@@ -73,10 +73,10 @@ const ownLogin = async (api: Api, url: string, env: NodeJS.ProcessEnv): Promise<
   return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`
 }
 
-/** The start of a comment or issue about `subject`, such as "production plan". 1.1.0 wrote the same. */
+/** The start of a comment or issue about `subject`, such as "production plan". Compatible with 1.1.0. */
 export const markerOf = (subject: string): string => `<!-- etcd ${subject}:`
 
-/** Anyone can quote a marker, so it counts only at the very start of what the token's own account wrote. */
+/** Anyone can quote a marker, so it must be at the very start of a post by the token's own account. */
 export const ownPosts = <T extends Post>(
   { login }: Repository,
   posts: readonly T[],

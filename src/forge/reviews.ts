@@ -76,13 +76,13 @@ export const findApprover = async (
     // GitHub may have moved the review to a commit of someone who only updated the branch.
     const commits = new Set([review.commit_id ?? pull.head.sha, planned ?? pull.head.sha])
     const pushers = await Promise.all([...commits].map((commit) => pusherOf(repository, pull, commit)))
-    const isCounted = isApproval(review) && (await canWrite(repository, login, review))
+    const isValidForServer = isApproval(review) && (await canWrite(repository, login, review))
     const objection =
       objectionTo(review, { pull, comment, pushers }, repository.login) ??
-      (isCounted ? undefined : 'has no write access')
+      (isValidForServer ? undefined : 'has no write access')
     if (objection === undefined) return { reviewer: login, isPusherKnown: !pushers.includes(undefined) }
     objections.push(`${login} ${objection}`)
-    allowsMerge ||= isCounted
+    allowsMerge ||= isValidForServer
   }
   return { objections, allowsMerge }
 }
@@ -96,7 +96,7 @@ interface Reviewed {
 const objectionTo = (
   review: Review,
   { pull, comment, pushers }: Reviewed,
-  own: string,
+  tokenLogin: string,
 ): string | undefined => {
   const { user, state } = review
   if (state === 'DISMISSED' || review.dismissed) return 'submitted a review that was dismissed'
@@ -104,7 +104,7 @@ const objectionTo = (
   if (user?.login === pull.user?.login) return 'is the author of the pull request'
   if (!coversCommit(review, pull.head.sha)) return 'approved an earlier commit'
   if (pushers.includes(user?.login)) return 'pushed the commit that they approved'
-  if (user?.login === own) return 'is the account that posts the plan'
+  if (user?.login === tokenLogin) return 'is the account that posts the plan'
   if (user?.type === 'Bot') return 'is a bot'
   return followsComment(review, comment) ? undefined : 'approved before the plan comment was last changed'
 }

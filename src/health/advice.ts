@@ -7,7 +7,7 @@ import {
 } from '../cluster/status/answers.js'
 import { DIVERGED_STEP } from '../cluster/status/divergence.js'
 import { OUTDATED_LIST_STEP } from '../cluster/status/raft-members.js'
-import { type NextStep, runOf, joinSteps } from '../failure.js'
+import { type NextStep, advisedRun, joinSteps } from '../failure.js'
 import type { HealthStep } from './finding.js'
 import type { HealthKind } from './kind.js'
 import { type HealthProblem, type HealthVerdict, type EndpointHealth, problemTexts } from './verdict.js'
@@ -73,7 +73,7 @@ export const SLOW_LOGIN = 'did not finish the login in time'
 export const SLOW_LOGIN_ADVICE =
   'a login needs CPU time for the password hash, and a write by a quorum: check the load on that host and --bcrypt-cost, and run the diagnose operation; a client certificate instead of etcd-password needs no login'
 
-export const SLOW_LOGIN_STEP: NextStep = { next: SLOW_LOGIN_ADVICE, nextRun: runOf('diagnose') }
+export const SLOW_LOGIN_STEP: NextStep = { next: SLOW_LOGIN_ADVICE, nextRun: advisedRun('diagnose') }
 
 /** Returns the advice for a member that runs, but sees no leader. */
 export const adviceOnNoLeader = (othersHaveLeader: boolean): string =>
@@ -116,7 +116,7 @@ export const adviceOnTls = ({ askedFrom, endpoints }: Surroundings): string => {
 /** Advises `diagnose` for a slow disk or network. `around` puts that clause into a longer sentence. */
 export const diagnoseSlowness = (around = (clause: string): string => clause): HealthStep => ({
   next: around('the diagnose operation shows whether a disk or the network is too slow'),
-  nextRun: runOf('diagnose'),
+  nextRun: advisedRun('diagnose'),
   nextInDiagnosis: around('check the figures of the disks and the network in this diagnosis'),
 })
 

@@ -1,11 +1,11 @@
 /** When the certificates that the members use expire, and what renews them. */
 import type { MemberPems } from '../cluster/paths.js'
 import type { TargetCertificates } from '../cluster/target.js'
-import { runOf } from '../failure.js'
+import { advisedRun } from '../failure.js'
 import { certificatesIn, latestReissue } from '../pki/certificate.js'
 import { byExpiry, type ChainExpiry, chainExpiry, daysUntil } from '../pki/expiry.js'
 import { DAY_MS } from '../pki/issue.js'
-import { bundleHolds, issuerIn } from '../pki/trust.js'
+import { bundleContains, issuerIn } from '../pki/trust.js'
 import { count } from '../text.js'
 import { formatTimestamp } from '../time/format.js'
 import type { HealthFinding } from './finding.js'
@@ -67,7 +67,9 @@ export const expiryProblem = (
   if (ca === undefined || caChange) return { cause: what, next: 'deploy with ca-cert and ca-key renews it' }
   const hasSuccessor =
     latestReissue(ca, certificatesIn(caPem), now) !== ca ||
-    (issuerPem !== '' && issuerIn(first.certificate, issuerPem) === undefined && !bundleHolds(caPem, ca.pem))
+    (issuerPem !== '' &&
+      issuerIn(first.certificate, issuerPem) === undefined &&
+      !bundleContains(caPem, ca.pem))
   if (days < 0)
     return {
       cause: what,
@@ -77,7 +79,7 @@ export const expiryProblem = (
     ? {
         cause: `${what}, and they do not use the CA certificate in ca-cert yet`,
         next: 'run deploy, which installs it or lists the manual steps (docs/ca-rotation.md)',
-        nextRun: runOf('deploy'),
+        nextRun: advisedRun('deploy'),
       }
     : {
         cause: `${what}, and their certificates with it`,
@@ -93,6 +95,6 @@ export const hasUnloadedCa = (member: MemberPems, etcdStartedAt: Date): boolean 
   portsOf(member).some(({ certificate, ca: caPem }) => {
     const ca = chainExpiry(certificate, caPem)?.ca
     return (
-      ca && bundleHolds(caPem, ca.pem) && ca.notBefore.getTime() > etcdStartedAt.getTime() + CLOCK_SKEW_MS
+      ca && bundleContains(caPem, ca.pem) && ca.notBefore.getTime() > etcdStartedAt.getTime() + CLOCK_SKEW_MS
     )
   })

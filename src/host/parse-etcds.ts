@@ -7,7 +7,7 @@ import {
   type UnexplainedData,
 } from '../cluster/facts/etcds.js'
 import { SCRATCH_DIR_PREFIX, UNIT_HEADING } from '../cluster/paths.js'
-import { splitOnce, withoutEnds } from '../text.js'
+import { splitOnce, trimMatching } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 
 /** The unit or container that a process belongs to. */
@@ -246,4 +246,4 @@ export const parseEtcdVariables = (text: string): Readonly<Record<string, string
   )
 
 /** The quotes do not have to be paired. */
-const trimQuotes = (word: string): string => withoutEnds(word, /["']/)
+const trimQuotes = (word: string): string => trimMatching(word, /["']/)

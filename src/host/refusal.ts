@@ -1,6 +1,13 @@
 import { shell } from '../advised-command.js'
 import { stepOnAuthenticationError } from '../cluster/status/answers.js'
-import { Failure, type FailureFacts, type NextStep, retryAfter, runOf, replaceFacts } from '../failure.js'
+import {
+  Failure,
+  type FailureFacts,
+  type NextStep,
+  retryAfter,
+  advisedRun,
+  replaceFacts,
+} from '../failure.js'
 import type { CommandResult, HostSession, Command } from '../ssh/port.js'
 
 export const describeHost = (session: HostSession): string => `${session.member} (${session.target})`
@@ -14,7 +21,7 @@ const EXPOSED = 29
 const NOTHING_DONE = 'nothing was changed by this step'
 const EXPOSED_STEP: NextStep = {
   next: 'find out who changed the owner or mode of that directory; the plan operation shows how to fix it',
-  nextRun: runOf('plan'),
+  nextRun: advisedRun('plan'),
 }
 
 const DISK_REASONS: readonly (readonly [RegExp, string, NextStep])[] = [

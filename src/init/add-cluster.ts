@@ -1,25 +1,25 @@
-/** Adds a cluster to the text of etcd-clusters.yml. Text is only inserted, so all that is there stays. */
+/** Adds a cluster to the text of etcd-clusters.yml. Only inserts text, so comments and formatting stay. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Pair, ParsedNode, YAMLMap } from 'yaml'
 import { yaml } from '../etcd/settings/yaml.js'
 import { Failure } from '../failure.js'
-import { type DescribedCluster, parseClustersFile } from '../inputs/clusters-file.js'
+import { type ClusterEntry, parseClustersFile } from '../inputs/clusters-file.js'
 import { inputFailure } from '../inputs/table.js'
-import type { InputTexts } from './decisions.js'
+import type { InputTexts } from './types.js'
 
 /** The inputs that are written as lists. Others with several lines, such as digests, are blocks of text. */
 const LISTS: readonly string[] = ['hosts', 'etcd-args', 'certificate-sans']
 
 /**
- * Returns the text with one more cluster at the end of `clusters`, and that cluster as a run reads it. Throws
- * Failure if the file has problems, or if it would not read back as the same clusters and this one.
+ * Appends a cluster to `clusters`. Returns the new text, and the cluster as parsed from that text. Throws
+ * Failure if the file has problems, or if the insertion would change the meaning of any cluster.
  */
 export const addCluster = (
   file: { readonly path: string; readonly text: string },
   name: string,
   values: InputTexts,
   wave?: number,
-): { readonly text: string; readonly cluster: DescribedCluster } => {
+): { readonly text: string; readonly cluster: ClusterEntry } => {
   const entry = Object.fromEntries(
     Object.entries(values).map(([key, text]) => {
       const lines = text.split('\n')
@@ -29,13 +29,13 @@ export const addCluster = (
   const before = parseClustersFile(file.path, file.text)
   const text = withEntry(file.text, name, { wave, ...entry })
   const after = parseClustersFile(file.path, text)
-  // A file without clusters has a problem that the new one fixes.
+  // Problems that disappear are ignored: a file without clusters is invalid until the first one is added.
   if (after.problems.length > 0 && before.problems.length > 0) throw inputFailure(before.problems)
   const cluster = after.clusters.at(-1)
   const isSame =
     after.problems.length === 0 &&
-    isDeepStrictEqual(after.clusters.slice(0, -1).map(meaningOf), before.clusters.map(meaningOf)) &&
-    Object.entries(values).every(([key, value]) => cluster && meaningOf(cluster).texts[key] === value)
+    isDeepStrictEqual(after.clusters.slice(0, -1).map(comparable), before.clusters.map(comparable)) &&
+    Object.entries(values).every(([key, value]) => cluster && comparable(cluster).texts[key] === value)
   if (cluster?.name === name && isSame) return { text, cluster }
   throw new Failure({
     what: `cannot add ${name} to ${file.path}`,
@@ -44,7 +44,7 @@ export const addCluster = (
   })
 }
 
-const meaningOf = ({ name, wave, values }: DescribedCluster) => ({
+const comparable = ({ name, wave, values }: ClusterEntry) => ({
   name,
   wave,
   texts: Object.fromEntries<string>([...values].map(([key, { text }]) => [key, text])),
@@ -52,15 +52,15 @@ const meaningOf = ({ name, wave, values }: DescribedCluster) => ({
 
 type ParsedMap = YAMLMap.Parsed<ParsedNode, ParsedNode | null>
 
-/** Inserts an entry in the style that the file has: block or flow, its indentation and its line ends. */
+/** Inserts an entry in the file's own style: block or flow, indentation and line endings. */
 const withEntry = (text: string, name: string, entry: object): string => {
   const { isMap, isScalar, parseDocument, stringify } = yaml()
   const top = parseDocument(text).contents
   const pairs: readonly Pair<ParsedNode, ParsedNode | null>[] = isMap(top) ? top.items : []
   const index = pairs.findIndex(({ key }) => isScalar(key) && key.value === 'clusters')
   const clusters = pairs[index]?.value
-  if (isMap(clusters) && clusters.flow) return intoFlow(text, clusters, { [name]: entry })
-  if (isMap(top) && top.flow) return intoFlow(text, top, { clusters: { [name]: entry } })
+  if (isMap(clusters) && clusters.flow) return insertIntoFlowMap(text, clusters, { [name]: entry })
+  if (isMap(top) && top.flow) return insertIntoFlowMap(text, top, { clusters: { [name]: entry } })
 
   const lineStart = (offset: number): number => text.slice(0, offset).lastIndexOf('\n') + 1
   const columnOf = ({ range: [start] }: ParsedNode): number =>
@@ -70,7 +70,8 @@ const withEntry = (text: string, name: string, entry: object): string => {
   const indent = first ? columnOf(first.key) - margin : 2
   const next = index < 0 ? undefined : pairs[index + 1]
   const limit = next ? lineStart(next.key.range[0]) : (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length)
-  const head = index < 0 ? text.slice(0, limit) : withoutLastRemarks(text.slice(0, limit), margin + indent)
+  const head =
+    index < 0 ? text.slice(0, limit) : withoutTrailingComments(text.slice(0, limit), margin + indent)
   const lineEnd = text.includes('\r\n') ? '\r\n' : '\n'
   const lines = stringify({ clusters: { [name]: entry } }, { indent, lineWidth: 0, singleQuote: true })
     .split('\n')
@@ -81,20 +82,20 @@ const withEntry = (text: string, name: string, entry: object): string => {
 }
 
 /**
- * Cuts off the blank lines at the end of a text, and the comments there that are indented no further than
- * `column`. Those that are indented further belong to the last cluster.
+ * Removes trailing blank lines, and trailing comments that are indented no further than `column`. Comments
+ * that are indented further belong to the last cluster.
  */
-const withoutLastRemarks = (text: string, column: number): string => {
+const withoutTrailingComments = (text: string, column: number): string => {
   const lines = text.split(/(?<=\n)/)
   const last = lines.findLastIndex((line) => {
-    const words = line.trimStart()
-    return words !== '' && !(words.startsWith('#') && line.length - words.length <= column)
+    const content = line.trimStart()
+    return content !== '' && !(content.startsWith('#') && line.length - content.length <= column)
   })
   return lines.slice(0, last + 1).join('')
 }
 
 /** `addition` must have exactly one pair. The inserted text is also valid JSON. */
-const intoFlow = (text: string, map: ParsedMap, addition: object): string => {
+const insertIntoFlowMap = (text: string, map: ParsedMap, addition: object): string => {
   const last = map.items.at(-1)
   const at = last ? (last.value ?? last.key).range[1] : map.range[0] + 1
   return `${text.slice(0, at)}${last ? ', ' : ''}${JSON.stringify(addition).slice(1, -1)}${text.slice(at)}`

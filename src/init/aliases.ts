@@ -19,7 +19,7 @@ export const withoutSshAlias = async (
   // With a proxy command, the lookup skips the jump hosts, which do not matter here.
   const texts: Readonly<Record<string, string>> = { hosts: alias, 'ssh-proxy-command': 'unused' }
   const route = await findRoute?.((input) => texts[input] ?? '')
-  if (route?.stops.at(-1)?.target.host !== ssh.host) return member
+  if (route?.hops.at(-1)?.target.host !== ssh.host) return member
   dialog.print(`${alias} is an SSH alias, so its member will advertise ${ssh.host}.`)
   return {
     ...member,

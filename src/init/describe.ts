@@ -1,6 +1,6 @@
 /**
- * Describes a cluster by the inputs that it does not keep by itself when they are left out. Nothing here
- * decides that the inputs are right. `init` asks the planner for that.
+ * Derives the inputs that describe an existing cluster, except those that a cluster keeps when they are
+ * omitted. `init` verifies the result afterwards, by planning with these inputs.
  */
 import { type Addressing, formatAddressOptions, isLoopbackAddress } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
@@ -19,7 +19,7 @@ import { readCertificate } from '../pki/certificate.js'
 import { DAY_MS } from '../pki/issue.js'
 import { managerOf, unitTextOf } from '../plan/state/current-member.js'
 import { formatTarget } from '../ssh/known-hosts.js'
-import type { InputTexts } from './decisions.js'
+import type { InputTexts } from './types.js'
 
 export interface Description {
   readonly inputs: InputTexts
@@ -29,7 +29,7 @@ export interface Description {
 
 /**
  * Returns the sorted names of the systemd services on these hosts, other than the one in the inputs, that run
- * an etcd or have its data.
+ * etcd or have etcd data.
  */
 export const otherEtcdServices = (hosts: readonly HostObserved[]): readonly string[] => {
   const units = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
@@ -45,7 +45,7 @@ export const otherEtcdServices = (hosts: readonly HostObserved[]): readonly stri
 
 /**
  * Returns the inputs that describe the existing members, and in `gaps` what no input can express. If members
- * differ, the most common value counts. `hosts` is in the order of `desired.members`. Certificates are only
+ * differ, the most common value is used. `hosts` is in the order of `desired.members`. Certificates are only
  * read from the `ca-dir` in `desired`. `login` is the default SSH user and port.
  */
 export const inputsForMembers = (
@@ -81,8 +81,8 @@ export const inputsForMembers = (
 }
 
 /**
- * Returns a member's line for the input `hosts`, with the addresses and name of its etcd, if it has one. A
- * name that the user has chosen wins. Words are left out where they equal the default.
+ * Returns a member's line of `hosts`, with the addresses and name of its existing etcd, if any. A name that
+ * the user chose takes precedence. Attributes that equal the default are omitted.
  */
 const hostLine = (
   member: Member,
@@ -103,21 +103,21 @@ const hostLine = (
   ].join(' ')
 }
 
-/** Returns the addresses that a member's etcd has, or without one those of its line. */
+/** Returns the addresses of the existing etcd, or those from `hosts` if the host has none. */
 const addressingOf = (member: Member, unit: string, settings: Settings): Addressing => {
   const [client, peer] = ['advertise-client-urls', 'initial-advertise-peer-urls'].map(
     (flag) => mainUrl(flag, settings)?.address,
   )
   if (isOurUnit(unit)) return { address: client ?? member.address, ...inputsFromUnit(unit).words }
   if (peer === undefined) return member
-  const isApart =
+  const areBothRoutable =
     client !== undefined && [client, peer].every((one) => !isLoopbackAddress(one) && !isEveryAddress(one))
-  return { address: isApart ? client : peer, peer, ...(member.listen && { listen: member.listen }) }
+  return { address: areBothRoutable ? client : peer, peer, ...(member.listen && { listen: member.listen }) }
 }
 
 /**
- * Returns the inputs that describe one member, and in `gaps` what no input can express. Another tool's member
- * yields only `ca-cert`.
+ * Returns the inputs that describe one member, and in `gaps` what no input can express. An adopted member
+ * keeps all its settings, so it yields only `ca-cert`.
  */
 const inputsForMember = (
   desired: Desired,
@@ -127,7 +127,6 @@ const inputsForMember = (
 ): Description => {
   const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {}
   const unit = unitTextOf(host)
-  // Another tool's member keeps all its settings.
   if (managerOf(host) !== 'etcd-deploy') return { inputs: ca, gaps: [] }
   const { inputs, gaps } = etcdArgsInput(desired, member, settings)
   return {
@@ -177,7 +176,7 @@ const etcdArgsInput = (desired: Desired, member: Member, settings: Settings): De
 const certificateLifetimeInputs = ({ certificates }: Desired, { files }: HostObserved): InputTexts => {
   const ca = readCertificate(files.ca?.text ?? '')
   const certificate = readCertificate(files.serverCertificate?.text ?? '')
-  // A certificate that ends with its CA was cut short, and does not show how many days were asked for.
+  // A certificate that expires with its CA was shortened, so it does not show the requested lifetime.
   if (!ca || !certificate || certificate.notAfter >= ca.notAfter) return {}
   const days = Math.max(
     1,

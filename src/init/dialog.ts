@@ -9,14 +9,14 @@ export interface Dialog {
   readonly prompt: ((question: string, kind?: Question['kind']) => Promise<string>) | undefined
 }
 
-/** The person pressed Ctrl-C or Ctrl-D at a question. */
+/** The user pressed Ctrl-C or Ctrl-D at a prompt. */
 export class Cancelled extends Failure {
   constructor() {
     super({ what: 'cancelled' })
   }
 }
 
-/** The lines of one paste reach the program within this time of each other. No person types that fast. */
+/** The lines of a paste arrive within this time of each other, which is faster than anyone types. */
 const PASTE_MS = 50
 
 /**
@@ -38,7 +38,7 @@ export const terminalPrompt =
         reject(new Cancelled())
       }
       const finish = (): void => {
-        // The last line of a paste often has no end, and waits for Enter.
+        // The last line of a paste often has no line break, so wait for Enter.
         if (reader.line !== '') return
         reader.off('close', cancel).close()
         if (isSecret) output.write('\n')
@@ -59,7 +59,7 @@ export interface Question {
   readonly text: string
   /** The value of the flag that answers it; undefined if that flag was not given. */
   readonly given?: string | undefined
-  /** The answer if the person only presses Enter, or if there is no terminal. */
+  /** The answer if the user only presses Enter, or if there is no terminal. */
   readonly suggested: string
   /** Throws Failure if the answer cannot be used. */
   readonly check: (answer: string) => void

@@ -16,7 +16,7 @@ import { realPath } from '../git.js'
 export interface NewFile {
   readonly path: string
   readonly text: string
-  /** A private file gets mode 0600, and the folders that are created for it 0700. */
+  /** A private file gets mode 0600, and the directories that are created for it 0700. */
   readonly isPrivate: boolean
 }
 
@@ -27,7 +27,7 @@ export interface ChangedFile {
   readonly encoding: 'utf8' | 'utf16le'
 }
 
-/** A dangling symbolic link also counts as taken. */
+/** Unlike `existsSync`, this is also true for a dangling symbolic link. */
 export const isTaken = (path: string): boolean => {
   try {
     lstatSync(path)
@@ -46,13 +46,13 @@ export const firstUnused = (name: string, isUsed = isTaken): string => {
 }
 
 /**
- * Writes all of the files or none, and replaces none but `changed`. A file that already has its text is left
- * alone. Throws Failure.
+ * Writes all of the files or none. Only `changed` may be overwritten, and a file that already has the same
+ * content is skipped. Throws Failure.
  */
 export const writeNewFiles = (files: readonly NewFile[], changed?: ChangedFile): void => {
   const created: string[] = []
   const create = (path: string, content: string | Buffer, mode: number): void => {
-    // The file is noted before it is filled, so that a full disk leaves no half of a key behind.
+    // Record the file before writing its content, so that a partial key is removed if the disk is full.
     writeFileSync(path, '', { flag: 'wx', mode })
     created.push(path)
     writeFileSync(path, content, { flag: 'r+' })
@@ -81,7 +81,7 @@ export const writeNewFiles = (files: readonly NewFile[], changed?: ChangedFile):
   }
   if (changed === undefined) return
   try {
-    // It gets its new text in one step, and a symbolic link to it stays one.
+    // Replace the file atomically. Resolving the path first preserves a symbolic link to it.
     const path = realPath(changed.path)
     const draft = firstUnused(`${path}.new`)
     mkdirSync(dirname(path), { recursive: true })

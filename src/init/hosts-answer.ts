@@ -2,13 +2,13 @@ import { errorSentence, Failure } from '../failure.js'
 import { hostsAsList, type HostsPart, type HostsText } from '../inputs/hosts-text.js'
 import { inputReaderFor, readTextFile } from '../inputs/source.js'
 import { renderProblem } from '../inputs/table.js'
-import type { InputTexts } from './decisions.js'
+import type { InputTexts } from './types.js'
 
 /**
- * Converts the answer to the question for the hosts, which is a list, a pasted inventory or `@FILE`. Throws
- * Failure if the file or the inventory cannot be read.
+ * Parses the answer to the prompt for `hosts`, which is a list, a pasted inventory or `@FILE`. Throws Failure
+ * if the file or the inventory cannot be read.
  */
-export const hostsOfAnswer = (
+export const parseHostsAnswer = (
   answer: string,
   inputs: InputTexts,
   resolvePath: (typed: string) => string,

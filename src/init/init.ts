@@ -8,15 +8,15 @@ import { planLines } from '../report/lines.js'
 import { layOutError } from '../report/error-layout.js'
 import { makeSecretRegistry } from '../report/redact.js'
 import { formatTarget } from '../ssh/known-hosts.js'
-import { count, inert } from '../text.js'
+import { count, escapeForLog } from '../text.js'
 import { type Wrapper, wrapperFor } from '../wrap.js'
 import { Cancelled, terminalPrompt } from './dialog.js'
 import { writeNewFiles } from './files.js'
-import { writeKeyNote } from './key-notes.js'
+import { writeKeyRecord } from './key-records.js'
 import { logInConfirmingHostKeys } from './log-in.js'
-import { clusterNamesIn, describeInRepository } from './repository.js'
-import type { InitRequest } from './decisions.js'
-import { forLogin, parseForSurvey, readInitRequest, type InitEnvironment } from './request.js'
+import { clusterNamesIn, repositoryFiles } from './repository.js'
+import type { InitRequest } from './types.js'
+import { withInheritedLogin, parseForSurvey, readInitRequest, type InitEnvironment } from './request.js'
 import { ignoredFilesWarning, keyFiles, keysAdvice, pathsToCommit, terminalSteps } from './results.js'
 import { setupFile } from './setup-steps.js'
 import { type Survey, surveyHosts } from './survey.js'
@@ -30,45 +30,45 @@ export const init = async (
   ssh: Required<Pick<InitEnvironment, 'findRoute' | 'findLogin'>>,
 ): Promise<number> => {
   const { stdin, stdout, stderr, env } = process
-  const keeper = makeSecretRegistry()
+  const secrets = makeSecretRegistry()
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined)
   const [wrapOut, wrapErr] = await Promise.all([wrapperFor(stdout, env), wrapperFor(stderr, env)])
   const printTo = (stream: NodeJS.WriteStream, wrap: Wrapper) => (text: string) =>
-    void stream.write(`${wrap(inert(keeper.redact(text)))}\n`)
+    void stream.write(`${wrap(escapeForLog(secrets.redact(text)))}\n`)
   const isInteractive = stdin.isTTY && stderr.isTTY
   // The conversation is on standard error, so that it stays visible if the result is redirected to a file.
   const dialog = {
     print: printTo(stderr, wrapErr),
     prompt: isInteractive ? terminalPrompt(stdin, stderr) : undefined,
   }
-  const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, ...ssh }
+  const environment = { env, dialog, cwd: process.cwd(), keepSecret: secrets.keep, ...ssh }
   let request: InitRequest | undefined
   try {
-    request = await readInitRequest(commandLine, around)
-    printTo(stdout, wrapOut)(await surveyAndWriteFiles(request, around))
+    request = await readInitRequest(commandLine, environment)
+    printTo(stdout, wrapOut)(await surveyAndWriteFiles(request, environment))
     return EXIT.done
   } catch (error) {
     if (!(error instanceof Failure)) throw error
     const failure = request ? error.withState('no file was written and no host was changed') : error
-    printTo(stderr, wrapErr)(`Error: ${layOutError(failure, keeper.redact)}`)
+    printTo(stderr, wrapErr)(`Error: ${layOutError(failure, secrets.redact)}`)
     if (error instanceof Cancelled) return EXIT.cancelled
     return request ? EXIT.failed : EXIT.badInput
   }
 }
 
 /**
- * Logs in to the hosts, inspects them, and writes all files. Returns the text that sums this up and
- * lists the next steps. Throws Failure.
+ * Logs in to the hosts, inspects them, and writes all files. Returns a summary with the next steps. Throws
+ * Failure.
  */
-const surveyAndWriteFiles = async (answers: InitRequest, around: InitEnvironment): Promise<string> => {
-  const { env, dialog } = around
-  const { stops = [], keyring } = answers.login ?? {}
+const surveyAndWriteFiles = async (answers: InitRequest, environment: InitEnvironment): Promise<string> => {
+  const { env, dialog } = environment
+  const { hops = [], keyring } = answers.login ?? {}
   const inputs = {
-    ...parseForSurvey(forLogin(answers.given, answers.inherited), env),
+    ...parseForSurvey(withInheritedLogin(answers.given, answers.inherited), env),
     ...(keyring && { keyring }),
   }
   dialog.print(`Inspecting ${count(inputs.desired.members.length, 'host')} (read-only).`)
-  const { sessions, knownHosts, keyType, sudoPassword } = await logInConfirmingHostKeys(inputs, around)
+  const { sessions, knownHosts, keyType, sudoPassword } = await logInConfirmingHostKeys(inputs, environment)
   const request = {
     ...answers,
     given: { ...answers.given, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
@@ -78,12 +78,12 @@ const surveyAndWriteFiles = async (answers: InitRequest, around: InitEnvironment
     survey = await surveyHosts(
       { ...request, given: { ...request.given, 'ssh-known-hosts': knownHosts } },
       sessions,
-      around,
+      environment,
     )
   } finally {
     await Promise.all(sessions.map((session) => session.close()))
   }
-  const { config, files: publicFiles } = describeInRepository(request, survey.inputs)
+  const { config, files: publicFiles } = repositoryFiles(request, survey.inputs)
   const toCommit = [...publicFiles, ...workflowFiles(request, survey.inputs)]
   const keys = keyFiles(request, survey, keyType)
   const setup =
@@ -91,9 +91,9 @@ const surveyAndWriteFiles = async (answers: InitRequest, around: InitEnvironment
   writeNewFiles([...toCommit, ...keys, ...(setup ? [setup] : [])], config)
   const hosts = survey.desired.members.map(({ address }) => address)
   const identityFiles = Object.fromEntries(
-    stops.map((stop) => [formatTarget(stop.target), stop.identityFiles]),
+    hops.map((stop) => [formatTarget(stop.target), stop.identityFiles]),
   )
-  writeKeyNote(
+  writeKeyRecord(
     {
       hosts,
       user: request.given['ssh-user'],

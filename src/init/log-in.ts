@@ -19,7 +19,7 @@ export interface LoggedIn {
   readonly sessions: readonly HostSession[]
   /** The known_hosts lines of these hosts and their jump hosts, and of no others. */
   readonly knownHosts: string
-  /** The type for a new key, with which all of these can be expected to allow a login. */
+  /** The type for a new SSH key that all of these hosts should accept. */
   readonly keyType: NewKeyType
   /** The input, or else what the user has typed. Empty if sudo needs none. */
   readonly sudoPassword: string

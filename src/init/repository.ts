@@ -1,29 +1,29 @@
-/** What `init` reads of the repository, and writes there besides workflows: the file and the public keys. */
+/** Reads the user's repository for `init`, and builds the cluster file and the public files next to it. */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { publicUrl } from '../etcd/releases/release.js'
 import { Failure, errorSentence } from '../failure.js'
-import { askGit, repositoryRoot } from '../git.js'
+import { queryGit, repositoryRoot } from '../git.js'
 import {
   CLUSTERS_FILE,
-  type DescribedCluster,
+  type ClusterEntry,
   FILE_KEYS,
   parseClustersFile,
-  RUN_BESIDE_SECRETS,
+  COMMAND_INPUTS,
 } from '../inputs/clusters-file.js'
-import { holdsMirrorLogin } from '../inputs/mirror.js'
+import { containsMirrorLogin } from '../inputs/mirror.js'
 import { parseHttpUrl } from '../inputs/parse.js'
 import { collectInputTexts, readTextFile } from '../inputs/source.js'
 import { specOf, CLUSTER_NAME, DEFAULTS, inputFailure, type InputName } from '../inputs/table.js'
 import { addCluster } from './add-cluster.js'
 import { type ChangedFile, isTaken, type NewFile } from './files.js'
-import type { InitRequest, InputTexts } from './decisions.js'
+import type { InitRequest, InputTexts } from './types.js'
 import { readOnlyEnvironment } from './workflows.js'
 
-/** Returns the nearest etcd-clusters.yml from `folder` up to `root`, or else the place for one in `root`. */
-export const usualConfigPath = (folder: string, root: string): string => {
-  const path = join(folder, CLUSTERS_FILE)
-  return folder === root || existsSync(path) ? path : usualConfigPath(dirname(folder), root)
+/** Returns the nearest etcd-clusters.yml from `directory` up to `root`, or else its path in `root`. */
+export const defaultConfigPath = (directory: string, root: string): string => {
+  const path = join(directory, CLUSTERS_FILE)
+  return directory === root || existsSync(path) ? path : defaultConfigPath(dirname(directory), root)
 }
 
 const ORIGIN = 'refs/remotes/origin/'
@@ -34,13 +34,13 @@ export interface Remotes {
   readonly host: 'github.com' | 'other' | 'none'
 }
 
-/** Asks git, because `.git` is only a file in a linked worktree or a submodule. */
+/** Runs git instead of reading `.git`, which is only a file in a linked worktree or a submodule. */
 export const readRemotes = async (root: string, print: (line: string) => void): Promise<Remotes> => {
   const usual = ['main', 'master']
-  const urls = repositoryRoot(root) === undefined ? '' : await askGit(root, 'remote', '--verbose')
+  const urls = repositoryRoot(root) === undefined ? '' : await queryGit(root, 'remote', '--verbose')
   if (urls === undefined)
     print(`Warning: git cannot read ${root}, so init assumes that its default branch is main or master`)
-  const head = urls === undefined ? '' : await askGit(root, 'symbolic-ref', `${ORIGIN}HEAD`)
+  const head = urls === undefined ? '' : await queryGit(root, 'symbolic-ref', `${ORIGIN}HEAD`)
   return {
     branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usual,
     host: !urls ? 'none' : /\bgithub\.com[:/]/i.test(urls) ? 'github.com' : 'other',
@@ -48,14 +48,14 @@ export const readRemotes = async (root: string, print: (line: string) => void): 
 }
 
 /**
- * Returns the text of the file with its byte order mark, and the encoding that gives its bytes back. The text
- * is empty if there is no file. Throws Failure if it cannot be read, or not be written back as it is.
+ * Returns the file's text, including any byte order mark, and its encoding. The text is empty if there is no
+ * file. Throws Failure if the file cannot be read, or could not be written back byte for byte.
  */
 const readConfig = (path: string): Pick<ChangedFile, 'path' | 'text' | 'encoding'> => {
   if (!isTaken(path)) return { path, text: '', encoding: 'utf8' }
   let bytes: Buffer
   try {
-    // This refuses what is too large, or no text.
+    // Throws for a file that is too large or binary.
     readTextFile(path)
     bytes = readFileSync(path)
   } catch (cause) {
@@ -69,7 +69,7 @@ const readConfig = (path: string): Pick<ChangedFile, 'path' | 'text' | 'encoding
 }
 
 /** Returns the clusters in a file that need not exist. Throws Failure if it cannot be read. */
-export const existingClusters = (path: string): readonly DescribedCluster[] =>
+export const existingClusters = (path: string): readonly ClusterEntry[] =>
   parseClustersFile(path, readConfig(path).text).clusters
 
 export const clusterNamesIn = (path: string): readonly string[] =>
@@ -100,14 +100,14 @@ export const checkNewName = (name: string, others: readonly string[]): void => {
 }
 
 /**
- * Returns the inputs that a new cluster of this name gets from `defaults`, with the files that they name
- * read. Throws Failure if the file has problems.
+ * Returns the inputs that a new cluster inherits from `defaults`, with `@path` values expanded. Throws
+ * Failure if the file has problems.
  */
 export const inheritedInputs = (path: string, name: string, env: NodeJS.ProcessEnv): InputTexts => {
   const { cluster } = addCluster(readConfig(path), name, { hosts: '' })
   const source = collectInputTexts({
     env: { HOME: env['HOME'] },
-    commandLine: { flags: new Map(), faults: [] },
+    commandLine: { flags: new Map(), errors: [] },
     plugin: false,
     readFile: readTextFile,
     file: { path, clusters: [cluster], problems: [] },
@@ -119,7 +119,7 @@ export const inheritedInputs = (path: string, name: string, env: NodeJS.ProcessE
   )
 }
 
-/** The public inputs that get a file of their own, in a folder with the cluster's name. */
+/** The public inputs that are written to their own files, in a directory named after the cluster. */
 const PUBLIC_FILES: InputTexts = {
   'ssh-known-hosts': 'known_hosts',
   'ca-cert': 'ca.pem',
@@ -132,8 +132,8 @@ const splitUses = (uses: string) => {
   return { server, repository, ref }
 }
 
-/** Returns where editors find the file's schema, for the version of the action in `uses`. */
-const schemaAddress = ({ uses, root, configPath }: InitRequest): string => {
+/** Returns the URL or path of the cluster file's JSON schema, for the version of the action in `uses`. */
+const schemaUrl = ({ uses, root, configPath }: InitRequest): string => {
   const schema = 'docs/clusters.schema.json'
   if (uses.startsWith('./')) return relative(dirname(configPath), join(root, uses, schema))
   const { server, repository, ref } = splitUses(uses)
@@ -142,8 +142,8 @@ const schemaAddress = ({ uses, root, configPath }: InitRequest): string => {
     : `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`
 }
 
-/** Returns the address of a page of the manual, which the installed CLI does not include. */
-export const pageAddress = ({ uses }: InitRequest, page: string): string => {
+/** Returns the URL of a page of the manual, which the installed CLI does not include. */
+export const manualPageUrl = ({ uses }: InitRequest, page: string): string => {
   if (uses.startsWith('./')) return join(uses, 'docs', page)
   const { server, repository, ref } = splitUses(uses)
   return server
@@ -152,34 +152,35 @@ export const pageAddress = ({ uses }: InitRequest, page: string): string => {
 }
 
 /**
- * Returns etcd-clusters.yml with the cluster added, and the public files that it names. It leaves out what
- * equals `defaults` or the built-in default. Reads the file anew, which somebody may have edited during the
- * questions. Throws Failure.
+ * Returns etcd-clusters.yml with the cluster added, and the public files that it refers to. Omits values that
+ * equal `defaults` or the built-in default. Reads the file again, because it may have been edited during the
+ * prompts. Throws Failure.
  */
-export const describeInRepository = (
+export const repositoryFiles = (
   request: InitRequest,
   inputs: InputTexts,
 ): { readonly config: ChangedFile; readonly files: readonly NewFile[] } => {
   const { cluster, configPath, inherited, cwd } = request
-  const folder = dirname(configPath)
+  const directory = dirname(configPath)
   const files: NewFile[] = []
   const values: Partial<Record<InputName, string>> = {}
   for (const name of new Set(['hosts', 'version', ...FILE_KEYS] as const)) {
     const given = inputs[name]?.trim()
-    const text = given && holdsMirrorLogin(name, given) ? publicUrl(parseHttpUrl(given)?.href ?? '') : given
-    // A certificate for the person's own key is of no use to anybody else.
-    if (text === undefined || name === 'ssh-certificate' || RUN_BESIDE_SECRETS.includes(name)) continue
+    const text =
+      given && containsMirrorLogin(name, given) ? publicUrl(parseHttpUrl(given)?.href ?? '') : given
+    // A certificate for the user's personal key is of no use to anybody else.
+    if (text === undefined || name === 'ssh-certificate' || COMMAND_INPUTS.includes(name)) continue
     if (text === (inherited[name] ?? DEFAULTS.get(name))) continue
     const file = text && PUBLIC_FILES[name]
-    if (file) files.push({ path: join(folder, cluster, file), text: `${text}\n`, isPrivate: false })
+    if (file) files.push({ path: join(directory, cluster, file), text: `${text}\n`, isPrivate: false })
     const isRelative = text !== '' && specOf(name).type === 'local-path' && !isAbsolute(text)
     values[name] = file
       ? `@${cluster}/${file}`
       : isRelative
-        ? relative(folder, resolve(cwd, text)) || '.'
+        ? relative(directory, resolve(cwd, text)) || '.'
         : text
   }
   const old = readConfig(configPath)
-  const text = old.text || `# yaml-language-server: $schema=${schemaAddress(request)}\n`
+  const text = old.text || `# yaml-language-server: $schema=${schemaUrl(request)}\n`
   return { config: { ...old, text: addCluster({ ...old, text }, cluster, values, request.wave).text }, files }
 }

@@ -13,46 +13,47 @@ import { type Inputs, readInputs } from '../inputs/read.js'
 import { secretTexts } from '../inputs/secrets.js'
 import { collectInputTexts, inputReaderFor, type ReadInput, readTextFile } from '../inputs/source.js'
 import {
-  BY_VARIABLE,
+  GENERIC_WORDING,
   defaultOf,
-  type Fault,
-  HIDDEN_INPUTS,
+  type ParseError,
+  MASKED_INPUTS,
   INPUT_NAMES,
   inputFailure,
   type InputName,
   renderProblem,
   SECRET,
-  DEFAULT_PLACES,
+  NEW_CLUSTER_DEFAULTS,
   DEFAULTS,
 } from '../inputs/table.js'
 import { expandTilde } from '../inputs/tilde.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
-import type { InitRequest, InputTexts, SshLogin } from './decisions.js'
+import type { InitRequest, InputTexts, SshLogin } from './types.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import { firstUnused, isTaken } from './files.js'
-import { hostsOfAnswer } from './hosts-answer.js'
+import { parseHostsAnswer } from './hosts-answer.js'
 import {
   checkNewName,
   clusterNamesIn,
   existingClusters,
   inheritedInputs,
   readRemotes,
-  usualConfigPath,
+  defaultConfigPath,
 } from './repository.js'
 import { workflowDirectory } from './server.js'
 import { askJobSettings, askWave } from './workflow-questions.js'
 import { workflowPaths } from './workflows.js'
+/** Builds the `InitRequest` from flags, variables and prompts. */
 
 /** The machine and the terminal that `init` runs on. */
 export interface InitEnvironment {
   readonly env: NodeJS.ProcessEnv
   readonly cwd: string
   readonly dialog: Dialog
-  /** Keeps a text out of everything that is printed from now on. */
+  /** Masks a secret in all later output. */
   readonly keepSecret: (secret: string) => void
-  /** Asks ~/.ssh/config for the way to the hosts that these inputs name. Throws Failure. */
-  readonly findRoute?: (read: ReadInput) => Promise<Pick<SshLogin, 'stops'> | undefined>
-  /** Finds the route, the host keys and the SSH keys. `texts` are the inputs that this changes. */
+  /** Resolves the route to the hosts with ~/.ssh/config. Throws Failure. */
+  readonly findRoute?: (read: ReadInput) => Promise<Pick<SshLogin, 'hops'> | undefined>
+  /** Finds the route, the host keys and the SSH keys. `texts` has the inputs that this overrides. */
   readonly findLogin?: (
     read: ReadInput,
     keyFile: string | undefined,
@@ -60,11 +61,11 @@ export interface InitEnvironment {
   ) => Promise<SshLogin & { readonly texts: InputTexts; readonly warnings: readonly string[] }>
 }
 
-/** Parses inputs as a run does, with defaults for missing ones. Throws Failure with all that is wrong. */
+/** Parses inputs as a run does, with defaults for missing ones. Throws Failure with all problems. */
 export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
   readInputs((name) => (texts[name] ?? DEFAULTS.get(name) ?? '').trim(), env, new Date(), {
-    secrets: BY_VARIABLE,
-    // The login finds its own keys, so a passphrase or a certificate needs no `ssh-private-key`.
+    secrets: GENERIC_WORDING,
+    // `init` finds its own SSH keys, so a passphrase or a certificate needs no `ssh-private-key`.
     keyring: () => undefined,
   })
 
@@ -86,71 +87,76 @@ export const parseForSurvey = (texts: InputTexts, env: NodeJS.ProcessEnv): Input
   )
 
 /**
- * Reads the flags and variables of `init`, asks the user for what they leave open, and registers the secrets.
+ * Reads the flags and variables of `init`, prompts for the missing settings, and registers the secrets.
  * Contacts no host. Throws Failure.
  */
 export const readInitRequest = async (
   commandLine: CommandLine,
-  around: InitEnvironment,
+  environment: InitEnvironment,
 ): Promise<InitRequest> => {
-  const { dialog, env, cwd } = around
-  const { cluster: name, config, ...flagged } = readGivenInputs(commandLine, around)
-  if (dialog.prompt === undefined && !flagged.hosts)
+  const { dialog, env, cwd } = environment
+  const { cluster: name, config, ...flagInputs } = readGivenInputs(commandLine, environment)
+  if (dialog.prompt === undefined && !flagInputs.hosts)
     throw new Failure({
       what: 'init cannot ask questions without a terminal',
       next: 'add --hosts ADDRESS,ADDRESS,ADDRESS',
     })
-  const place = await askCluster(commandLine, { name, config }, around)
-  const { inherited } = place
-  const hosts = await askHosts(flagged.hosts, { ...inherited, ...flagged }, around)
-  const usual = (await around.findRoute?.(inputReaderFor({ ...inherited, ...flagged, hosts })))?.stops.at(-1)
+  const location = await askCluster(commandLine, { name, config }, environment)
+  const { inherited } = location
+  const hosts = await askHosts(flagInputs.hosts, { ...inherited, ...flagInputs }, environment)
+  const lastHost = (
+    await environment.findRoute?.(inputReaderFor({ ...inherited, ...flagInputs, hosts }))
+  )?.hops.at(-1)
   const user = await askQuestion(dialog, {
     text: 'SSH user (root, or one with sudo)',
-    given: flagged['ssh-user'],
-    suggested: inherited['ssh-user'] ?? usual?.target.user ?? defaultOf('ssh-user'),
+    given: flagInputs['ssh-user'],
+    suggested: inherited['ssh-user'] ?? lastHost?.target.user ?? defaultOf('ssh-user'),
     check: (answer) => {
       const parsed = parseLoginName(answer)
-      if (!parsed.ok) throw faultsFailure('ssh-user', parsed.faults)
+      if (!parsed.ok) throw parseFailure('ssh-user', parsed.errors)
     },
   })
   const keyFile =
-    flagged['ssh-private-key'] || !dialog.prompt ? undefined : await askKeyFile(around, usual?.identityFiles)
-  const typed = { ...flagged, hosts, 'ssh-user': user }
+    flagInputs['ssh-private-key'] || !dialog.prompt
+      ? undefined
+      : await askKeyFile(environment, lastHost?.identityFiles)
+  const answered = { ...flagInputs, hosts, 'ssh-user': user }
   // The host keys in `defaults` must not replace those of ~/.ssh/known_hosts.
-  const read = inputReaderFor({ ...inherited, 'ssh-known-hosts': '', ...typed })
-  const login = await around.findLogin?.(read, keyFile, { ...around, prompt: dialog.prompt })
+  const read = inputReaderFor({ ...inherited, 'ssh-known-hosts': '', ...answered })
+  const login = await environment.findLogin?.(read, keyFile, { ...environment, prompt: dialog.prompt })
   for (const warning of login?.warnings ?? []) dialog.print(`Warning: ${warning}`)
-  // A runner has no ~/.ssh/config, so the file must have the route.
+  // A runner has no ~/.ssh/config, so the route must be written to the cluster file.
   const routed = (['hosts', 'ssh-jump', 'ssh-proxy-command'] as const).filter((name) => login?.texts[name])
   if (routed.length > 0) dialog.print(`${routed.join(' and ')}: as in ~/.ssh/config.`)
-  const given: InputTexts = { ...typed, ...login?.texts }
-  secretTexts((name) => given[name] ?? '').forEach(around.keepSecret)
-  const [first] = parseForSurvey(forLogin(given, inherited), env).desired.members
-  const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
+  const given: InputTexts = { ...answered, ...login?.texts }
+  secretTexts((name) => given[name] ?? '').forEach(environment.keepSecret)
+  const [first] = parseForSurvey(withInheritedLogin(given, inherited), env).desired.members
+  const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
     value.startsWith('@') && more.length === 0
       ? [[name, resolve(cwd, expandTilde(value.slice(1), env))] as const]
       : [],
   )
-  const others = existingClusters(place.configPath)
+  const others = existingClusters(location.configPath)
   const wave = await askWave(commandLine, others, dialog)
-  const remotes = await readRemotes(place.root, dialog.print)
-  const jobs = await askJobSettings(commandLine, { ...place, remotes, others }, dialog)
+  const remotes = await readRemotes(location.root, dialog.print)
+  const jobs = await askJobSettings(commandLine, { ...location, remotes, others }, dialog)
   return {
     given,
     login,
-    inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
-    ...place,
+    inputFiles: { ...Object.fromEntries(flagFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
+    ...location,
     home: expandTilde('~', env),
     branches: remotes.branches,
     wave,
     ...jobs,
-    ...(await askPaths(commandLine, { ...place, ...jobs, address: first?.address ?? '' }, around)),
+    ...(await askPaths(commandLine, { ...location, ...jobs, address: first?.address ?? '' }, environment)),
   }
 }
 
-const askHosts = async (given: string | undefined, inputs: InputTexts, around: InitEnvironment) => {
-  const convert = (answer: string) => hostsOfAnswer(answer, inputs, (path) => absolutePath(path, around))
-  const answer = await askQuestion(around.dialog, {
+const askHosts = async (given: string | undefined, inputs: InputTexts, environment: InitEnvironment) => {
+  const convert = (answer: string) =>
+    parseHostsAnswer(answer, inputs, (path) => absolutePath(path, environment))
+  const answer = await askQuestion(environment.dialog, {
     text: 'Addresses of the hosts, with commas, or @INVENTORY',
     kind: 'list',
     given,
@@ -158,12 +164,12 @@ const askHosts = async (given: string | undefined, inputs: InputTexts, around: I
     check: (typed) => checkHostsAnswer(convert(typed).text),
   })
   const { text, warnings } = convert(answer)
-  for (const warning of warnings) around.dialog.print(`Warning: ${warning}`)
+  for (const warning of warnings) environment.dialog.print(`Warning: ${warning}`)
   return text
 }
 
-/** Adds to the given inputs those of `defaults` that say how to log in. Host keys of both count. */
-export const forLogin = (given: InputTexts, inherited: InputTexts): InputTexts => ({
+/** Adds the login inputs from `defaults` to the given inputs. The host keys of both are combined. */
+export const withInheritedLogin = (given: InputTexts, inherited: InputTexts): InputTexts => ({
   ...Object.fromEntries(
     Object.entries(inherited).filter(([name]) => /^(?:ssh-|etcd-user$|client-cert$)/.test(name)),
   ),
@@ -172,33 +178,33 @@ export const forLogin = (given: InputTexts, inherited: InputTexts): InputTexts =
 })
 
 /**
- * Finds the repository and its etcd-clusters.yml, and asks for the name of the new cluster. It suggests the
- * one in `--environment`, or else one that the file does not have.
+ * Finds the repository and its etcd-clusters.yml, and asks for the name of the new cluster. Suggests the name
+ * in `--environment`, or else `main`, with a number if it is taken.
  */
 const askCluster = async (
   { flags }: CommandLine,
   given: { readonly name: string | undefined; readonly config: string | undefined },
-  around: InitEnvironment,
+  environment: InitEnvironment,
 ) => {
-  const cwd = realPath(around.cwd)
+  const cwd = realPath(environment.cwd)
   const root = repositoryRoot(cwd) ?? cwd
-  const configPath = given.config ? resolve(cwd, given.config) : usualConfigPath(cwd, root)
+  const configPath = given.config ? resolve(cwd, given.config) : defaultConfigPath(cwd, root)
   if (relative(root, configPath).startsWith('..'))
     throw new Failure({
       what: `${configPath} is outside the repository ${root}, so no workflow could read it`,
       next: 'choose a file inside it (--config)',
     })
   const others = clusterNamesIn(configPath)
-  const ofEnvironment = /^etcd-(\w[\w.-]*)$/.exec(flags.get('environment')?.at(-1) ?? '')?.[1]
-  const cluster = await askQuestion(around.dialog, {
+  const nameInEnvironment = /^etcd-(\w[\w.-]*)$/.exec(flags.get('environment')?.at(-1) ?? '')?.[1]
+  const cluster = await askQuestion(environment.dialog, {
     text: 'Name of the cluster, such as production',
     given: given.name,
-    suggested: firstUnused(ofEnvironment ?? 'main', (name) =>
+    suggested: firstUnused(nameInEnvironment ?? 'main', (name) =>
       others.some((one) => one.toLowerCase() === name.toLowerCase()),
     ),
     check: (name) => checkNewName(name, others),
   })
-  const inherited = inheritedInputs(configPath, cluster, around.env)
+  const inherited = inheritedInputs(configPath, cluster, environment.env)
   return { cluster, inherited, cwd, root, configPath }
 }
 
@@ -213,13 +219,13 @@ const readGivenInputs = (
   const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(INIT_FLAGS, name)))
   const source = collectInputTexts({
     env,
-    commandLine: { flags, faults: commandLine.faults },
+    commandLine: { flags, errors: commandLine.errors },
     plugin: false,
     readFile: readTextFile,
   })
   secretTexts(source.read).forEach(keepSecret)
   const isChanged = (name: InputName): boolean =>
-    (source.read(name) || (DEFAULT_PLACES[name] ?? '')) !== defaultOf(name)
+    (source.read(name) || (NEW_CLUSTER_DEFAULTS[name] ?? '')) !== defaultOf(name)
   const unusable = [
     ['--json', commandLine.json, 'it makes no report'],
     ['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
@@ -242,39 +248,39 @@ const readGivenInputs = (
   for (const warning of source.warnings) dialog.print(`Warning: ${warning}`)
   const names = INPUT_NAMES.filter((name) => flags.has(name) || name in source.variables || isChanged(name))
   const isForOneRun = (name: InputName): boolean =>
-    !isFileKey(name) && !HIDDEN_INPUTS.has(name) && !['operation', 'cluster', 'config'].includes(name)
+    !isFileKey(name) && !MASKED_INPUTS.has(name) && !['operation', 'cluster', 'config'].includes(name)
   for (const name of names.filter(isForOneRun))
     dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`)
   return Object.fromEntries(names.map((name) => [name, source.read(name)]))
 }
 
 /** The failure contains no value that may be a secret. */
-const faultsFailure = (input: InputName, faults: readonly Fault[]): Failure =>
+const parseFailure = (input: InputName, errors: readonly ParseError[]): Failure =>
   new Failure({
-    what: faults
-      .map((fault) =>
+    what: errors
+      .map((error) =>
         renderProblem({
-          ...fault,
+          ...error,
           input,
-          value: fault.secret || looksSecret(fault.value) ? SECRET : fault.value,
+          value: error.secret || looksSecret(error.value) ? SECRET : error.value,
         }),
       )
       .join('\n  '),
   })
 
 const checkHostsAnswer = (text: string): void => {
-  const { values, faults } = parseList(text, parseHostLine)
-  if (faults.length > 0) throw faultsFailure('hosts', faults)
+  const { values, errors } = parseList(text, parseHostLine)
+  if (errors.length > 0) throw parseFailure('hosts', errors)
   if (values.length === 0)
     throw new Failure({ what: 'hosts is empty (example: 192.168.1.1, 192.168.1.2, 192.168.1.3)' })
-  // The file that init writes would no longer show them.
+  // An empty item is an error here, because the file that `init` writes would hide it from later runs.
   const empty = describeEmptyItems('hosts', text)
   if (empty !== undefined)
     throw new Failure({ what: `hosts is incomplete: ${empty}`, next: EMPTY_ITEM_ADVICE })
-  const twice = values.find(
+  const duplicate = values.find(
     ({ address }, index) => values.findIndex((one) => one.address === address) < index,
   )
-  if (twice) throw new Failure({ what: `${twice.address} is listed more than once` })
+  if (duplicate) throw new Failure({ what: `${duplicate.address} is listed more than once` })
   if (values.some(({ leaves }) => leaves))
     throw new Failure({
       what: 'init describes a cluster as it is',
@@ -283,8 +289,8 @@ const checkHostsAnswer = (text: string): void => {
 }
 
 /**
- * Makes a path that the user has typed absolute. No shell has seen it, so it may begin with `~/`, or have the
- * quotes or backslashes that a terminal adds to a file that is dragged into it.
+ * Resolves a path that the user typed at a prompt. No shell has expanded it, so it may begin with `~/`, or
+ * have the quotes or backslashes that a terminal adds when a file is dragged into it.
  */
 const absolutePath = (path: string, { env, cwd }: InitEnvironment): string =>
   resolve(cwd, expandTilde(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env))
@@ -293,26 +299,27 @@ const AGENT = 'agent'
 const NO_KEY = 'none'
 
 /**
- * Asks which private key logs in to the hosts today. Returns its path, or undefined for the agent or no key.
- * `named` are the keys that ~/.ssh/config has for them.
+ * Asks for the private key that the user logs in with. Returns its path, or undefined for the agent or no
+ * key. `identityFiles` are the keys that ~/.ssh/config specifies for the hosts.
  */
 const askKeyFile = async (
-  around: InitEnvironment,
-  named: readonly string[] = [],
+  environment: InitEnvironment,
+  identityFiles: readonly string[] = [],
 ): Promise<string | undefined> => {
-  const hasAgent = Boolean(around.env['SSH_AUTH_SOCK'])
+  const hasAgent = Boolean(environment.env['SSH_AUTH_SOCK'])
   const isPath = (answer: string): boolean => answer !== NO_KEY && !(hasAgent && answer === AGENT)
-  const usual = [...named, ...['ed25519', 'ecdsa', 'rsa'].map((type) => `~/.ssh/id_${type}`)].find((path) =>
-    existsSync(absolutePath(path, around)),
-  )
-  const answer = await askQuestion(around.dialog, {
+  const firstExisting = [
+    ...identityFiles,
+    ...['ed25519', 'ecdsa', 'rsa'].map((type) => `~/.ssh/id_${type}`),
+  ].find((path) => existsSync(absolutePath(path, environment)))
+  const answer = await askQuestion(environment.dialog, {
     text: 'File of the private key that you log in with, or none',
-    suggested: hasAgent ? AGENT : (usual ?? ''),
+    suggested: hasAgent ? AGENT : (firstExisting ?? ''),
     check: (path) => {
-      if (isPath(path)) checkKeyFile(absolutePath(path, around))
+      if (isPath(path)) checkKeyFile(absolutePath(path, environment))
     },
   })
-  return isPath(answer) ? absolutePath(answer, around) : undefined
+  return isPath(answer) ? absolutePath(answer, environment) : undefined
 }
 
 const checkKeyFile = (path: string): void => {
@@ -333,8 +340,8 @@ const checkKeyFile = (path: string): void => {
 }
 
 /**
- * Asks where the keys go, and where the workflows go if their usual names are taken. The suggested folder for
- * keys is named after `address`.
+ * Asks for the key directory, and for a workflow name if the default is taken. The suggested key directory is
+ * named after `address`.
  */
 const askPaths = async (
   { flags }: CommandLine,
@@ -345,23 +352,23 @@ const askPaths = async (
     server,
     address,
   }: Pick<InitRequest, 'root' | 'cluster' | 'ci' | 'server'> & { readonly address: string },
-  around: InitEnvironment,
+  environment: InitEnvironment,
 ) => {
-  const { dialog, cwd, env } = around
+  const { dialog, cwd, env } = environment
   const directory = workflowDirectory({ root, server })
-  const usual = join(root, directory, `etcd-${cluster}.yml`)
+  const defaultPath = join(root, directory, `etcd-${cluster}.yml`)
   // The server runs only YAML files in that directory, so a bare name means a file there.
   const workflowAt = (path: string): string =>
-    /^[\w-]+$/.test(path) ? join(dirname(usual), `${path}.yml`) : absolutePath(path, around)
-  const inTheWay = (path: string) =>
+    /^[\w-]+$/.test(path) ? join(dirname(defaultPath), `${path}.yml`) : absolutePath(path, environment)
+  const findTakenPath = (path: string) =>
     ci === 'none' ? undefined : Object.values(workflowPaths(workflowAt(path))).find(isTaken)
-  const suggested = relative(realPath(cwd), usual)
+  const suggested = relative(realPath(cwd), defaultPath)
   const workflow = await askQuestion(dialog, {
-    text: `${basename(inTheWay(usual) ?? usual)} exists. Another name for the workflow that deploys`,
-    given: flags.get('workflow')?.at(-1) ?? (inTheWay(usual) ? undefined : suggested),
+    text: `${basename(findTakenPath(defaultPath) ?? defaultPath)} exists. Another name for the workflow that deploys`,
+    given: flags.get('workflow')?.at(-1) ?? (findTakenPath(defaultPath) ? undefined : suggested),
     suggested,
     check: (path) => {
-      const taken = inTheWay(path)
+      const taken = findTakenPath(path)
       if (taken)
         throw new Failure({
           what: `${taken} exists, and init does not overwrite files`,
@@ -370,28 +377,25 @@ const askPaths = async (
     },
   })
   const workflowPath = workflowAt(workflow)
-  if (ci !== 'none' && realPath(dirname(workflowPath)) !== realPath(dirname(usual)))
+  if (ci !== 'none' && realPath(dirname(workflowPath)) !== realPath(dirname(defaultPath)))
     dialog.print(`Warning: the server looks for this repository's workflows only in ${directory}`)
-  const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', around)
+  const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', environment)
   const keys = await askQuestion(dialog, {
     text: 'Directory for keys, outside the repository',
     given: flags.get('keys-dir')?.at(-1),
     suggested: firstUnused(join(configDir, 'etcd-deploy', address)),
-    check: (path) => checkKeysDir(absolutePath(path, around), workflowPath),
+    check: (path) => checkKeysDir(absolutePath(path, environment), workflowPath),
   })
-  return { workflowPath, keysDir: absolutePath(keys, around) }
+  return { workflowPath, keysDir: absolutePath(keys, environment) }
 }
 
-/**
- * Throws Failure if the folder for keys is inside a Git work tree or the workflow's project, where keys could
- * be committed.
- */
-const checkKeysDir = (folder: string, workflowPath: string): void => {
+/** Throws Failure if the key directory is in a Git work tree or the workflow's project. */
+const checkKeysDir = (directory: string, workflowPath: string): void => {
   const project = /^(.+)\/\.\w+\/workflows$/.exec(realPath(dirname(workflowPath)))?.[1]
-  const root = repositoryRoot(folder) ?? project
-  if (root === undefined || !isWithin(realPath(folder), root)) return
+  const root = repositoryRoot(directory) ?? project
+  if (root === undefined || !isWithin(realPath(directory), root)) return
   throw new Failure({
-    what: `${folder} is inside the repository ${root}, where keys could be committed`,
+    what: `${directory} is inside the repository ${root}, where keys could be committed`,
     next: 'choose a directory outside it (--keys-dir)',
   })
 }

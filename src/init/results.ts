@@ -1,17 +1,17 @@
-/** The results of `init`, as texts: the key files, and the lines that it ends with. */
+/** Builds the key files and the final messages of `init`. */
 import { dirname, join, parse, relative } from 'node:path'
 import { shell } from '../advised-command.js'
-import { askGit } from '../git.js'
-import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
+import { queryGit } from '../git.js'
+import { CLUSTERS_FILE, COMMAND_INPUTS } from '../inputs/clusters-file.js'
 import { variableOf } from '../inputs/table.js'
 import { createSshKey, type NewKeyType } from '../ssh/new-key.js'
 import type { NewFile } from './files.js'
-import type { InitRequest } from './decisions.js'
-import { KEY_FILE_NAMES } from './key-notes.js'
+import type { InitRequest } from './types.js'
+import { KEY_FILE_NAMES } from './key-records.js'
 import type { Survey } from './survey.js'
 import { hasMirrorLogin } from './workflows.js'
 
-export type Findings = Omit<Survey, 'plan'>
+export type SurveyResult = Omit<Survey, 'plan'>
 
 /**
  * Returns the files to write to `keys-dir`: known_hosts, the CA and, for a new cluster, an SSH key that is
@@ -19,7 +19,7 @@ export type Findings = Omit<Survey, 'plan'>
  */
 export const keyFiles = (
   { keysDir, given }: InitRequest,
-  { inputs, isNewCluster }: Findings,
+  { inputs, isNewCluster }: SurveyResult,
   keyType: NewKeyType,
 ): readonly NewFile[] => {
   const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined
@@ -36,11 +36,11 @@ export const keyFiles = (
 
 export const KEYS_EXPOSED = 'Anyone who can push a branch can read the SSH key and the CA key.'
 
-/** Returns a path as a word for a shell, with `~` for the home directory. */
+/** Quotes a path for a shell, with `~` for the home directory. */
 export const shellPath = (path: string, home: string): string =>
   path.startsWith(`${home}/`) ? shell`~/${path.slice(home.length + 1)}` : shell`${path}`
 
-/** Returns the paths to commit, in which one line stands for a directory or for the four workflows. */
+/** Returns the paths to commit. A directory, or the four workflows, are shown as one path. */
 export const pathsToCommit = (request: InitRequest, publicFiles: readonly NewFile[]): readonly string[] => {
   const { cwd, configPath, workflowPath, ci } = request
   const { dir, name, ext } = parse(workflowPath)
@@ -57,7 +57,7 @@ export const ignoredFilesWarning = async (
   files: readonly Pick<NewFile, 'path'>[],
 ): Promise<readonly string[]> => {
   const paths = files.map(({ path }) => relative(cwd, path))
-  const ignored = await askGit(cwd, '-c', 'core.quotePath=false', 'check-ignore', '--', ...paths)
+  const ignored = await queryGit(cwd, '-c', 'core.quotePath=false', 'check-ignore', '--', ...paths)
   if (!ignored) return []
   return [
     'Warning: Git ignores some of these files. They contain no secret, so add them:',
@@ -68,7 +68,7 @@ export const ignoredFilesWarning = async (
 /** Returns the lines about the files that stay on this machine. `setup` has the instructions, if any. */
 export const keysAdvice = (
   { keysDir, home, server }: InitRequest,
-  { isNewCluster }: Findings,
+  { isNewCluster }: SurveyResult,
   setup: NewFile | undefined,
 ): readonly string[] => [
   ...(isNewCluster
@@ -84,16 +84,17 @@ export const keysAdvice = (
 ]
 
 /** Returns the CLI commands to run next. `clusters` is the number of clusters in the file. */
-export const terminalSteps = (request: InitRequest, findings: Findings, clusters: number): string => {
+export const terminalSteps = (request: InitRequest, survey: SurveyResult, clusters: number): string => {
   const { cluster, configPath, cwd } = request
-  const isFound = configPath.endsWith(CLUSTERS_FILE) && !relative(dirname(configPath), cwd).startsWith('..')
-  const commands = RUN_BESIDE_SECRETS.filter((name) => request.given[name])
-  const words = [
+  const isConfigDiscovered =
+    configPath.endsWith(CLUSTERS_FILE) && !relative(dirname(configPath), cwd).startsWith('..')
+  const commands = COMMAND_INPUTS.filter((name) => request.given[name])
+  const args = [
     ...(clusters > 1 ? [cluster] : []),
-    ...(isFound ? [] : [`--config=${relative(cwd, configPath)}`]),
+    ...(isConfigDiscovered ? [] : [`--config=${relative(cwd, configPath)}`]),
     ...commands.map((name) => `--${name}=${request.given[name]}`),
   ]
-  const command = (operation: string): string => `  ${shell`etcd-deploy ${[operation, ...words]}`}`
+  const command = (operation: string): string => `  ${shell`etcd-deploy ${[operation, ...args]}`}`
   const notStored = [
     ...(request.given['sudo-password'] && !request.inputFiles['sudo-password']
       ? [
@@ -104,7 +105,7 @@ export const terminalSteps = (request: InitRequest, findings: Findings, clusters
       ? [`The mirror's login was not stored. Set ${variableOf('download-base-url')} to the full URL.`]
       : []),
   ]
-  if (!findings.isNewCluster) return ['To check the cluster:', command('status'), ...notStored].join('\n')
+  if (!survey.isNewCluster) return ['To check the cluster:', command('status'), ...notStored].join('\n')
   return [
     'To create the cluster from this terminal and check it:',
     command('deploy'),

@@ -1,7 +1,7 @@
-/** Which server runs the workflows, and where it looks for them. */
+/** Detects the server that runs the workflows (GitHub, Gitea or Forgejo), and its workflow directory. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import type { InitRequest } from './decisions.js'
+import type { InitRequest } from './types.js'
 import type { Remotes } from './repository.js'
 
 const GITHUB_DIRECTORY = '.github/workflows'

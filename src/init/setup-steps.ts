@@ -4,11 +4,11 @@ import { shell } from '../advised-command.js'
 import type { SshTarget } from '../cluster/member.js'
 import type { InputName } from '../inputs/table.js'
 import { formatTarget } from '../ssh/known-hosts.js'
-import type { InitRequest, InputTexts } from './decisions.js'
+import type { InitRequest, InputTexts } from './types.js'
 import { firstUnused, isTaken, type NewFile } from './files.js'
-import { KEY_FILE_NAMES } from './key-notes.js'
-import { pageAddress } from './repository.js'
-import { type Findings, KEYS_EXPOSED, shellPath } from './results.js'
+import { KEY_FILE_NAMES } from './key-records.js'
+import { manualPageUrl } from './repository.js'
+import { type SurveyResult, KEYS_EXPOSED, shellPath } from './results.js'
 import { readOnlyEnvironment, secretInputs, secretName, workflowPaths } from './workflows.js'
 
 interface Step {
@@ -21,13 +21,13 @@ export interface WrittenFiles {
   readonly toCommit: readonly Pick<NewFile, 'path'>[]
 }
 
-export const setupFile = (request: InitRequest, findings: Findings, files: WrittenFiles): NewFile => {
+export const setupFile = (request: InitRequest, survey: SurveyResult, files: WrittenFiles): NewFile => {
   const { cluster, keysDir, root, home, server } = request
   const steps: readonly Step[] = [
-    ...(findings.isNewCluster
-      ? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, findings) }]
+    ...(survey.isNewCluster
+      ? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, survey) }]
       : []),
-    ...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, findings, files.keys)),
+    ...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, survey, files.keys)),
     ...lastSteps(request, files),
   ]
   const lines = steps.flatMap(({ text, commands = [] }, index) => [
@@ -45,30 +45,34 @@ export const setupFile = (request: InitRequest, findings: Findings, files: Writt
 
 interface SecretFiles {
   readonly inputs: InputTexts
-  /** Returns the file with a secret's value, as a word for a shell. */
+  /** Returns the path of a secret's file, quoted for a shell. */
   readonly pathOf: (input: InputName) => string
   /** Lines about the secrets for which `init` knows no file. */
   readonly advice: readonly string[]
 }
 
-const secretFiles = (request: InitRequest, { inputs }: Findings, keys: readonly NewFile[]): SecretFiles => {
+const secretFiles = (
+  request: InitRequest,
+  { inputs }: SurveyResult,
+  keys: readonly NewFile[],
+): SecretFiles => {
   const { keysDir, inputFiles, home } = request
   const fileNames: InputTexts = KEY_FILE_NAMES
-  const known = (input: InputName): string | undefined =>
+  const knownPath = (input: InputName): string | undefined =>
     keys.find(({ path }) => path === join(keysDir, fileNames[input] ?? input))?.path ??
     (input === 'ssh-private-key' ? undefined : inputFiles[input])
   return {
     inputs,
-    pathOf: (input) => shellPath(known(input) ?? `PATH/TO/${input}`, home),
-    advice: secretInputs(inputs, 'changes').every(known)
+    pathOf: (input) => shellPath(knownPath(input) ?? `PATH/TO/${input}`, home),
+    advice: secretInputs(inputs, 'changes').every(knownPath)
       ? []
-      : ['Replace PATH/TO/... with your own files; see', pageAddress(request, 'secrets.md')],
+      : ['Replace PATH/TO/... with your own files; see', manualPageUrl(request, 'secrets.md')],
   }
 }
 
 const gitHubSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFiles): readonly Step[] => {
   const { environment, ci } = request
-  const fill = (name: string, secrets: readonly InputName[]): readonly string[] => [
+  const environmentCommands = (name: string, secrets: readonly InputName[]): readonly string[] => [
     shell`gh api --silent --method PUT ${`repos/{owner}/{repo}/environments/${name}`}`,
     ...secrets.map(
       (input) => `${shell`gh secret set ${secretName(request, input)} --env ${name}`} <${pathOf(input)}`,
@@ -78,8 +82,8 @@ const gitHubSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFil
     {
       text: ['Store the secrets. This replaces existing secrets with the same names.', ...advice],
       commands: [
-        ...fill(environment, secretInputs(inputs, 'changes')),
-        ...fill(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
+        ...environmentCommands(environment, secretInputs(inputs, 'changes')),
+        ...environmentCommands(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
       ],
     },
     {
@@ -90,7 +94,7 @@ const gitHubSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFil
           : [
               `Add required reviewers to ${environment}, or deploys need no approval.`,
               'If your GitHub plan lacks that setting, see',
-              pageAddress(request, 'workflows.md'),
+              manualPageUrl(request, 'workflows.md'),
             ]),
       ],
     },
@@ -109,7 +113,7 @@ const giteaSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFile
       KEYS_EXPOSED,
       'The server sends every secret to every job, so use a separate repository',
       'that only the administrators of the cluster can write to. See',
-      pageAddress(request, 'other-ci.md'),
+      manualPageUrl(request, 'other-ci.md'),
     ],
   },
   {
@@ -128,7 +132,7 @@ const giteaSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFile
   },
 ]
 
-/** With these rules, the server refuses a merge whose deploy would be refused. */
+/** With these branch protection rules, the server blocks a merge whose deploy would be refused. */
 const protectionSteps = ({ ci, server, cluster }: InitRequest): readonly Step[] => {
   const protect = 'In Settings > Branches, protect your default branch'
   if (ci !== 'github-review')
@@ -198,17 +202,17 @@ const sshOptionPath = (path: string): string => {
  */
 const authorizeKey = (
   { keysDir, inputFiles, home, login }: InitRequest,
-  { desired, inputs }: Findings,
+  { desired, inputs }: SurveyResult,
 ): readonly string[] => {
   const { jumps } = desired.ssh
   const ownKey = inputFiles['ssh-private-key']
   const proxy = inputs['ssh-proxy-command']
-  // A proxy command may be a script in the repository. But ssh-copy-id passes the path of its key through
-  // `eval`, where nothing can protect these characters.
-  const staysInRepository = Boolean(proxy) && !/[$`"\\]/.test(keysDir)
-  const keyFile = (name: string): string => (staysInRepository ? join(keysDir, name) : name)
+  // A proxy command may be a script in the repository, so avoid `cd` and use absolute paths. That is unsafe
+  // if the path has these characters, because ssh-copy-id passes it through `eval`.
+  const usesAbsolutePaths = Boolean(proxy) && !/[$`"\\]/.test(keysDir)
+  const keyFile = (name: string): string => (usesAbsolutePaths ? join(keysDir, name) : name)
   const hopAt = (target: SshTarget) =>
-    login?.stops.find((hop) => formatTarget(hop.target) === formatTarget(target))
+    login?.hops.find((hop) => formatTarget(hop.target) === formatTarget(target))
   // ssh passes no options to a jump host, and finds its key only under its alias.
   const jumpTo = (target: SshTarget): string =>
     formatTarget({ ...target, host: hopAt(target)?.alias ?? target.host })
@@ -224,7 +228,7 @@ const authorizeKey = (
       route,
     ].flatMap((option) => (option ? ['-o', option] : []))
     const publicKey = keyFile(`${KEY_FILE_NAMES['ssh-private-key']}.pub`)
-    // Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
+    // Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
     return shell`ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`
   }
   const copies = [
@@ -233,6 +237,6 @@ const authorizeKey = (
   ]
   return [
     shell`mkdir -p ~/.ssh`,
-    ...(staysInRepository ? copies : [`cd ${shellPath(keysDir, home)}`, ...copies, 'cd -']),
+    ...(usesAbsolutePaths ? copies : [`cd ${shellPath(keysDir, home)}`, ...copies, 'cd -']),
   ]
 }

@@ -21,10 +21,11 @@ import { newMemberFinder } from '../run/locate/for-changes.js'
 import { makeSite, withEtcdLogin } from '../run/locate/sites.js'
 import type { HostSession } from '../ssh/port.js'
 import { withoutSshAlias } from './aliases.js'
-import type { InitRequest, InputTexts } from './decisions.js'
+import type { InitRequest, InputTexts } from './types.js'
 import { inputsForMembers, otherEtcdServices } from './describe.js'
 import { askQuestion, type Dialog } from './dialog.js'
-import { forLogin, parseForSurvey, parseInputs, type InitEnvironment } from './request.js'
+import { withInheritedLogin, parseForSurvey, parseInputs, type InitEnvironment } from './request.js'
+/** Inspects the hosts for `init`, derives the cluster's inputs, and verifies them with a plan. */
 
 /** The inputs that describe the cluster on some hosts, and what a deploy with them would do. */
 export interface Survey {
@@ -34,7 +35,7 @@ export interface Survey {
   readonly plan: ReadyPlan
 }
 
-/** A new cluster gets these, as in README.md and docs/examples. The defaults of action.yml are kubeasz's. */
+/** The inputs for a new cluster, as in README.md and docs/examples. action.yml has kubeasz's defaults. */
 export const NEW_CLUSTER: InputTexts = {
   'bin-dir': '/usr/local/bin',
   'ca-dir': '/etc/etcd/pki',
@@ -50,41 +51,46 @@ export const directoriesToOmit = (plan: Plan, wanted: InputTexts): readonly Inpu
     ? (['bin-dir', 'ca-dir'] as const).filter((name) => wanted[name] === undefined)
     : []
 
-/** The inputs with which `defaults` could change a running cluster, and without which it stays as it is. */
-const SHAPING = [...KEPT_INPUTS, 'etcd-args', 'layout'] as const
+/** If inherited from `defaults`, these inputs could change a running cluster. Omitting them is safe. */
+const RECONFIGURING_INPUTS = [...KEPT_INPUTS, 'etcd-args', 'layout'] as const
 
 /**
- * Returns the cluster's inputs and the plan of a deploy with them. Prints warnings, and may ask which
- * service is meant. Given inputs win, except `hosts`. Creates a CA if there is no cluster or given CA.
- * Changes no host. Throws Failure if a deploy would be refused.
+ * Returns the cluster's inputs and the plan of a deploy with them. Given inputs take precedence, except
+ * `hosts`. For a new cluster, creates a CA unless one is given. Prints warnings, and may ask which service is
+ * meant. Changes no host. Throws Failure if a deploy would be refused.
  */
 export const surveyHosts = async (
   { given, inherited }: Pick<InitRequest, 'given' | 'inherited'>,
   sessions: readonly HostSession[],
-  around: InitEnvironment,
+  environment: InitEnvironment,
 ): Promise<Survey> => {
-  const { env, dialog } = around
+  const { env, dialog } = environment
   const planWith = async (inputs: InputTexts) => {
     const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env))
-    const { desired, observed } = await observeAsDeploy(parsed, sessions, around)
+    const { desired, observed } = await observeAsDeploy(parsed, sessions, environment)
     const plan = makePlan(desired, observed, { now: new Date() })
     return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' }
   }
-  const found = await detectClusterInputs({ ...forLogin(given, inherited), ...given }, sessions, around)
+  const found = await detectClusterInputs(
+    { ...withInheritedLogin(given, inherited), ...given },
+    sessions,
+    environment,
+  )
   const wanted = { ...inherited, ...given }
   const preferred = found.isRunning
     ? { ...inherited, ...(found.version && { version: found.version }), ...found.inputs }
-    : { ...NEW_CLUSTER, ...wanted, ...(await caForNewCluster(wanted, around)), ...found.inputs }
+    : { ...NEW_CLUSTER, ...wanted, ...(await caForNewCluster(wanted, environment)), ...found.inputs }
   let result = await planWith(preferred)
   const planWithout = (names: readonly InputName[]) =>
     planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) })
   const taken = found.isRunning ? [] : directoriesToOmit(result.plan, wanted)
   if (taken.length > 0) result = await planWithout(taken)
-  // Neither `defaults` nor the version, which may be that of a distribution's build, may cause a change.
-  for (const names of found.isRunning ? [SHAPING, ['version'] as const] : []) {
-    const unasked = names.filter((name) => preferred[name] && !(name in found.inputs))
+  // Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
+  // empty: `init` must not change a running cluster.
+  for (const names of found.isRunning ? [RECONFIGURING_INPUTS, ['version'] as const] : []) {
+    const implicit = names.filter((name) => preferred[name] && !(name in found.inputs))
     const isEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0
-    if (!isEmpty && unasked.length > 0) result = await planWithout(unasked)
+    if (!isEmpty && implicit.length > 0) result = await planWithout(implicit)
   }
   const { inputs, desired, plan, warnings, clusterId } = result
   if (plan.kind === 'blocked') throw blockedFailure(plan, { state: 'a deploy would be refused' })
@@ -117,52 +123,52 @@ const caForNewCluster = async (given: InputTexts, { keepSecret }: InitEnvironmen
 }
 
 /**
- * Returns the inputs that describe the hosts' cluster, merged with `given`, and the version if all members
- * run the same; only `hosts` if no host has an etcd. Asks which of several services is meant. Prints what it
- * found, and what no input can describe. Throws Failure if the cluster has a CA whose certificate is neither
- * found nor given.
+ * Returns the inputs that describe the existing cluster, merged with `given`, and the version if all members
+ * run the same one. If no host has etcd, returns only `hosts`. Asks if the hosts have several etcd services.
+ * Prints what it found, and what no input can describe. Throws Failure if the cluster uses a CA whose
+ * certificate is neither found nor given.
  */
 const detectClusterInputs = async (
   given: InputTexts,
   sessions: readonly HostSession[],
-  around: InitEnvironment,
+  environment: InitEnvironment,
 ): Promise<{ readonly isRunning: boolean; readonly inputs: InputTexts; readonly version?: string }> => {
-  const { env, dialog } = around
+  const { env, dialog } = environment
   const login = {
     user: given['ssh-user'] ?? defaultOf('ssh-user'),
     port: Number(given['ssh-port'] ?? defaultOf('ssh-port')),
   }
-  const asked = parseAfterLogin(() => parseForSurvey(given, env)).desired
-  const request = { ports: [asked.etcd.clientPort, asked.etcd.peerPort] }
+  const requested = parseAfterLogin(() => parseForSurvey(given, env)).desired
+  const request = { ports: [requested.etcd.clientPort, requested.etcd.peerPort] }
   const observe = (serviceOn: (host: number) => string | undefined) =>
     Promise.all(
       sessions.map(async (session, index) => {
-        const layout = { ...asked.layout, serviceName: serviceOn(index) ?? asked.layout.serviceName }
-        return (await readFacts(makeSite(session, { ...asked, layout }), request)).host
+        const layout = { ...requested.layout, serviceName: serviceOn(index) ?? requested.layout.serviceName }
+        return (await readFacts(makeSite(session, { ...requested, layout }), request)).host
       }),
     )
   const first = await observe(() => undefined)
-  const [services, byHost] = [servicesOn(first), first.map((host) => servicesOn([host]))]
+  const [services, byHost] = [etcdServicesOn(first), first.map((host) => etcdServicesOn([host]))]
   // Some tools name the service after its member. With one on each host, there is nothing to choose.
   const isNamedByHost = services.length > 1 && byHost.every((names) => names.length <= 1)
   const service =
     given['service-name'] ??
     (isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, first), dialog))
-  const atService = {
+  const serviceInputs = {
     ...(service && (SERVICE_NAME.test(service) ? { 'service-name': service } : portInputs(service, first))),
     ...given,
   }
   const running = await observe((index) => service ?? byHost[index]?.[0])
   const hostsInput = (members: Desired['members']): string =>
-    inputsForMembers({ ...asked, members }, running, login).inputs.hosts ?? ''
+    inputsForMembers({ ...requested, members }, running, login).inputs.hosts ?? ''
   const { desired, sites, observed } = await observeAsDeploy(
-    parseAfterLogin(() => parseForSurvey({ ...atService, hosts: hostsInput(asked.members) }, env)),
+    parseAfterLogin(() => parseForSurvey({ ...serviceInputs, hosts: hostsInput(requested.members) }, env)),
     sessions,
-    around,
+    environment,
   )
   const hasEtcd = (host: HostObserved | undefined) => host && (host.runBy ?? serviceSettings(host))
-  const advertised = asked.members.map(async (one, index) =>
-    hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, asked.members, around),
+  const advertised = requested.members.map(async (one, index) =>
+    hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, requested.members, environment),
   )
   const hosts = hostsInput(await Promise.all(advertised))
   const member = observed.hosts.find(hasEtcd)
@@ -170,13 +176,13 @@ const detectClusterInputs = async (
   const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login)
   dialog.print(`Found etcd as ${member.runBy ?? unitName(sites[observed.hosts.indexOf(member)]!.layout)}.`)
   if (gaps.length > 0) dialog.print(['No input can describe this:', ...gaps].join('\n  - '))
-  const needed = { ...inputs, ...(services.length > 1 ? atService : given), hosts }
+  const merged = { ...inputs, ...(services.length > 1 ? serviceInputs : given), hosts }
   const [version = '', ...others] = new Set(
     observed.hosts.map((host) => servedVersion(host, observed.cluster)),
   )
   const isOneVersion = others.length === 0 && version !== '' && parseVersionInput(version).ok
-  if (needed['ca-cert'] || runsWithoutCa(observed.hosts))
-    return { isRunning: true, inputs: needed, ...(isOneVersion && { version }) }
+  if (merged['ca-cert'] || runsWithoutCa(observed.hosts))
+    return { isRunning: true, inputs: merged, ...(isOneVersion && { version }) }
   throw new Failure({
     what: 'the inputs cannot describe this cluster',
     why: 'no member has a CA certificate',
@@ -184,14 +190,14 @@ const detectClusterInputs = async (
   })
 }
 
-const servicesOn = (hosts: readonly HostObserved[]): readonly string[] => [
+const etcdServicesOn = (hosts: readonly HostObserved[]): readonly string[] => [
   ...new Set([
     ...(hosts.some(serviceSettings) ? [defaultOf('service-name')] : []),
     ...otherEtcdServices(hosts),
   ]),
 ]
 
-/** Returns the inputs that select a service if `service-name` cannot, as for `etcd@main`. */
+/** Returns a service's ports, to select a service that `service-name` cannot, such as `etcd@main`. */
 const portInputs = (service: string, hosts: readonly HostObserved[]): InputTexts => {
   const unit = unitName({ serviceName: service })
   const [found] = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [

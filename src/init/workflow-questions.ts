@@ -1,8 +1,8 @@
 /** The questions of `init` about how a cluster is deployed: its workflows and its wave. */
 import { type CommandLine, INIT_FLAGS } from '../command-line/arguments.js'
 import { Failure } from '../failure.js'
-import { type DescribedCluster, MAX_WAVE } from '../inputs/clusters-file.js'
-import type { InitRequest } from './decisions.js'
+import { type ClusterEntry, MAX_WAVE } from '../inputs/clusters-file.js'
+import type { InitRequest } from './types.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import type { Remotes } from './repository.js'
 import { detectServer } from './server.js'
@@ -50,7 +50,7 @@ const askCi = async (
 
 interface Repository extends Pick<InitRequest, 'cluster' | 'root'> {
   readonly remotes: Remotes
-  readonly others: readonly DescribedCluster[]
+  readonly others: readonly ClusterEntry[]
 }
 
 export const askJobSettings = async (
@@ -65,14 +65,14 @@ export const askJobSettings = async (
     flag: keyof typeof INIT_FLAGS,
     text: string,
     pattern: RegExp,
-    form: string,
+    expected: string,
   ): Promise<string> =>
     askQuestion(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
       text,
       given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
       suggested: INIT_FLAGS[flag].default,
       check: (answer) => {
-        if (!pattern.test(answer)) throw new Failure({ what: `${flag} must be ${form}` })
+        if (!pattern.test(answer)) throw new Failure({ what: `${flag} must be ${expected}` })
       },
     })
   const uses = await askFor(
@@ -104,8 +104,8 @@ export const askJobSettings = async (
   return { ci, server, uses, runsOn, environment }
 }
 
-/** Throws Failure if Gitea would reject the names of the secrets, or if another cluster gets the same. */
-const checkSecretPrefix = (prefix: string, others: readonly DescribedCluster[]): void => {
+/** Throws Failure if Gitea would reject the secret names, or if another cluster has the same prefix. */
+const checkSecretPrefix = (prefix: string, others: readonly ClusterEntry[]): void => {
   const next = 'choose another prefix for their names (--environment)'
   if (/^(?:\d|GITEA_|GITHUB_|FORGEJO_)/.test(prefix))
     throw new Failure({ what: `the names of secrets must not start with ${prefix}`, next })
@@ -120,7 +120,7 @@ const FLEET_WAVES = 5
 /** Asks for the new cluster's wave. Returns undefined for the first cluster, unless `--wave` is given. */
 export const askWave = async (
   { flags }: CommandLine,
-  others: readonly DescribedCluster[],
+  others: readonly ClusterEntry[],
   dialog: Dialog,
 ): Promise<number | undefined> => {
   const given = flags.get('wave')?.at(-1)

@@ -1,10 +1,10 @@
 /** The four workflows that `init` writes for a cluster. docs/workflows.md explains their design. */
 import { format, join, parse, posix, relative } from 'node:path'
 import { yaml } from '../etcd/settings/yaml.js'
-import { RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
-import { holdsMirrorLogin } from '../inputs/mirror.js'
+import { COMMAND_INPUTS } from '../inputs/clusters-file.js'
+import { containsMirrorLogin } from '../inputs/mirror.js'
 import type { InputName } from '../inputs/table.js'
-import type { InitRequest, InputTexts } from './decisions.js'
+import type { InitRequest, InputTexts } from './types.js'
 import type { NewFile } from './files.js'
 import { heartbeatStep, MERGE_STEP, mergeAndCompareStep, PROPOSED } from './workflow-steps.js'
 
@@ -35,7 +35,7 @@ export const secretPrefix = (environment: string): string => `${inCapitals(envir
 export const secretName = ({ server, environment }: WorkflowSettings, name: string): string =>
   `${server === 'gitea' ? secretPrefix(environment) : ''}${inCapitals(name)}`
 
-/** Returns the paths of a cluster's workflows. They are beside the one that deploys, and named after it. */
+/** Returns the paths of a cluster's workflows, which are all named after the deploy workflow. */
 export const workflowPaths = (deploy: string) => {
   const { dir, name, ext } = parse(deploy)
   const beside = (purpose: string): string => format({ dir, name: `${name}-${purpose}`, ext })
@@ -43,7 +43,7 @@ export const workflowPaths = (deploy: string) => {
 }
 
 export const hasMirrorLogin = (inputs: InputTexts): boolean =>
-  holdsMirrorLogin('download-base-url', inputs['download-base-url'] ?? '')
+  containsMirrorLogin('download-base-url', inputs['download-base-url'] ?? '')
 
 /**
  * Returns the inputs that jobs read from GitHub's secrets: a read-only job does not get the CA key.
@@ -61,7 +61,7 @@ export const secretInputs = (inputs: InputTexts, job: 'changes' | 'looks'): read
 const toYaml = (value: unknown, collectionStyle: 'flow' | 'block' = 'flow'): string =>
   yaml().stringify(value, { lineWidth: 0, singleQuote: true, flowCollectionPadding: false, collectionStyle })
 
-const inline = (value: string | readonly string[]): string => toYaml(value).trimEnd()
+const inlineYaml = (value: string | readonly string[]): string => toYaml(value).trimEnd()
 
 const indented = (texts: readonly string[]): readonly string[] =>
   texts.map((text) => text.replace(/^/gm, '  '))
@@ -85,7 +85,7 @@ interface JobSpec {
 
 const environmentLines = ({ environment, server }: WorkflowSettings, { id }: JobSpec): readonly string[] => {
   if (server === 'gitea') return []
-  const name = inline(id === 'deploy' ? environment : readOnlyEnvironment(environment))
+  const name = inlineYaml(id === 'deploy' ? environment : readOnlyEnvironment(environment))
   // A server that does not know `deployment` rejects the whole workflow.
   return id === 'deploy' || server !== 'github.com'
     ? [`environment: ${name}`]
@@ -101,7 +101,7 @@ const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): 
     cluster,
     ...spec.inputs,
     // Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
-    ...Object.fromEntries(RUN_BESIDE_SECRETS.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
+    ...Object.fromEntries(COMMAND_INPUTS.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
     ...Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${secretName(settings, name)} }}`])),
   }
   const inputLines = toYaml(inputs, 'block')
@@ -127,7 +127,7 @@ const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): 
   const body = [
     `name: ${spec.name ?? id}`,
     ...lines,
-    `runs-on: ${inline(runsOn.includes(',') ? runsOn.split(/, */) : runsOn)}`,
+    `runs-on: ${inlineYaml(runsOn.includes(',') ? runsOn.split(/, */) : runsOn)}`,
     `timeout-minutes: ${minutes}`,
     ...environmentLines(settings, spec),
     'permissions:',
@@ -177,11 +177,11 @@ const clusterPaths = (settings: WorkflowSettings): readonly [file: string, direc
   fromRoot(settings, join(settings.configPath, '..', settings.cluster)),
 ]
 
-const branchFilter = ({ branches }: WorkflowSettings): string => `  branches: ${inline(branches)}`
+const branchFilter = ({ branches }: WorkflowSettings): string => `  branches: ${inlineYaml(branches)}`
 
 const pathFilter = (settings: WorkflowSettings): string => {
   const [file, directory] = clusterPaths(settings)
-  return `  paths: ${inline([file, `${directory}/**`])}`
+  return `  paths: ${inlineYaml([file, `${directory}/**`])}`
 }
 
 const ON_PULL_REQUEST = 'pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code'
@@ -254,7 +254,7 @@ const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
 const planWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
   // A required check must report on every pull request, and have a name that no other job has.
   const isRequired = settings.ci === 'github-review'
-  const isDue = isRequired
+  const shouldRun = isRequired
     ? "(steps.merge.outputs.changed || steps.merge.outcome == 'failure')"
     : "steps.merge.outcome != 'skipped'"
   return {
@@ -280,7 +280,7 @@ const planWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
         permissions: ['pull-requests: write # to post the plan'],
         checkout: [LATEST_COMMIT, "fetch-depth: 0 # includes the pull request's branch"],
         before: [isRequired ? mergeAndCompareStep(clusterPaths(settings)) : MERGE_STEP],
-        condition: `\${{ !cancelled() && ${isDue} }} # a conflict must withdraw the old plan`,
+        condition: `\${{ !cancelled() && ${shouldRun} }} # a conflict must withdraw the old plan`,
         inputs: {
           config: posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
           ...(isRequired && { 'expect-plan': 'pull-request' }),
@@ -295,7 +295,7 @@ const planWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
 const SCHEDULES = {
   health: {
     about: 'Checks the cluster and the age of its backups every 15 minutes.',
-    // GitHub drops the most runs at the start of an hour.
+    // GitHub most often drops scheduled runs at the start of an hour.
     cron: '7,22,37,52 * * * *',
     minutes: 10,
   },

@@ -15,67 +15,73 @@ import { type ChainProblem, verifyBeforeSigning } from '../pki/verify.js'
 import { checkClientPair, type ClientPair } from './client-pair.js'
 import { rejectShellVariable, type WorkspaceEnvironment, workspacesOf } from './destinations.js'
 import { type Form, ifComplete } from './form.js'
-import { saysNone } from './layout.js'
+import { isSetToNone } from './layout.js'
 import { withoutPaddingAndQuotes } from './list.js'
 import { choiceParser, integerParser, durationUpTo, parseSan, parseSubject } from './parse.js'
-import { whyNoPem, cleanPem } from './secret-text.js'
-import { bad, good, type Parsed, emptySecretFault } from './table.js'
+import { whyNotPem, cleanPem } from './secret-text.js'
+import { bad, good, type Parsed, emptySecretError } from './table.js'
 import { expandTilde } from './tilde.js'
 
 const EXAMPLE = 'backup=/run/etcd-backup'
 
 /**
- * Reads `client-certificates`: for which clients to issue a certificate, and into which folder. Reports a
- * folder that two clients share or whose files a CI system could publish, an operation that issues none, and
- * a missing CA.
+ * Reads `client-certificates`: the clients to issue certificates for, and their directories. Rejects a
+ * directory that two clients share or that a CI system could publish, an operation that cannot issue
+ * certificates, and a missing CA.
  */
 export const readClientCertificateRequests = (
   form: Form,
-  { asked, env, users = [] }: Pick<CertificateNeeds, 'asked' | 'env' | 'users'>,
+  { requested, env, users = [] }: Pick<CertificateContext, 'requested' | 'env' | 'users'>,
 ): readonly RequestedClient[] => {
-  const clients = form.askList('client-certificates', (line) => parseClientCertificateLine(line, users)) ?? []
-  const fault = (value: string, rule: string, example = ''): void =>
-    form.fault('client-certificates', { value, rule, example })
-  // From the file, they would make every health check need the CA's key, and write new keys.
-  const isForDeploy = form.isStanding('client-certificates') && asked?.operation !== 'deploy'
+  const clients =
+    form.parseList('client-certificates', (line) => parseClientCertificateLine(line, users)) ?? []
+  const reject = (value: string, rule: string, example = ''): void =>
+    form.reject('client-certificates', { value, rule, example })
+  // In the cluster file, the input applies only to deploy. Otherwise every health check would issue new keys.
+  const isForDeploy = form.isFromFile('client-certificates') && requested?.operation !== 'deploy'
   if (clients.length === 0 || isForDeploy) return []
-  const canIssue = asked === undefined || asked.operation === 'deploy' || asked.operation === 'health'
-  if (!canIssue) fault('', `is for deploy and health; ${operationName(asked)} issues none`)
-  if (asked?.mode === 'do' && form.text('ca-key').trim() === '' && form.text('ca-sign-command').trim() === '')
-    fault('', 'needs ca-key or ca-sign-command to sign with')
-  if (form.text('ca-cert').trim() === '') fault('', 'needs ca-cert, the CA that signs')
-  const places = [
+  const canIssue =
+    requested === undefined || requested.operation === 'deploy' || requested.operation === 'health'
+  if (!canIssue) reject('', `is for deploy and health; ${operationName(requested)} issues none`)
+  if (
+    requested?.mode === 'do' &&
+    form.text('ca-key').trim() === '' &&
+    form.text('ca-sign-command').trim() === ''
+  )
+    reject('', 'needs ca-key or ca-sign-command to sign with')
+  if (form.text('ca-cert').trim() === '') reject('', 'needs ca-cert, the CA that signs')
+  const published = [
     ...workspacesOf(env).map((folder) => ({ folder, is: "the CI system's workspace" })),
     { folder: form.text('snapshot-download'), is: 'snapshot-download' },
   ].filter(({ folder }) => folder !== '')
   clients.forEach(({ name, folder }, index) => {
     rejectShellVariable(form, 'client-certificates', folder)
-    const open = places.find((place) => isWithin(folder, resolve(place.folder)))
-    if (open !== undefined) {
-      const rule = `is inside ${open.is}, from which CI systems upload files and show them to others`
-      fault(`${name}=${folder}`, `${rule}; choose a directory outside it`, EXAMPLE)
+    const exposedBy = published.find((place) => isWithin(folder, resolve(place.folder)))
+    if (exposedBy !== undefined) {
+      const rule = `is inside ${exposedBy.is}, from which CI systems upload files and show them to others`
+      reject(`${name}=${folder}`, `${rule}; choose a directory outside it`, EXAMPLE)
     }
     const before = clients.slice(0, index)
     if (before.some((other) => other.folder === folder))
-      fault(`${name}=${folder}`, 'has the same directory as another client', EXAMPLE)
+      reject(`${name}=${folder}`, 'has the same directory as another client', EXAMPLE)
   })
   return clients
 }
 
 /**
- * Parses a line `NAME=DIR [login=password]` of `client-certificates`, and makes the folder absolute. For
- * one of the declared `users`, the login is that user's.
+ * Parses a line `NAME=DIR [login=password]` of `client-certificates`, and makes the directory absolute. If
+ * NAME is declared in `users`, that declaration decides the login method.
  */
 const parseClientCertificateLine = (
   text: string,
   users: readonly DeclaredUser[],
 ): Parsed<RequestedClient> => {
   const [option = '', login = 'certificate'] = /\slogin=(\S*)$/i.exec(text) ?? []
-  const saysPassword = login.toLowerCase() === 'password'
-  if (!saysPassword && login.toLowerCase() !== 'certificate')
+  const hasPasswordOption = login.toLowerCase() === 'password'
+  if (!hasPasswordOption && login.toLowerCase() !== 'certificate')
     return bad(text, 'has a login that is neither password nor certificate', `${EXAMPLE} login=password`)
   const pair = text.slice(0, text.length - option.length)
-  // It would become a part of the folder or a client of its own, and the certificate would get a CN.
+  // A misplaced option would be read as part of the directory or as a client, and the certificate get a CN.
   if (/(?:^|\s)login[\s:=：＝]+(?:password|certificate)$/i.test(pair))
     return bad(
       text,
@@ -90,8 +96,8 @@ const parseClientCertificateLine = (
   if (name === '' || folder === '') return bad(text, 'is not NAME=DIR', EXAMPLE)
   if (/\s[^\s=/]+=/.test(folder))
     return bad(text, 'contains more than one NAME=DIR; put each on its own line', EXAMPLE)
-  const usesPassword = users.find((user) => user.name === name)?.usesPassword ?? saysPassword
-  if (option !== '' && usesPassword !== saysPassword)
+  const usesPassword = users.find((user) => user.name === name)?.usesPassword ?? hasPasswordOption
+  if (option !== '' && usesPassword !== hasPasswordOption)
     return bad(text, 'has a login that differs from that of the same user in users; remove it here', EXAMPLE)
   const [rule] = checkSubject([['CN', name]])
   return rule === undefined
@@ -102,8 +108,8 @@ const parseClientCertificateLine = (
 const DAY_MS = 86_400_000
 const MAX_DAYS = 36_500
 
-export interface CertificateNeeds {
-  readonly asked: OperationAndMode | undefined
+export interface CertificateContext {
+  readonly requested: OperationAndMode | undefined
   /** True if the runner itself connects to endpoints with TLS. */
   readonly tlsEndpoints: boolean
   readonly env: WorkspaceEnvironment
@@ -121,23 +127,23 @@ export interface CertificateInputs {
   readonly client: ClientPair | undefined
 }
 
-export const readCertificateInputs = (form: Form, needs: CertificateNeeds): CertificateInputs => {
-  const { caPem, authority, issuer } = readCa(form, needs)
-  const client = readClientPair(form, needs, caPem ?? '')
-  const days = form.ask('certificate-days', integerParser(1, MAX_DAYS, '3650'))
-  const renewBeforeMs = form.ask('renew-before', durationUpTo(MAX_DAYS * DAY_MS, '30d'))
+export const readCertificateInputs = (form: Form, context: CertificateContext): CertificateInputs => {
+  const { caPem, authority, issuer } = readCa(form, context)
+  const client = readClientPair(form, context, caPem ?? '')
+  const days = form.parse('certificate-days', integerParser(1, MAX_DAYS, '3650'))
+  const renewBeforeMs = form.parse('renew-before', durationUpTo(MAX_DAYS * DAY_MS, '30d'))
   if (days !== undefined && renewBeforeMs !== undefined && renewBeforeMs >= days * DAY_MS) {
     const rule = `is not shorter than certificate-days (${days}), so every run would renew every certificate`
-    form.fault('renew-before', { value: form.text('renew-before'), rule, example: '30d' })
+    form.reject('renew-before', { value: form.text('renew-before'), rule, example: '30d' })
   }
-  const clients = readClientCertificateRequests(form, needs)
+  const clients = readClientCertificateRequests(form, context)
   const certificates = ifComplete<Omit<DesiredCertificates, 'issuerPem' | 'clients'>>({
     caPem,
-    rotation: form.ask('ca-rotation', choiceParser('ca-rotation')),
-    mode: form.ask('certificate-mode', choiceParser('certificate-mode')),
-    subject: form.ask('certificate-subject', parseSubject),
-    sans: saysNone(form, 'certificate-sans') ? [] : distinct(form.askList('certificate-sans', parseSan)),
-    key: form.ask('certificate-key', choiceParser('certificate-key')),
+    rotation: form.parse('ca-rotation', choiceParser('ca-rotation')),
+    mode: form.parse('certificate-mode', choiceParser('certificate-mode')),
+    subject: form.parse('certificate-subject', parseSubject),
+    sans: isSetToNone(form, 'certificate-sans') ? [] : distinct(form.parseList('certificate-sans', parseSan)),
+    key: form.parse('certificate-key', choiceParser('certificate-key')),
     days,
     renewBeforeMs,
   })
@@ -158,31 +164,30 @@ interface Ca {
   readonly issuer?: Issuer
 }
 
-const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca => {
+const readCa = (form: Form, { requested, tlsEndpoints, now }: CertificateContext): Ca => {
   const cert = cleanPem(form.text('ca-cert'))
   const key = cleanPem(form.text('ca-key'))
   // `plan` signs nothing, so a job that only plans does not need the key.
-  const needed = operationNeeds(asked)?.ca === true
+  const usesCa = operationNeeds(requested)?.ca === true
   const signCommand = form.text('ca-sign-command').trim()
-  const asksForCa = signCommand !== '' || form.isSet('layout') || form.isSet('tls')
-  const isAsked = (needed && asksForCa) || tlsEndpoints
-  const certNeeded = isAsked || (needed && key !== '')
-  const because = isAsked ? '' : ', although ca-key is set (omit ca-key if the cluster has no CA)'
+  const inputsNeedCa = signCommand !== '' || form.isSet('layout') || form.isSet('tls')
+  const isRequired = (usesCa && inputsNeedCa) || tlsEndpoints
+  const certNeeded = isRequired || (usesCa && key !== '')
+  const because = isRequired ? '' : ', although ca-key is set (omit ca-key if the cluster has no CA)'
   if (cert === '' && key !== '' && !certNeeded) form.warnUnused('ca-key', 'ca-cert is not set')
-  if (cert === '' && certNeeded) form.fault('ca-cert', emptySecretFault(form.secrets, 'ca-cert', because))
-  // Another tool's cluster may have no CA, which only the hosts can tell (run/deploy/requirements.ts).
-  else if (cert === '' && needed) form.doubt('ca-cert', emptySecretFault(form.secrets, 'ca-cert'))
+  if (cert === '' && certNeeded) form.reject('ca-cert', emptySecretError(form.secrets, 'ca-cert', because))
+  // An adopted cluster may have no CA, which is known only after observation (run/deploy/requirements.ts).
+  else if (cert === '' && usesCa) form.suspect('ca-cert', emptySecretError(form.secrets, 'ca-cert'))
   if (key !== '' && signCommand !== '') {
     const rule = 'is set together with ca-key; set only the one that signs'
-    form.fault('ca-sign-command', { value: signCommand, rule, example: '' })
+    form.reject('ca-sign-command', { value: signCommand, rule, example: '' })
   }
-  // Another tool's cluster needs the key only for a new certificate, so the plan decides
-  // (run/deploy/requirements.ts).
-  if (key === '' && signCommand === '' && needed && asked?.mode === 'do')
-    form.doubt('ca-key', emptySecretFault(form.secrets, 'ca-key'))
+  // An adopted cluster needs the key only for a new certificate, so run/deploy/requirements.ts decides.
+  if (key === '' && signCommand === '' && usesCa && requested?.mode === 'do')
+    form.suspect('ca-key', emptySecretError(form.secrets, 'ca-key'))
   if (cert === '') return { caPem: certNeeded ? undefined : '' }
-  const withoutKey = signCommand === '' ? checkCaBundle : checkIssuer
-  const check = key === '' ? withoutKey(cert, now) : checkAuthority(cert, key, now)
+  const checkWithoutKey = signCommand === '' ? checkCaBundle : checkIssuer
+  const check = key === '' ? checkWithoutKey(cert, now) : checkAuthority(cert, key, now)
   reportPemProblems(form, check.problems)
   check.warnings.forEach(form.warn)
   if (check.problems.length === 0) kubernetesCaWarnings(cert).forEach(form.warn)
@@ -201,14 +206,14 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
  */
 const readClientPair = (
   form: Form,
-  { tlsEndpoints, now }: CertificateNeeds,
+  { tlsEndpoints, now }: CertificateContext,
   caPem: string,
 ): ClientPair | undefined => {
   const cert = cleanPem(form.text('client-cert'))
   const key = cleanPem(form.text('client-key'))
   if (cert === '' && key === '' && (!tlsEndpoints || form.isSet('etcd-user'))) return undefined
-  if (cert === '') form.fault('client-cert', emptySecretFault(form.secrets, 'client-cert'))
-  if (key === '') form.fault('client-key', emptySecretFault(form.secrets, 'client-key'))
+  if (cert === '') form.reject('client-cert', emptySecretError(form.secrets, 'client-cert'))
+  if (key === '') form.reject('client-key', emptySecretError(form.secrets, 'client-key'))
   if (cert === '' || key === '') return undefined
   const { pair, problems } = checkClientPair(cert, key, now, caPem)
   reportPemProblems(form, problems)
@@ -228,28 +233,28 @@ const reportPemProblems = (
 ): void => {
   for (const { input, rule } of problems) {
     const value = form.text(input)
-    form.fault(input, {
+    form.reject(input, {
       value,
-      rule: whyNoPem(cleanPem(value)) ?? rule,
+      rule: whyNotPem(cleanPem(value)) ?? rule,
       example: form.secrets.example(input),
     })
   }
 }
 
-export interface CaNames {
-  readonly asked: OperationAndMode | undefined
+export interface CaNamesContext {
+  readonly requested: OperationAndMode | undefined
   readonly members: readonly Member[] | undefined
   readonly certificates: DesiredCertificates | undefined
   readonly now: Date
 }
 
 /**
- * Reports the names that members' certificates need and the CA may not sign for, if the operation configures
- * members. etcd checks every name, so one forbidden name makes all members reject each other.
+ * If the operation configures members, reports the SANs of their certificates that the CA's name constraints
+ * forbid. etcd checks every name, so one forbidden name makes all members reject each other.
  */
-export const checkCaNames = (form: Form, { asked, members, certificates, now }: CaNames): void => {
+export const checkCaNames = (form: Form, { requested, members, certificates, now }: CaNamesContext): void => {
   if (
-    operationNeeds(asked)?.configuresMembers === false ||
+    operationNeeds(requested)?.configuresMembers === false ||
     members === undefined ||
     certificates === undefined
   )
@@ -263,7 +268,7 @@ export const checkCaNames = (form: Form, { asked, members, certificates, now }: 
     if (forbidden === undefined) continue
     const { names, by, limit } = forbidden
     const avoidable = names.filter((name) => isAmongSans(extra, name) && !isAmongSans(needed, name))
-    form.fault('ca-cert', {
+    form.reject('ca-cert', {
       value: form.text('ca-cert'),
       rule:
         `may not sign for ${names.join(', ')}, which members' certificates must cover: ${by} ${limit} ` +

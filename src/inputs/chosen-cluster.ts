@@ -1,41 +1,36 @@
 import { existsSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { shell } from '../advised-command.js'
-import {
-  CLUSTERS_FILE,
-  type ClustersFile,
-  type DescribedCluster,
-  parseClustersFile,
-} from './clusters-file.js'
+import { CLUSTERS_FILE, type ClustersFile, type ClusterEntry, parseClustersFile } from './clusters-file.js'
 import { looksSecret } from './looks-secret.js'
 import { didYouMean, type InputProblem } from './table.js'
 
-/** What a run says about the file that describes its cluster. */
+/** The inputs and environment that determine which cluster file a run uses. */
 export interface ClusterFileOptions {
   /** The inputs `config`, with `~` expanded, and `cluster`. */
   readonly config: string
   readonly cluster: string
   /** True if `hosts` or `endpoints` is given as an input. */
   readonly hasHosts: boolean
-  /** True outside CI, where the file is also looked for in the folders above, and without being named. */
+  /** True outside CI, where the file is found without `config`, also in parent directories. */
   readonly isTerminal: boolean
   readonly env: NodeJS.ProcessEnv
   readonly readFile: (path: string) => string
 }
 
-/** In a run for a pull or merge request, the author of that request has written the cluster file. */
+/** In a run for a pull or merge request, the cluster file is untrusted: the request's author wrote it. */
 export const isForPullRequest = (env: NodeJS.ProcessEnv): boolean =>
   ['GITHUB_EVENT_NAME', 'CI_PIPELINE_EVENT', 'DRONE_BUILD_EVENT'].some((name) =>
     env[name]?.startsWith('pull_request'),
   ) ||
-  // GitLab, for its own and for GitHub's; then Jenkins.
+  // GitLab merge requests, GitLab pipelines for GitHub pull requests, and Jenkins.
   ['CI_MERGE_REQUEST_IID', 'CI_EXTERNAL_PULL_REQUEST_IID', 'CHANGE_ID'].some((name) => Boolean(env[name]))
 
 const MISNAMED = 'etcd-clusters.yaml'
 
 /**
- * Finds and parses the file of a run. Undefined if the run uses none. A file that is named but cannot be read
- * has that as its problem.
+ * Finds and parses the cluster file. Returns undefined if the run uses none. If the file cannot be read, the
+ * result has the reason in `problems`.
  */
 export const openClustersFile = (request: ClusterFileOptions): ClustersFile | undefined => {
   const { config, cluster, hasHosts, isTerminal, env, readFile } = request
@@ -50,7 +45,7 @@ export const openClustersFile = (request: ClusterFileOptions): ClustersFile | un
     problems: [{ input: looksSecret(path) ? 'config' : path, value: '', rule, example: '' }],
   })
   if (isMisnamed) return unusable(`does not exist; rename ${MISNAMED} to that, or set config to it`)
-  if (found?.startsWith('..') && isOfAnotherUser(found, env))
+  if (found?.startsWith('..') && isOwnedByAnotherUser(found, env))
     return unusable('belongs to another user, and could run commands; if you trust it, pass it with --config')
   // The workflow chooses the path, but the author of a pull request could make it a link.
   if (isForPullRequest(env) && !relative('.', path).startsWith('..') && leavesCheckout(path))
@@ -80,26 +75,25 @@ const findUpwards = (): string | undefined => {
   }
 }
 
-/** Checks whether a file belongs neither to root, nor to this user, nor to the one who called sudo. */
-const isOfAnotherUser = (path: string, env: NodeJS.ProcessEnv): boolean =>
+/** The trusted owners are root, the current user, and the user who called sudo. */
+const isOwnedByAnotherUser = (path: string, env: NodeJS.ProcessEnv): boolean =>
   ![0, process.getuid?.(), Number(env['SUDO_UID'])].includes(statSync(path).uid)
 
-/** A message lists the clusters of a file only up to this number. */
-const NAMES_SHOWN = 12
+const MAX_NAMES_SHOWN = 12
 
 /**
- * Returns the cluster of a name, or the only one if the name is empty. Otherwise returns the problem, without
- * the name: the second word of a command line may be a secret that lost its flag.
+ * Returns the cluster with this name, or the only cluster if the name is empty. Otherwise returns a problem.
+ * The problem never quotes the name, because that CLI argument may be a secret whose flag was omitted.
  */
-export const clusterOfName = (
+export const selectCluster = (
   { path, clusters }: ClustersFile,
   name: string,
-): { readonly cluster: DescribedCluster } | { readonly problem: InputProblem } => {
+): { readonly cluster: ClusterEntry } | { readonly problem: InputProblem } => {
   const cluster = clusters.find((one) => (name === '' ? clusters.length === 1 : one.name === name))
   if (cluster !== undefined) return { cluster }
   const names = clusters.map((one) => one.name)
-  const more = names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : ''
-  const listed = `${names.slice(0, NAMES_SHOWN).join(', ')}${more}`
+  const more = names.length > MAX_NAMES_SHOWN ? ` and ${names.length - MAX_NAMES_SHOWN} more` : ''
+  const listed = `${names.slice(0, MAX_NAMES_SHOWN).join(', ')}${more}`
   const rule =
     name === ''
       ? `is not set, and ${path} has several clusters; choose one of ${listed}`
@@ -108,18 +102,18 @@ export const clusterOfName = (
 }
 
 /**
- * Returns the paths of a value that consists of `@path` lines, as written. Empty for any other value, also
- * for the lines of known_hosts that begin with a marker.
+ * Returns the paths of a value that consists of `@path` lines, as written. Empty for any other value,
+ * including known_hosts lines that begin with `@cert-authority` or `@revoked`.
  */
-export const filesNamedBy = (text: string): readonly string[] => {
+export const referencedFiles = (text: string): readonly string[] => {
   const lines = text.trim().split('\n')
   const areFiles = lines.every((line) => /^@(?!cert-authority\s|revoked\s)/.test(line))
   return areFiles ? lines.map((line) => line.slice(1)) : []
 }
 
 /**
- * Checks whether a path, with links followed, leaves the files of the checkout. A pull request could have
- * such a file quoted in the log.
+ * Checks whether a path, with links resolved, is outside the checkout or inside `.git`. A pull request could
+ * use such a path to get the file quoted in the log.
  */
 export const leavesCheckout = (path: string): boolean => {
   const parts = relative(realpathSync('.'), existsSync(path) ? realpathSync(path) : resolve(path)).split(sep)

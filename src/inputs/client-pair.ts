@@ -42,9 +42,9 @@ export const checkClientPair = (
   if (typeof certificates === 'string') problems.push({ input: 'client-cert', rule: certificates })
   if (typeof key === 'string') problems.push({ input: 'client-key', rule: key })
   if (leaf !== undefined && typeof certificates !== 'string') {
-    const own = leafProblems(leaf, now)
-    const flaws = own.length > 0 ? own : chainRejections(certificates, caPem, now)
-    problems.push(...flaws.map((rule) => ({ input: 'client-cert' as const, rule })))
+    const leafRules = leafProblems(leaf, now)
+    const rules = leafRules.length > 0 ? leafRules : chainRejections(certificates, caPem, now)
+    problems.push(...rules.map((rule) => ({ input: 'client-cert' as const, rule })))
     if (typeof key !== 'string' && !leaf.x509.checkPrivateKey(key)) {
       problems.push({ input: 'client-key', rule: 'does not belong to the certificate in client-cert' })
     }
@@ -63,8 +63,8 @@ const joinPem = (certificates: readonly CertificateFacts[]): string =>
   certificates.map(({ pem }) => pem).join('')
 
 /**
- * Returns why etcd would reject a client's chain. An unknown CA is no reason: members may trust more CAs for
- * clients than `ca-cert` has.
+ * Returns why etcd would reject a client's chain. An unknown CA is accepted, because members may trust client
+ * CAs that are not in `ca-cert`.
  */
 const chainRejections = (chain: readonly CertificateFacts[], caPem: string, at: Date): readonly string[] =>
   [
@@ -84,8 +84,8 @@ const certificatesOrProblem = (text: string): readonly CertificateFacts[] | stri
       : 'is not a certificate in PEM: there is no line "-----BEGIN CERTIFICATE-----"'
   }
   const parsed = found.map(({ der, damage }) => (damage === undefined ? parseCertificate(der) : undefined))
-  const whole = parsed.filter((certificate) => certificate !== undefined)
-  return whole.length === parsed.length ? whole : 'is damaged; copy all of it again'
+  const valid = parsed.filter((certificate) => certificate !== undefined)
+  return valid.length === parsed.length ? valid : 'is damaged; copy all of it again'
 }
 
 /** Returns the key in `client-key`, or a clause that explains why it cannot be read. */
@@ -110,11 +110,11 @@ const keyOrProblem = (text: string): KeyObject | string => {
 
 const leafProblems = (leaf: CertificateFacts, now: Date): readonly string[] => {
   const { notBefore, notAfter } = leaf
-  const flaws: string[] = []
-  if (notAfter < now) flaws.push(`expired at ${formatTimestamp(notAfter)}`)
-  if (notBefore > now) flaws.push(`is not valid before ${formatTimestamp(notBefore)}`)
+  const rules: string[] = []
+  if (notAfter < now) rules.push(`expired at ${formatTimestamp(notAfter)}`)
+  if (notBefore > now) rules.push(`is not valid before ${formatTimestamp(notBefore)}`)
   if (!allowsUsage(leaf, 'clientAuth')) {
-    flaws.push('is not a client certificate: its extended key usage lacks clientAuth')
+    rules.push('is not a client certificate: its extended key usage lacks clientAuth')
   }
-  return flaws
+  return rules
 }

@@ -5,7 +5,7 @@ import { isWithin } from '../cluster/paths.js'
 import type { Form } from './form.js'
 import { type InputName, specOf } from './table.js'
 
-/** The variables that name a job's workspace, from which CI systems show, keep or upload files. */
+/** The variables that contain a job's workspace, whose files a CI system may show, keep or upload. */
 export interface WorkspaceEnvironment {
   readonly GITHUB_WORKSPACE?: string | undefined
   readonly CI_PROJECT_DIR?: string | undefined
@@ -22,17 +22,17 @@ const NOT_EXPANDED =
 
 /** Reports a path such as `$HOME/backups`, which would create a directory named `$HOME`. */
 export const rejectShellVariable = (form: Form, input: InputName, path: string): void => {
-  if (SHELL_VARIABLE.test(path)) form.fault(input, { value: path, rule: NOT_EXPANDED, example: '' })
+  if (SHELL_VARIABLE.test(path)) form.reject(input, { value: path, rule: NOT_EXPANDED, example: '' })
 }
 
 export const checkSnapshotDownload = (
   form: Form,
-  asked: OperationAndMode | undefined,
+  requested: OperationAndMode | undefined,
   env: WorkspaceEnvironment,
 ): void => {
   const path = form.text('snapshot-download')
-  if (path === '' || (asked && !specOf('snapshot-download').usedBy.includes(asked.operation))) return
-  // A pipeline that uploads the `snapshot-file` output works with such a path, and must not lose its backups.
+  if (path === '' || (requested && !specOf('snapshot-download').usedBy.includes(requested.operation))) return
+  // Only warn in CI: a pipeline that uploads the `snapshot-file` output works, and must not lose its backups.
   if (workspacesOf(env).length === 0) rejectShellVariable(form, 'snapshot-download', path)
   else if (SHELL_VARIABLE.test(path)) form.warn(`snapshot-download ${NOT_EXPANDED}`)
   const isInWorkspace = workspacesOf(env).some((workspace) => isWithin(resolve(path), resolve(workspace)))

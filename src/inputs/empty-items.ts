@@ -7,7 +7,7 @@ import { type InputName, inputsOfType, specOf } from './table.js'
 /** The items of free text, such as flags and key prefixes, may contain commas. */
 const LINE_END = /\n/
 
-export const LISTS: readonly InputName[] = [...inputsOfType('list'), 'archive-sha256']
+export const LIST_INPUTS: readonly InputName[] = [...inputsOfType('list'), 'archive-sha256']
 
 const MAX_SHOWN = 5
 
@@ -24,17 +24,21 @@ export const describeEmptyItems = (input: InputName, text: string): string | und
 }
 
 /**
- * Warns about the empty items of every list, and returns those of `hosts`. Only the plan shows whether they
- * would create a cluster or remove a member.
+ * Warns about the empty items of every list. Returns those of `hosts`, because only the plan shows whether
+ * the missing hosts would change the size of a new cluster or remove a member.
  */
 export const reportEmptyItems = (form: Form): Pick<Desired, 'emptyHosts'> => {
-  for (const input of LISTS) {
+  for (const input of LIST_INPUTS) {
     const empty = describeEmptyItems(input, form.text(input))
     if (empty !== undefined) form.warn(`${input}: ${empty}; ${EMPTY_ITEM_ADVICE}`)
   }
   const emptyHosts = describeEmptyItems('hosts', form.text('hosts'))
   if (emptyHosts === undefined) return {}
   // This explains other errors, such as an even number of hosts.
-  form.doubt('hosts', { value: '', rule: `is incomplete: ${emptyHosts}; ${EMPTY_ITEM_ADVICE}`, example: '' })
+  form.suspect('hosts', {
+    value: '',
+    rule: `is incomplete: ${emptyHosts}; ${EMPTY_ITEM_ADVICE}`,
+    example: '',
+  })
   return { emptyHosts }
 }

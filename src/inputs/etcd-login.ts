@@ -1,4 +1,4 @@
-/** Reads `etcd-user` and `etcd-password`: how the action logs in to an etcd that wants a password. */
+/** Reads `etcd-user` and `etcd-password`, the login for a cluster with password authentication. */
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Desired } from '../cluster/desired.js'
 import type { Form } from './form.js'
@@ -7,13 +7,13 @@ import type { Secrets } from './secrets.js'
 const CONTROL = /\p{Cc}/u
 
 /**
- * Returns the user as a field of `Desired`, or no field if neither input is set. Reports one without the
- * other. No problem quotes the user, because etcdctl has taught people to write the password behind it.
+ * Returns the `etcdUser` field of `Desired`, if set. Reports a user without a password, and the reverse.
+ * Errors never quote the user, because people often write `user:password`, as etcdctl accepts it.
  */
 export const readEtcdUser = (form: Form): Pick<Desired, 'etcdUser'> => {
   const [user, password] = [form.text('etcd-user'), form.text('etcd-password')]
   const reject = (input: 'etcd-user' | 'etcd-password', rule: string, example = ''): void =>
-    form.fault(input, { value: '', rule, example })
+    form.reject(input, { value: '', rule, example })
   if (user === '' && password !== '') reject('etcd-user', 'is empty, but etcd-password is set', 'root')
   else if (CONTROL.test(user)) reject('etcd-user', 'has more than one line, or a control character', 'root')
   else if (user.includes(':') && password === '')
@@ -27,7 +27,6 @@ export const readEtcdUser = (form: Form): Pick<Desired, 'etcdUser'> => {
   return user === '' ? {} : { etcdUser: user }
 }
 
-/** Returns the login to etcd that the inputs give; undefined without `etcd-user`. */
 export const etcdLoginOf = ({
   desired,
   secrets,

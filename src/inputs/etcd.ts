@@ -22,7 +22,7 @@ import { ARCHITECTURES, publicUrl, RECOMMENDED } from '../etcd/releases/release.
 import { missingFixes, BEST_PATCH } from '../etcd/releases/upgrade-rules.js'
 import { rejectedArgs } from '../etcd/validation/validate.js'
 import { type Form, ifComplete } from './form.js'
-import { saysNone } from './layout.js'
+import { isSetToNone } from './layout.js'
 import { parseList, BETWEEN_FLAGS } from './list.js'
 import { parseBaseUrl } from './mirror.js'
 import type { Ports } from './members.js'
@@ -38,13 +38,13 @@ const METRICS_URL_EXAMPLE = `http://${OWN_ADDRESS}:2381`
  * empty list for `none`, and if the only URL is the default, METRICS_URL.
  */
 export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Member[]): readonly string[] => {
-  if (saysNone(form, INPUT)) return []
-  const fault = (value: string, rule: string): void =>
-    form.fault(INPUT, { value, rule, example: METRICS_URL_EXAMPLE })
-  const { values, faults } = parseList(form.ask(INPUT, good) ?? '', parseMetricsUrl)
-  for (const one of faults) form.fault(INPUT, one)
+  if (isSetToNone(form, INPUT)) return []
+  const reject = (value: string, rule: string): void =>
+    form.reject(INPUT, { value, rule, example: METRICS_URL_EXAMPLE })
+  const { values, errors } = parseList(form.parse(INPUT, good) ?? '', parseMetricsUrl)
+  for (const one of errors) form.reject(INPUT, one)
   const urls = [...new Set(values)]
-  const named = members.find((member) => isIP(localAddress(member)) === 0)
+  const memberWithDnsName = members.find((member) => isIP(localAddress(member)) === 0)
   const accepted = urls.flatMap((url) => {
     const read = readMetricsUrl(url)
     if (read === undefined) return []
@@ -52,22 +52,22 @@ export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Memb
     const problem =
       url === METRICS_URL
         ? undefined
-        : (whyCannotListen(read, ports, named) ?? whyNotForAllMembers(read, members))
-    if (problem !== undefined) fault(url, problem)
+        : (whyCannotListen(read, ports, memberWithDnsName) ?? whyNotForAllMembers(read, members))
+    if (problem !== undefined) reject(url, problem)
     return problem === undefined ? [{ ...read, url }] : []
   })
   for (const one of accepted.filter(isWildcardUrl)) {
     const clashing = accepted.find(({ url, port }) => port === one.port && url !== one.url)
-    if (clashing) fault(one.url, `takes the port of ${clashing.url} on every address; remove the other one`)
+    if (clashing) reject(one.url, `takes the port of ${clashing.url} on every address; remove the other one`)
   }
   return accepted.length === 1 && accepted[0]?.url === METRICS_URL ? [] : accepted.map(({ url }) => url)
 }
 
-const NO_URL = 'is not http:// or https:// with an address and a port, and nothing after them'
+const INVALID_URL = 'is not http:// or https:// with an address and a port, and nothing after them'
 
 const parseMetricsUrl = (text: string) => {
   const url = text.replace(/\/$/, '')
-  return readMetricsUrl(url) === undefined ? bad(url, NO_URL, METRICS_URL_EXAMPLE) : good(url)
+  return readMetricsUrl(url) === undefined ? bad(url, INVALID_URL, METRICS_URL_EXAMPLE) : good(url)
 }
 
 const whyNotForAllMembers = ({ host }: MetricsUrl, members: readonly Member[]): string | undefined => {
@@ -78,36 +78,36 @@ const whyNotForAllMembers = ({ host }: MetricsUrl, members: readonly Member[]): 
 }
 
 /**
- * Returns why etcd cannot serve metrics at a URL, as a clause, or undefined if it can. `named` is a member
- * that is addressed by a DNS name, if there is one.
+ * Returns why etcd cannot serve metrics at a URL, as a clause, or undefined if it can. `dnsMember` is a
+ * member that is addressed by a DNS name, if there is one.
  */
 const whyCannotListen = (
   url: MetricsUrl,
   { client, peer }: Ports,
-  named: Member | undefined,
+  dnsMember: Member | undefined,
 ): string | undefined => {
   const { scheme, host, port } = url
-  if (port < 1 || port > 65_535) return NO_URL
+  if (port < 1 || port > 65_535) return INVALID_URL
   if (port === client || port === peer) {
     return `has the port of ${port === client ? 'client-port' : 'peer-port'}; each needs its own`
   }
-  if (host === OWN_ADDRESS && named !== undefined) {
-    return `cannot be used for ${named.name}, because etcd listens only on IP addresses, and ${named.address} is a name`
+  if (host === OWN_ADDRESS && dnsMember !== undefined) {
+    return `cannot be used for ${dnsMember.name}, because etcd listens only on IP addresses, and ${dnsMember.address} is a name`
   }
   if (host !== OWN_ADDRESS && isIP(bareHost(host)) === 0) {
     return `does not contain an IP address, and etcd listens on nothing else; ${OWN_ADDRESS} expands to the address of each member`
   }
-  const ours = port === METRICS_PORT && (isWildcardUrl(url) || isLoopbackMetricsUrl(url))
-  return scheme === 'https' && ours
+  const takesDefaultPort = port === METRICS_PORT && (isWildcardUrl(url) || isLoopbackMetricsUrl(url))
+  return scheme === 'https' && takesDefaultPort
     ? 'uses port 2381 of loopback, where this action reads the state of members without TLS; use another port'
     : undefined
 }
 
 export const readPorts = (form: Form): Ports => {
-  const client = form.ask('client-port', portParser('2379'))
-  const peer = form.ask('peer-port', portParser('2380'))
+  const client = form.parse('client-port', portParser('2379'))
+  const peer = form.parse('peer-port', portParser('2380'))
   if (client !== undefined && client === peer) {
-    form.fault('peer-port', {
+    form.reject('peer-port', {
       value: String(peer),
       rule: 'is also client-port; each needs its own',
       example: '2380',
@@ -118,7 +118,7 @@ export const readPorts = (form: Form): Ports => {
     ['peer-port', peer, '2380'],
   ] as const) {
     if (port === METRICS_PORT) {
-      form.fault(input, {
+      form.reject(input, {
         value: String(port),
         rule: 'is the port on which etcd serves its metrics',
         example,
@@ -128,9 +128,9 @@ export const readPorts = (form: Form): Ports => {
   return { client, peer }
 }
 
-export interface EtcdNeeds {
+export interface EtcdInputContext {
   readonly ports: Ports
-  /** service-user, which decides on which ports etcd may listen. */
+  /** `service-user`, which determines whether etcd can listen on ports below 1024. */
   readonly user: string | undefined
   readonly members: readonly Member[]
   /** X.Y.Z, or empty if `version` is not set or invalid. */
@@ -140,8 +140,8 @@ export interface EtcdNeeds {
    * got a rejected flag from an earlier version of this action.
    */
   readonly writesUnits: boolean
-  /** `allow-downgrade` is set, so `etcd-args` may still be written for the next minor. */
-  readonly goesBack?: boolean
+  /** If true, `etcd-args` may still have the flags of the newer minor release. */
+  readonly allowsDowngrade?: boolean
 }
 
 /**
@@ -150,22 +150,22 @@ export interface EtcdNeeds {
  */
 export const readEtcdInputs = (
   form: Form,
-  { ports, user, members, version, writesUnits, goesBack = false }: EtcdNeeds,
+  { ports, user, members, version, writesUnits, allowsDowngrade = false }: EtcdInputContext,
 ): DesiredEtcd | undefined => {
-  const localHttpListener = form.ask('local-http-listener', parseBoolean)
-  const hardening = form.ask('hardening', parseBoolean)
-  // The hardened unit hands etcd the capability to listen there.
+  const localHttpListener = form.parse('local-http-listener', parseBoolean)
+  const hardening = form.parse('hardening', parseBoolean)
+  // The hardened unit gives etcd the capability to bind ports below 1024.
   if (hardening === false && user !== undefined && user !== 'root') checkLowPorts(form, ports, user)
   const metricsUrls = readMetricsUrls(form, ports, members)
   const etcd = ifComplete<DesiredEtcd>({
     clientPort: ports.client,
     peerPort: ports.peer,
-    clusterToken: form.askOr('cluster-token', parseClusterToken, ''),
-    clusterState: form.ask('cluster-state', choiceParser('cluster-state')),
+    clusterToken: form.parseOr('cluster-token', parseClusterToken, ''),
+    clusterState: form.parse('cluster-state', choiceParser('cluster-state')),
     localHttpListener,
-    keepProxy: form.ask('keep-proxy', parseBoolean),
+    keepProxy: form.parse('keep-proxy', parseBoolean),
     hardening,
-    args: readEtcdArgs(form, version, { writesUnits, goesBack }),
+    args: readEtcdArgs(form, version, { writesUnits, allowsDowngrade }),
   })
   return etcd && metricsUrls.length > 0 ? { ...etcd, metricsUrls } : etcd
 }
@@ -180,16 +180,16 @@ const EXAMPLE = '--heartbeat-interval=200'
 const readEtcdArgs = (
   form: Form,
   version: string,
-  { writesUnits, goesBack }: Pick<EtcdNeeds, 'writesUnits' | 'goesBack'>,
+  { writesUnits, allowsDowngrade }: Pick<EtcdInputContext, 'writesUnits' | 'allowsDowngrade'>,
 ): readonly EtcdFlag[] | undefined => {
-  const { values: given, faults } = parseList(form.text('etcd-args'), parseEtcdFlag, BETWEEN_FLAGS)
-  const values = goesBack ? given.flatMap((flag) => argsForOlderMinor(form, version, flag)) : given
-  for (const fault of faults) form.fault('etcd-args', fault)
+  const { values: given, errors } = parseList(form.text('etcd-args'), parseEtcdFlag, BETWEEN_FLAGS)
+  const values = allowsDowngrade ? given.flatMap((flag) => argsForOlderMinor(form, version, flag)) : given
+  for (const error of errors) form.reject('etcd-args', error)
   const names = new Set<string>()
   const refused = new Set<string>()
-  const wrong = values.flatMap((flag) => {
+  const invalid = values.flatMap((flag) => {
     const check = writesUnits ? judgeFlag(version, flag, values) : undefined
-    // A weakness is named by the plan, for each member that will have it.
+    // The plan warns about insecure flags itself, for each member that will have them.
     if (check?.verdict === 'warned' && weaknessOf(flag) === undefined)
       form.warn(`etcd-args: ${check.flag} ${check.clause}`)
     if (check?.verdict === 'refused') {
@@ -198,23 +198,23 @@ const readEtcdArgs = (
     }
     if (check?.verdict === 'kept') {
       const rule = `${clauseWithFix(check)}; only a cluster that runs with it already keeps it`
-      form.doubt('etcd-args', { value: check.flag, rule, example: EXAMPLE })
+      form.suspect('etcd-args', { value: check.flag, rule, example: EXAMPLE })
     }
-    const again = names.has(flag.name)
+    const isRepeated = names.has(flag.name)
     names.add(flag.name)
-    return again ? [{ value: `--${flag.name}`, rule: 'is set more than once' }] : []
+    return isRepeated ? [{ value: `--${flag.name}`, rule: 'is set more than once' }] : []
   })
-  for (const fault of wrong) form.fault('etcd-args', { ...fault, example: EXAMPLE })
+  for (const error of invalid) form.reject('etcd-args', { ...error, example: EXAMPLE })
   const allowed = writesUnits ? values.filter(({ name }) => !refused.has(name)) : []
   const rejected = rejectedArgs(version, allowed)
   for (const { shown, problem, next } of rejected)
-    form.fault('etcd-args', { value: shown, rule: `${problem}; ${next}`, example: '' })
-  return faults.length + wrong.length + rejected.length === 0 ? values : undefined
+    form.reject('etcd-args', { value: shown, rule: `${problem}; ${next}`, example: '' })
+  return errors.length + invalid.length + rejected.length === 0 ? values : undefined
 }
 
 /**
- * Returns a flag of `etcd-args` as the older release `version` takes it, and warns that later runs need it in
- * that form. One that cannot be translated stays, and is refused.
+ * Translates a flag of `etcd-args` for the older release `version`, and warns that later runs need the new
+ * form. A flag that cannot be translated is returned unchanged, and is refused later.
  */
 const argsForOlderMinor = (form: Form, version: string, flag: EtcdFlag): readonly EtcdFlag[] => {
   const older = isTooNew(version, flag) ? translateBack(version, flag) : undefined
@@ -236,7 +236,7 @@ const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
   ] as const) {
     if (port === undefined || port >= 1024) continue
     const rule = `is below 1024, where ${user} (service-user) may listen only with hardening set to true`
-    form.fault(input, { value: String(port), rule, example })
+    form.reject(input, { value: String(port), rule, example })
   }
 }
 
@@ -253,7 +253,7 @@ export const releaseWarning = (text: string): string | undefined => {
     return 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'
   }
   const best = BEST_PATCH[minor]
-  // This action has no digests of better ones, so only the plan that installs them warns (release-advice.ts).
+  // No better release has a pinned digest, so only the plan that installs this one warns (release-advice.ts).
   if (best === undefined || (text === best && compareMinors(text, RECOMMENDED) >= 0)) return undefined
   const lacking = missingFixes(text)
   if (lacking.length === 0) return undefined
@@ -267,38 +267,41 @@ export const releaseWarning = (text: string): string | undefined => {
  * Reads which release to run and where it comes from. An archive must exist. Warns of a download without TLS
  * or digest, and of a `version` that lacks fixes if the operation configures members.
  */
-export const readRelease = (form: Form, asked: OperationAndMode | undefined): DesiredRelease | undefined => {
-  const version = form.askOr('version', parseVersionInput, '')
-  const mirror = form.ask('download-base-url', parseBaseUrl)
+export const readRelease = (
+  form: Form,
+  requested: OperationAndMode | undefined,
+): DesiredRelease | undefined => {
+  const version = form.parseOr('version', parseVersionInput, '')
+  const mirror = form.parse('download-base-url', parseBaseUrl)
   const downloadBaseUrl = mirror && publicUrl(mirror)
-  const archive = form.askOr('archive', good, '')
+  const archive = form.parseOr('archive', good, '')
   const archiveSha256 = readDigests(form, version ?? '')
   if (archive) checkArchive(form, archive, version ?? '')
-  if (version !== undefined && version !== '' && operationNeeds(asked)?.configuresMembers !== false) {
+  if (version !== undefined && version !== '' && operationNeeds(requested)?.configuresMembers !== false) {
     const advice = releaseWarning(version)
     if (advice !== undefined) form.warn(advice)
   }
   // A check downloads at most etcdctl, for `endpoints`, and that download itself warns if it has no digest.
-  const isCheck = asked !== undefined && isHealthCheck(asked.operation)
-  const isPlain = mirror?.startsWith('http:') && !archive
-  if (isPlain && !isCheck && archiveSha256?.length === 0) {
+  const isCheck = requested !== undefined && isHealthCheck(requested.operation)
+  const isPlainHttp = mirror?.startsWith('http:') && !archive
+  if (isPlainHttp && !isCheck && archiveSha256?.length === 0) {
     form.warn(
       `download-base-url is ${downloadBaseUrl}, without TLS: only a pinned digest or archive-sha256 protects the ` +
         'download from others on the network; a SHA256SUMS from the same mirror does not',
     )
   }
-  if (isPlain && (!isCheck || form.isSet('endpoints')) && mirror !== downloadBaseUrl)
+  if (isPlainHttp && (!isCheck || form.isSet('endpoints')) && mirror !== downloadBaseUrl)
     form.warn('download-base-url sends its login without TLS, so others on the network can read it')
   return ifComplete<DesiredRelease>({ version, downloadBaseUrl, archive, archiveSha256 })
 }
 
 const readDigests = (form: Form, version: string): DesiredRelease['archiveSha256'] | undefined => {
-  const { values, faults } = parseList(form.text('archive-sha256'), archiveDigestParser(version))
-  for (const fault of faults) form.fault('archive-sha256', fault)
-  const twice = ambiguousReleases(values)
-  for (const name of twice)
-    form.fault('archive-sha256', { value: name, rule: 'has more than one digest', example: '' })
-  return faults.length + twice.length === 0 ? values : undefined
+  const { values, errors } = parseList(form.text('archive-sha256'), archiveDigestParser(version))
+  for (const error of errors) form.reject('archive-sha256', error)
+  const ambiguous = ambiguousReleases(values)
+  for (const name of ambiguous)
+    form.reject('archive-sha256', { value: name, rule: 'has more than one digest', example: '' })
+  return errors.length + ambiguous.length === 0 ? values : undefined
 }
 
 const ARCHIVE_EXAMPLE = 'dist/etcd-v{version}-linux-{arch}.tar.gz'
@@ -308,23 +311,23 @@ const ARCHIVE_EXAMPLE = 'dist/etcd-v{version}-linux-{arch}.tar.gz'
  * enough. `{version}` is tried only for `version`, if set; intermediate releases are checked later.
  */
 const checkArchive = (form: Form, archive: string, version: string): void => {
-  const note = (rule: string): void =>
-    form.fault('archive', { value: archive, rule, example: ARCHIVE_EXAMPLE })
+  const reject = (rule: string): void =>
+    form.reject('archive', { value: archive, rule, example: ARCHIVE_EXAMPLE })
   if (/\p{Cc}/u.test(archive))
-    return note('contains a line break or another control character; set only one path')
+    return reject('contains a line break or another control character; set only one path')
   const rest = archive.replaceAll('{arch}', '').replaceAll('{version}', '')
   if (rest.includes('{') && rest.lastIndexOf('}') > rest.indexOf('{'))
-    return note('contains something in braces other than {version} and {arch}')
+    return reject('contains something in braces other than {version} and {arch}')
   if (archive.includes('{version}') && version === '') return
-  const named = archive.replaceAll('{version}', version)
-  if (named.includes('{arch}')) {
-    const found = ARCHITECTURES.filter((arch) => pathKind(named.replaceAll('{arch}', arch)) === 'file')
-    if (found.length === 0) note(`is not on this machine for any of ${ARCHITECTURES.join(', ')}`)
+  const path = archive.replaceAll('{version}', version)
+  if (path.includes('{arch}')) {
+    const found = ARCHITECTURES.filter((arch) => pathKind(path.replaceAll('{arch}', arch)) === 'file')
+    if (found.length === 0) reject(`is not on this machine for any of ${ARCHITECTURES.join(', ')}`)
     return
   }
-  const kind = pathKind(named)
-  if (kind === 'none') note('is not on this machine; put it there first')
-  if (kind === 'other') note('is not a regular file')
+  const kind = pathKind(path)
+  if (kind === 'none') reject('is not on this machine; put it there first')
+  if (kind === 'other') reject('is not a regular file')
 }
 
 const pathKind = (path: string): 'file' | 'other' | 'none' => {

@@ -5,7 +5,7 @@ import { choiceParser, parseSha256 } from './parse.js'
 import { rejectingFallback } from './safeguards.js'
 import { bad, good, type InputName, type Parser } from './table.js'
 
-/** Stands in `Desired` until the digest is looked up. It equals no digest, so it approves no plan. */
+/** The placeholder in `Desired` until the digest is fetched. It matches no digest, so it approves no plan. */
 export const FROM_PULL_REQUEST = 'pull-request'
 
 const parseExpectedPlan: Parser<string> = (text) => {
@@ -18,25 +18,29 @@ const parseExpectedPlan: Parser<string> = (text) => {
 /** Returns `expect-plan`. Only validates `notify`, which must also work if other inputs are invalid. */
 export const readForgeInputs = (
   form: Form,
-  asked: OperationAndMode | undefined,
+  requested: OperationAndMode | undefined,
   env: { readonly GITHUB_ACTIONS?: string | undefined },
 ): { readonly expectPlan: string | undefined } => {
-  const given = form.askOr('expect-plan', rejectingFallback(parseExpectedPlan), '')
-  const changesNothing = asked !== undefined && (asked.mode === 'plan' || !OPERATIONS[asked.operation].locks)
+  const given = form.parseOr('expect-plan', rejectingFallback(parseExpectedPlan), '')
+  const changesNothing =
+    requested !== undefined && (requested.mode === 'plan' || !OPERATIONS[requested.operation].locks)
   const expectPlan = given === FROM_PULL_REQUEST && changesNothing ? '' : given
-  const notify = form.askOr('notify', choiceParser('notify'), '')
-  if (notify === 'comment' && asked !== undefined && asked.mode !== 'plan')
-    form.warnUnused('notify', `a comment shows a plan, and ${operationName(asked)} is not a plan operation`)
-  const users: readonly InputName[] = [
+  const notify = form.parseOr('notify', choiceParser('notify'), '')
+  if (notify === 'comment' && requested !== undefined && requested.mode !== 'plan')
+    form.warnUnused(
+      'notify',
+      `a comment shows a plan, and ${operationName(requested)} is not a plan operation`,
+    )
+  const apiInputs: readonly InputName[] = [
     ...(expectPlan === FROM_PULL_REQUEST ? (['expect-plan'] as const) : []),
     ...(notify ? (['notify'] as const) : []),
   ]
   if (env.GITHUB_ACTIONS !== 'true') {
     const rule = 'works only in the action on GitHub, Gitea or Forgejo'
-    for (const input of users) form.fault(input, { value: form.text(input), rule, example: '' })
-  } else if (users.length > 0 && !form.isSet('github-token')) {
-    const rule = `is empty, and is needed for ${users.join(' and ')}`
-    form.fault('github-token', { value: '', rule, example: '${{ github.token }}' })
+    for (const input of apiInputs) form.reject(input, { value: form.text(input), rule, example: '' })
+  } else if (apiInputs.length > 0 && !form.isSet('github-token')) {
+    const rule = `is empty, and is needed for ${apiInputs.join(' and ')}`
+    form.reject('github-token', { value: '', rule, example: '${{ github.token }}' })
   }
   return { expectPlan }
 }

@@ -1,15 +1,15 @@
 /**
- * Reduces `hosts` to a list of bounded length as soon as it is read. An inventory's other variables, which
- * may be passwords, therefore never reach the code that logs, reports or writes inputs.
+ * Converts `hosts` to a plain list of bounded length as soon as it is read. An Ansible inventory's other
+ * variables, which may be passwords, therefore never reach the code that logs, reports or writes inputs.
  */
 import { convertInventory, isAnsibleInventory } from './inventory/inventory.js'
 import type { GivenInput } from './inventory/member-line.js'
 import { hasTooManyItems, joinItems, MAX_ITEMS } from './list.js'
 import type { InputProblem } from './table.js'
 import { findTerraformMistake } from './terraform-output.js'
-import type { LineFault } from './yaml-tree.js'
+import type { LineError } from './yaml-tree.js'
 
-/** One flag or file. Each is converted on its own, so that a host cannot end up in another file's group. */
+/** The text of one flag or file. Each is converted separately, so no host joins another file's group. */
 export interface HostsPart {
   readonly text: string
   readonly path?: string
@@ -43,9 +43,9 @@ export const hostsAsList = (
     if (mistake) rules.push(mistake.rule)
     if (mistake || !isAnsibleInventory(text)) return text
     const converted = convertInventory(text, given, path === undefined ? undefined : { path, readFile })
-    const located = ({ line, rule }: LineFault): string =>
+    const located = ({ line, rule }: LineError): string =>
       `(${path ?? 'Ansible inventory'}${line > 0 ? `, line ${line}` : ''}) ${rule}`
-    rules.push(...converted.faults.map(located))
+    rules.push(...converted.errors.map(located))
     warnings.push(...converted.warnings.map((warning) => `${label} ${located(warning)}`))
     return converted.text
   })

@@ -6,12 +6,12 @@ import { choiceParser, parseServiceName, parseServiceUser, parseDirectory } from
 
 export type DirectoryInput = 'bin-dir' | 'ca-dir' | 'data-dir' | 'wal-dir'
 /** Inputs that name a directory on the hosts. The same rules apply to snapshots. */
-export type PlaceInput = DirectoryInput | 'snapshot-dir'
+export type PathInput = DirectoryInput | 'snapshot-dir'
 
 const LOST_AT_REBOOT = 'which does not survive a reboot'
 const NO_FILES = 'which is not meant for regular files'
 
-/** Directories that must not hold anything of ours, with the reason. */
+/** Directories that must not contain etcd's files, each with the reason. */
 const FORBIDDEN: Readonly<Record<string, string>> = {
   '/tmp': LOST_AT_REBOOT,
   '/run': LOST_AT_REBOOT,
@@ -38,9 +38,7 @@ const PACKAGE_DIRECTORIES = [
   '/libx32',
 ]
 
-/**
- * Directories that other programs share. etcd's get mode 0700 and another owner, which would lock them out.
- */
+/** Directories shared with other programs, which etcd's mode 0700 and owner would lock out. */
 const SHARED = [
   '/home',
   '/media',
@@ -64,7 +62,7 @@ const SHARED = [
 /**
  * Returns why a path is unsuitable for an input, as a clause that follows the path. Undefined if it is fine.
  */
-export const placeProblem = (input: PlaceInput, path: string): string | undefined => {
+export const pathProblem = (input: PathInput, path: string): string | undefined => {
   for (const [directory, reason] of Object.entries(FORBIDDEN)) {
     if (isWithin(path, directory)) return `is in ${directory}, ${reason}`
   }
@@ -81,70 +79,71 @@ export const placeProblem = (input: PlaceInput, path: string): string | undefine
 
 type Directories = Readonly<Record<DirectoryInput, string | undefined>>
 
-export const readLayout = (form: Form, asked: OperationAndMode | undefined): Layout | undefined => {
+export const readLayout = (form: Form, requested: OperationAndMode | undefined): Layout | undefined => {
   const directories: Directories = {
-    'bin-dir': form.ask('bin-dir', parseDirectory),
-    'ca-dir': form.ask('ca-dir', parseDirectory),
-    'data-dir': form.ask('data-dir', parseDirectory),
-    'wal-dir': saysNone(form, 'wal-dir') ? '' : form.askOr('wal-dir', parseDirectory, ''),
+    'bin-dir': form.parse('bin-dir', parseDirectory),
+    'ca-dir': form.parse('ca-dir', parseDirectory),
+    'data-dir': form.parse('data-dir', parseDirectory),
+    'wal-dir': isSetToNone(form, 'wal-dir') ? '' : form.parseOr('wal-dir', parseDirectory, ''),
   }
   const given = Object.entries(directories).flatMap(([input, path]) =>
     path ? [{ input: input as DirectoryInput, path }] : [],
   )
-  const note = (input: DirectoryInput, value: string, rule: string): void =>
-    form.fault(input, { value, rule, example: EXAMPLES[input] })
+  const reject = (input: DirectoryInput, value: string, rule: string): void =>
+    form.reject(input, { value, rule, example: EXAMPLES[input] })
   for (const { input, path } of given) {
-    const rule = placeProblem(input, path)
-    if (rule !== undefined) note(input, path, rule)
+    const rule = pathProblem(input, path)
+    if (rule !== undefined) reject(input, path, rule)
   }
   for (const [index, one] of given.entries()) {
     for (const other of given.slice(index + 1)) {
       if (one.path === other.path)
-        note(other.input, other.path, `is also ${one.input}; each needs its own directory`)
+        reject(other.input, other.path, `is also ${one.input}; each needs its own directory`)
     }
   }
-  checkNesting(directories, note)
-  const serviceUser = form.ask('service-user', parseServiceUser)
-  if (operationNeeds(asked)?.configuresMembers !== false && serviceUser !== 'root')
-    reportWalInsideDataDir(directories, note)
+  checkNesting(directories, reject)
+  const serviceUser = form.parse('service-user', parseServiceUser)
+  if (operationNeeds(requested)?.configuresMembers !== false && serviceUser !== 'root')
+    reportWalInsideDataDir(directories, reject)
   return ifComplete<Layout>({
     binDir: directories['bin-dir'],
     caDir: directories['ca-dir'],
     dataDir: directories['data-dir'],
     walDir: directories['wal-dir'],
-    serviceName: form.ask('service-name', parseServiceName),
+    serviceName: form.parse('service-name', parseServiceName),
     serviceUser,
   })
 }
 
 /** Users need the word `none` because an empty input keeps the cluster's value. */
-export const saysNone = (form: Form, input: KeptInput): boolean => form.text(input).toLowerCase() === 'none'
+export const isSetToNone = (form: Form, input: KeptInput): boolean =>
+  form.text(input).toLowerCase() === 'none'
 
 /**
- * Returns which inputs are not set, so that an existing cluster keeps its own values, and whether `layout:
- * own` asks to move members to this action's layout. Warns of `layout` in an operation other than deploy.
+ * Returns the omitted inputs, for which an existing cluster keeps its values, and whether `layout: own` asks
+ * to move members to etcd-deploy's layout. Warns if `layout` is set for an operation other than deploy.
  */
 export const readInputsLeftToCluster = (
   form: Form,
-  asked: OperationAndMode | undefined,
+  requested: OperationAndMode | undefined,
 ): Pick<Desired, 'leftOut' | 'ownLayout'> => {
   const leftOut = KEPT_INPUTS.filter((input) => !form.isSet(input))
-  if (form.askOr('layout', choiceParser('layout'), '') !== 'own') return { leftOut }
-  if (asked === undefined || asked.operation === 'deploy') return { leftOut, ownLayout: true }
+  if (form.parseOr('layout', choiceParser('layout'), '') !== 'own') return { leftOut }
+  if (requested === undefined || requested.operation === 'deploy') return { leftOut, ownLayout: true }
   form.warnUnused('layout', 'only the deploy operation changes the layout of members')
   return { leftOut }
 }
 
-export const readTlsRequest = (form: Form, asked: OperationAndMode | undefined): Pick<Desired, 'tls'> => {
-  const tls = form.askOr('tls', choiceParser('tls'), '')
+export const readTlsRequest = (form: Form, requested: OperationAndMode | undefined): Pick<Desired, 'tls'> => {
+  const tls = form.parseOr('tls', choiceParser('tls'), '')
   if (!tls) return {}
-  if (asked === undefined || asked.operation === 'deploy') return { tls }
+  if (requested === undefined || requested.operation === 'deploy') return { tls }
   form.warnUnused('tls', 'only the deploy operation moves members to TLS')
   return {}
 }
 
 /** Returns the directories, service name, user and ports that the user has set, without defaults. */
-export const givenPlaces = (form: Form, { layout, etcd }: Desired): GivenPaths => ({
+export const givenPathsAndPorts = (form: Form, { layout, etcd }: Desired): GivenPaths => ({
   ...(form.isSet('bin-dir') && { binDir: layout.binDir }),
   ...(form.isSet('ca-dir') && { caDir: layout.caDir }),
   ...(form.isSet('data-dir') && { dataDir: layout.dataDir }),
@@ -168,7 +167,7 @@ const EXAMPLES: Readonly<Record<DirectoryInput, string>> = {
  */
 const checkNesting = (
   { 'data-dir': data, 'wal-dir': wal, 'bin-dir': bin, 'ca-dir': ca }: Directories,
-  note: (input: DirectoryInput, value: string, rule: string) => void,
+  reject: (input: DirectoryInput, value: string, rule: string) => void,
 ): void => {
   const isBelow = (path: string | undefined, directory: string | undefined): path is string =>
     Boolean(path) && Boolean(directory) && path !== directory && isWithin(path ?? '', directory ?? '')
@@ -176,12 +175,12 @@ const checkNesting = (
     ['bin-dir', bin],
     ['ca-dir', ca],
   ] as const) {
-    if (isBelow(path, data)) note(input, path, 'is inside data-dir, which only etcd may use')
-    if (isBelow(path, wal)) note(input, path, 'is inside wal-dir, which only etcd may use')
+    if (isBelow(path, data)) reject(input, path, 'is inside data-dir, which only etcd may use')
+    if (isBelow(path, wal)) reject(input, path, 'is inside wal-dir, which only etcd may use')
   }
-  if (isBelow(data, wal)) note('data-dir', data, 'is inside wal-dir, which is only for the write-ahead log')
+  if (isBelow(data, wal)) reject('data-dir', data, 'is inside wal-dir, which is only for the write-ahead log')
   if (wal && data && isInMemberDirectory(wal, data)) {
-    note('wal-dir', wal, 'is where etcd keeps its own files; omit wal-dir to keep the log inside data-dir')
+    reject('wal-dir', wal, 'is where etcd keeps its own files; omit wal-dir to keep the log inside data-dir')
   }
 }
 
@@ -194,10 +193,10 @@ const isInMemberDirectory = (wal: string, data: string): boolean => isWithin(wal
  */
 const reportWalInsideDataDir = (
   { 'data-dir': data, 'wal-dir': wal }: Directories,
-  note: (input: DirectoryInput, value: string, rule: string) => void,
+  reject: (input: DirectoryInput, value: string, rule: string) => void,
 ): void => {
   if (!wal || !data || wal === data || !isWithin(wal, data) || isInMemberDirectory(wal, data)) return
-  note(
+  reject(
     'wal-dir',
     wal,
     'is inside data-dir, where the service user could replace it with a link that root would follow; ' +

@@ -1,7 +1,8 @@
 import { isIPv6, isIP } from 'node:net'
-import { withoutEnds } from '../text.js'
-import { type Fault, type Parser, bad, good, type Parsed } from './table.js'
+import { trimMatching } from '../text.js'
+import { type ParseError, type Parser, bad, good, type Parsed } from './table.js'
 import { findTerraformMistake } from './terraform-output.js'
+/** Parses list inputs. Accepts lists pasted from JSON, YAML or Terraform, and detects common mistakes. */
 
 /** A comment runs to the end of the line, from a `#` at its start or after a blank or a separator. */
 const COMMENT = /(^|[\s,;，；、])#([^]*)/
@@ -15,7 +16,8 @@ interface CommentContext<T> {
   readonly isOnlyLine: boolean
   /** The items outside of comments. */
   readonly items: ReadonlySet<string>
-  readonly beginnings: ReadonlySet<string>
+  /** The result of `itemPrefixes`. */
+  readonly prefixes: ReadonlySet<string>
   readonly parse: Parser<T>
 }
 
@@ -26,8 +28,8 @@ interface CommentContext<T> {
  */
 export const findItemInComment = <T>(
   line: string,
-  { isOnlyLine, items, beginnings, parse }: CommentContext<T>,
-): Fault | undefined => {
+  { isOnlyLine, items, prefixes, parse }: CommentContext<T>,
+): ParseError | undefined => {
   const [, before = '', comment = ''] = COMMENT.exec(line) ?? []
   const words = comment.split(/[\s\p{Cf},;，；、"'`“”„‘’]+/u).filter((word) => word !== '')
   // `# 10.0.0.9` is an item that was commented out on purpose.
@@ -35,22 +37,22 @@ export const findItemInComment = <T>(
   if (isCommentedOut) return undefined
   const at = words.findIndex(
     (word, index) =>
-      (beginnings.has(word.slice(0, -1)) && !items.has(word)) ||
+      (prefixes.has(word.slice(0, -1)) && !items.has(word)) ||
       [word, `${word} ${words[index + 1] ?? ''}`].some((text) => looksLikeItem(text) && parse(text).ok),
   )
-  // On a single line, the word before a second `#` used to end a line.
-  const ended = isOnlyLine ? words.indexOf('#', 1) - 1 : -1
-  const word = words[at] ?? words[ended]
+  // If the lines were joined into one, the word before a second `#` was the item of the next line.
+  const beforeSecondHash = isOnlyLine ? words.indexOf('#', 1) - 1 : -1
+  const word = words[at] ?? words[beforeSecondHash]
   const joined = isOnlyLine || words.slice(at).some((later) => /^#(?!\d)/.test(later))
-  return word === undefined || !joined ? undefined : { value: word, rule: HIDDEN, example: '' }
+  return word === undefined || !joined ? undefined : { value: word, rule: ITEM_IN_COMMENT, example: '' }
 }
 
-const HIDDEN =
+const ITEM_IN_COMMENT =
   'is after a #, so it is part of a comment, which ends with the line; ' +
   'write each item on its own line (in YAML with |, not with >), or remove the comments'
 
 /** A user who starts a line with `//` or `;` means a comment, not an item. */
-export const findWrongCommentSign = (line: string): Fault | undefined => {
+export const findWrongCommentSign = (line: string): ParseError | undefined => {
   const [sign] = /^(?:\/\/|;(?=.*[^\s,;]))/.exec(line) ?? []
   return sign === undefined
     ? undefined
@@ -77,16 +79,16 @@ const EXAMPLE = '["192.168.1.1", "192.168.1.2"]'
 const STRINGIFIED_OBJECT = /^(?:Array|Object|\[object \w+\](?:,\[object \w+\])*|System\.Object\[\])$/
 
 /** Lines that only frame a list: a Markdown fence, YAML's document markers, Excel's `sep=`. */
-export const MARK = /^\s*(?:`{3,}[\w-]*|~{3,}[\w-]*|---|\.{3}|sep=.?)\s*$/i
+export const FRAMING_LINE = /^\s*(?:`{3,}[\w-]*|~{3,}[\w-]*|---|\.{3}|sep=.?)\s*$/i
 
 /** An empty item in a list that has one item per line. A blank line is only formatting. */
 export const EMPTY_ITEM = '""'
 
-/** Writes one item per line, and keeps the empty ones visible. Returns a blank text if all are empty. */
+/** Joins items one per line, and writes an empty item as `""`. Returns a blank text if all are empty. */
 export const joinItems = (items: readonly string[]): string =>
   (items.every(isBlank) ? items : items.map(markIfEmpty)).join('\n')
 
-const isBlank = (item: string): boolean => withoutEnds(item, BLANK) === ''
+const isBlank = (item: string): boolean => trimMatching(item, BLANK) === ''
 
 const markIfEmpty = (item: string): string => (isBlank(item) ? EMPTY_ITEM : item)
 
@@ -98,7 +100,7 @@ const markIfEmpty = (item: string): string => (isBlank(item) ? EMPTY_ITEM : item
 export const unpackList = (given: string): Parsed<string> => {
   const text = given
     .split(/\r\n|\r|\n/)
-    .filter((line) => !MARK.test(line))
+    .filter((line) => !FRAMING_LINE.test(line))
     .join('\n')
   const whole = /^to(?:list|set)\(([^]*)\)$/.exec(text.trim())?.[1]?.trim() ?? text.trim()
   if (STRINGIFIED_OBJECT.test(whole)) {
@@ -126,9 +128,9 @@ const unpackListPerLine = (text: string): Parsed<string> | undefined => {
     line === EMPTY_ITEM || (line.startsWith('[') && line.endsWith(']'))
   if (lists.length < 2 || !lists.every(isList)) return undefined
   const plain = lists.map(unpackList)
-  const faults = plain.flatMap((one) => (one.ok ? [] : one.faults))
-  return faults.length > 0
-    ? { ok: false, faults }
+  const errors = plain.flatMap((one) => (one.ok ? [] : one.errors))
+  return errors.length > 0
+    ? { ok: false, errors }
     : good(plain.flatMap((one) => (one.ok ? [one.value] : [])).join('\n'))
 }
 
@@ -160,7 +162,7 @@ const ALSO_A_NAME = /^(?:host|node|server|machine)$/
 export const findTitle = <T>(
   rows: readonly (readonly string[])[],
   parse: Parser<T>,
-): { readonly faults: readonly [Fault]; readonly length: number } | undefined => {
+): { readonly errors: readonly [ParseError]; readonly length: number } | undefined => {
   // On a single line, only the first item can be a title.
   const [titles = [], ...others] = rows.length > 1 ? rows : (rows[0] ?? []).map((item) => [item])
   const [first = ''] = titles
@@ -171,7 +173,7 @@ export const findTitle = <T>(
     allLookLikeItems && titles.length === 1 && !looksLikeItem(first.replace(/:$/, '')) && !parse(first).ok
   return isColumn || isHeading
     ? {
-        faults: [{ value: titles.join(), rule: 'looks like a title; delete that line', example: '' }],
+        errors: [{ value: titles.join(), rule: 'looks like a title; delete that line', example: '' }],
         length: titles.length,
       }
     : undefined
@@ -181,7 +183,7 @@ export const findTitle = <T>(
  * Returns an error if `hosts` looks like a pasted table: each row has an address and a name or remark, which
  * would count as separate members.
  */
-export const findNameColumn = (rows: readonly (readonly string[])[]): Fault | undefined => {
+export const findNameColumn = (rows: readonly (readonly string[])[]): ParseError | undefined => {
   const [head = [], ...below] = rows
   const table = TITLE.test(head[0] ?? '') ? below : rows
   const named = table.flatMap((row) => {
@@ -204,13 +206,13 @@ export const findNameColumn = (rows: readonly (readonly string[])[]): Fault | un
 /** The separators within a line: a comma, or what a Chinese keyboard or a spreadsheet produces instead. */
 export const BETWEEN_ITEMS = /[,;，；、]/
 
-/** The separator of etcd's flags. Values may contain commas, so only a comma before the next flag counts. */
+/** The separator of etcd's flags. Values may contain commas, so only a comma before `--` separates. */
 export const BETWEEN_FLAGS = /[,，、]\s*(?=--[a-z])/
 
 /** Characters that are trimmed from items: blanks, invisible characters and separators. */
 const PADDING = /[\s\p{Cf},;，；、]/u
 
-/** No cluster has this many of anything, and parsing more would only take long. */
+/** No real list is this long, and parsing a longer one would only waste time. */
 export const MAX_ITEMS = 10_000
 
 /** Checks whether `parseList` would refuse a list for its length. Stops counting at the limit. */
@@ -227,7 +229,7 @@ export const hasTooManyItems = (text: string): boolean => {
 /** The valid items of a list, and the errors of the others. */
 export interface ParsedList<T> {
   readonly values: readonly T[]
-  readonly faults: readonly Fault[]
+  readonly errors: readonly ParseError[]
   /** The number of items, valid or not. */
   readonly count: number
 }
@@ -243,8 +245,8 @@ export const parseList = <T>(
   between: RegExp = BETWEEN_ITEMS,
 ): ParsedList<T> => {
   const list = parseItems(text, parse, between)
-  const mistake = list.faults.length > 0 && between === BETWEEN_ITEMS && findTerraformMistake(text)
-  return mistake ? { values: [], faults: [mistake], count: 0 } : list
+  const mistake = list.errors.length > 0 && between === BETWEEN_ITEMS && findTerraformMistake(text)
+  return mistake ? { values: [], errors: [mistake], count: 0 } : list
 }
 
 /** With this many invalid items, and fewer valid ones, the whole value is probably of the wrong kind. */
@@ -252,40 +254,40 @@ const MANY_INVALID_ITEMS = 6
 
 const parseItems = <T>(text: string, parse: Parser<T>, between: RegExp): ParsedList<T> => {
   const plain = unpackList(text)
-  if (!plain.ok) return { values: [], faults: plain.faults, count: 0 }
+  if (!plain.ok) return { values: [], errors: plain.errors, count: 0 }
   const lines = nonEmptyLines(plain.value)
   const rows = lines.map((line) => splitItems(withoutComment(line), between)).filter((row) => row.length > 0)
   const items = rows.flat()
   if (items.length > MAX_ITEMS) {
     const rule = `has ${items.length} items, and at most ${MAX_ITEMS} are allowed`
-    return { values: [], faults: [{ value: '', rule, example: '' }], count: items.length }
+    return { values: [], errors: [{ value: '', rule, example: '' }], count: items.length }
   }
   const context = {
     isOnlyLine: lines.length === 1,
     items: new Set(items),
-    beginnings: itemPrefixes(items),
+    prefixes: itemPrefixes(items),
     parse,
   }
   const hidden = lines.flatMap((line) => findItemInComment(line, context) ?? [])
-  const foreign = lines.flatMap((line) => findWrongCommentSign(line) ?? [])
-  if (foreign.length > 0) return { values: [], faults: foreign, count: 0 }
+  const wrongComments = lines.flatMap((line) => findWrongCommentSign(line) ?? [])
+  if (wrongComments.length > 0) return { values: [], errors: wrongComments, count: 0 }
   const title = findTitle(rows, parse)
   const parsed = items.slice(title?.length ?? 0).map(parse)
   const values = parsed.flatMap((one) => (one.ok ? [one.value] : []))
-  const faults = [...hidden, ...(title?.faults ?? []), ...parsed.flatMap((one) => (one.ok ? [] : one.faults))]
+  const errors = [...hidden, ...(title?.errors ?? []), ...parsed.flatMap((one) => (one.ok ? [] : one.errors))]
   const invalid = parsed.length - values.length
   if (invalid < MANY_INVALID_ITEMS || invalid <= values.length)
-    return { values, faults, count: parsed.length }
-  const first = faults[0]!
+    return { values, errors, count: parsed.length }
+  const first = errors[0]!
   const rule = `${first.rule}; ${invalid} of ${parsed.length} items are invalid, so this may be the wrong value`
-  return { values: [], faults: [{ ...first, rule }], count: 0 }
+  return { values: [], errors: [{ ...first, rule }], count: 0 }
 }
 
 export const listParser =
   <T>(parse: Parser<T>): Parser<readonly T[]> =>
   (text) => {
-    const { values, faults } = parseList(text, parse)
-    return faults.length === 0 ? { ok: true, value: values } : ({ ok: false, faults } satisfies Parsed<never>)
+    const { values, errors } = parseList(text, parse)
+    return errors.length === 0 ? { ok: true, value: values } : ({ ok: false, errors } satisfies Parsed<never>)
   }
 
 /**
@@ -333,7 +335,7 @@ const BLANK = /[\s\p{Cf}]/u
 const nonEmptyLines = (text: string): readonly string[] =>
   text
     .split(/\r\n|\r|\n/)
-    .map((line) => withoutEnds(line, BLANK).replace(/^[-*•]\s+/, ''))
+    .map((line) => trimMatching(line, BLANK).replace(/^[-*•]\s+/, ''))
     .filter((line) => line !== '')
 
 const splitItems = (line: string, between: RegExp): readonly string[] =>
@@ -344,7 +346,7 @@ const splitItems = (line: string, between: RegExp): readonly string[] =>
 
 /** Removes the blanks, separators and quotes around a text, including a word processor's curly quotes. */
 export const withoutPaddingAndQuotes = (text: string): string => {
-  const bare = withoutEnds(text, PADDING)
+  const bare = trimMatching(text, PADDING)
   const inside = /^(["'`])([^"'`]*)\1$|^[“”„]([^“”]*)[“”]$|^[‘’]([^‘’]*)[‘’]$/.exec(bare)
-  return inside === null ? bare : withoutEnds(inside[2] ?? inside[3] ?? inside[4] ?? '', PADDING)
+  return inside === null ? bare : trimMatching(inside[2] ?? inside[3] ?? inside[4] ?? '', PADDING)
 }

@@ -1,6 +1,6 @@
 import { repeatUntilStable, decodePercentEscapes } from './secret-text.js'
 
-/** The number of encodings to look through. A Kubernetes secret in a variable is already base64 twice. */
+/** The number of nested encodings to decode. A Kubernetes secret in a variable is already base64 twice. */
 const MAX_LAYERS = 3
 
 /** Beginnings of private keys, also without their blanks. */
@@ -10,7 +10,7 @@ const PRIVATE = /PRIVATE KEY|PRIVATEKEY---|---- BEGIN SSH2 ENC|PuTTY-User-Key-Fi
 const PEM = /-----BEGIN/
 
 /** Checks whether a text has a URL with credentials. The user name in an `ssh://` URL does not count. */
-const holdsUserInUrl = (text: string): boolean =>
+const containsUrlCredentials = (text: string): boolean =>
   text.split(/\s/).some((word) => {
     const slashes = word.indexOf('://')
     return slashes >= 0 && word.lastIndexOf('@') > slashes && !/ssh:\/\/[^:@]*@[^@]*$/.test(word)
@@ -23,22 +23,22 @@ const DER_KEY = /^\x30(?:\x82[\s\S]{2}|\x81[\s\S]|[\x20-\x7f])\x02\x01[\x00\x01]
 /** A line of a key on its own. */
 const KEY_LINE = /^(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[A-Za-z0-9+/]{40,}={0,2}$/
 
-/** A piece of a key's line between slashes, which are one in 64 characters. Path segments look plainer. */
+/** A part of a key's line between slashes (about one in 64 characters). Path segments rarely match. */
 const KEY_PART = /^(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[A-Za-z0-9+]{20,}$/
 
 /** A line of a key in base64url or in hexadecimal. */
-const OTHER_LINE =
+const BASE64URL_OR_HEX_LINE =
   /^(?![/.])(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[\w-]{40,}={0,2}$|^(?:[0-9a-f]{2}){32,}$|^(?:[0-9A-F]{2}){32,}$/
 
 /**
  * Checks whether a text contains a private key. It may be encoded, even repeatedly, as base64, base64url or
  * hexadecimal, and may be folded, quoted, escaped or percent-encoded.
  */
-export const holdsPrivateKey = (text: string): boolean =>
+export const containsPrivateKey = (text: string): boolean =>
   matchesAnyLayer(text, (inside) => PRIVATE.test(inside) || DER_KEY.test(inside), MAX_LAYERS)
 
-/** Checks whether a text contains a private key or any other PEM, in the encodings of `holdsPrivateKey`. */
-export const holdsPem = (text: string): boolean =>
+/** Checks whether a text contains any PEM or private key, in the encodings of `containsPrivateKey`. */
+export const containsPem = (text: string): boolean =>
   matchesAnyLayer(
     text,
     (inside) => PRIVATE.test(inside) || PEM.test(inside) || DER_KEY.test(inside),
@@ -49,13 +49,13 @@ export const holdsPem = (text: string): boolean =>
  * Checks whether a predicate is true for a text, or for anything that it decodes to in up to `layers` rounds
  * of base64 or hexadecimal. Each is also tried without blanks, quotes and percent-encoding.
  */
-const matchesAnyLayer = (text: string, found: (inside: string) => boolean, layers: number): boolean => {
-  if (found(text)) return true
+const matchesAnyLayer = (text: string, matches: (inside: string) => boolean, layers: number): boolean => {
+  if (matches(text)) return true
   const whole = joinAndPercentDecode(text)
   return (
-    found(whole) ||
+    matches(whole) ||
     (layers > 0 &&
-      possibleDecodings(text, whole).some((inside) => matchesAnyLayer(inside, found, layers - 1)))
+      possibleDecodings(text, whole).some((inside) => matchesAnyLayer(inside, matches, layers - 1)))
   )
 }
 
@@ -91,7 +91,10 @@ const base64Candidates = (run: string): readonly string[] => {
 
 /** Checks whether a value must be kept out of messages, because it may hold a password or part of a key. */
 export const looksSecret = (text: string): boolean =>
-  holdsUserInUrl(text) || holdsPem(text) || looksLikeKeyLine(text) || OTHER_LINE.test(text)
+  containsUrlCredentials(text) ||
+  containsPem(text) ||
+  looksLikeKeyLine(text) ||
+  BASE64URL_OR_HEX_LINE.test(text)
 
 /** Checks whether a text looks like a line of a key, or a key without BEGIN and END, rather than a path. */
 export const looksLikeKeyLine = (text: string): boolean =>

@@ -18,27 +18,26 @@ export interface Ports {
   readonly peer: number | undefined
 }
 
-export type HostsRead = Pick<Desired, 'members' | 'leaving'>
+export type ParsedHosts = Pick<Desired, 'members' | 'leaving'>
 
 /**
- * Reads `hosts`: one member per line, each with its own name, address and login. Members marked `leave` are
- * returned only to operations that change members. These also reject an even count without
- * `allow-even-members`. Returns undefined if the lines cannot be used.
+ * Reads `hosts`, with one member per line. Operations that change membership also get the members marked
+ * `leave`, and reject an even count without `allow-even-members`. Returns undefined if a line is invalid.
  */
 export const readMembers = (
   form: Form,
-  asked: OperationAndMode | undefined,
+  requested: OperationAndMode | undefined,
   ssh: SshDefaults,
   ports: Ports,
-): HostsRead | undefined => {
-  const evenAllowed = form.ask('allow-even-members', parseBoolean)
+): ParsedHosts | undefined => {
+  const evenAllowed = form.parse('allow-even-members', parseBoolean)
   const table = findNameColumn(listRows(form.text('hosts')))
   if (table !== undefined) {
-    form.fault('hosts', table)
+    form.reject('hosts', table)
     return undefined
   }
-  const { values: lines, faults, count } = parseList(form.text('hosts'), parseHostLine)
-  for (const fault of faults) form.fault('hosts', fault)
+  const { values: lines, errors, count } = parseList(form.text('hosts'), parseHostLine)
+  for (const error of errors) form.reject('hosts', error)
   // Only a warning, because released versions accept a list of any length.
   if (count > INVENTORY_LIMITS.members)
     form.warn(`hosts has ${count} members, but etcd advises at most 7; check that this is the right list`)
@@ -47,15 +46,15 @@ export const readMembers = (
     checkPeerAddresses(form, lines),
     checkListenLists(form),
   ].every(Boolean)
-  const changesMembers = operationNeeds(asked)?.configuresMembers !== false
+  const changesMembers = operationNeeds(requested)?.configuresMembers !== false
   const staying = lines.filter(({ leaves }) => !leaves)
   if (changesMembers && evenAllowed === false)
     reportEvenMemberCount(form, count - (lines.length - staying.length))
-  if (lines.length > 0 && staying.length + faults.length === 0) {
+  if (lines.length > 0 && staying.length + errors.length === 0) {
     const rule = 'has leave on every line, and the last member cannot be removed'
-    form.fault('hosts', { value: '', rule, example: '' })
+    form.reject('hosts', { value: '', rule, example: '' })
   }
-  if (!hasNoClash || faults.length > 0) return undefined
+  if (!hasNoClash || errors.length > 0) return undefined
   const members = toMembers(staying, ssh, ports)
   const leaving = changesMembers
     ? toMembers(
@@ -129,42 +128,42 @@ const checkClashes = (form: Form, lines: readonly HostLine[], defaults: SshDefau
     (login) => !addresses.some((address) => login.startsWith(`${hostForUrl(address)}:`)),
   )
   const loopback = lines.length > 1 ? lines.filter((line) => line.loopback) : []
-  const note = (values: readonly string[], rule: string): void =>
-    values.forEach((value) => form.fault('hosts', { value, rule, example: EXAMPLE }))
-  note(addresses, 'is the address of more than one member')
-  note(names, 'is the name of more than one member')
-  note(loginsOnly, 'is the SSH login of more than one member, but each member needs its own host')
-  note(
+  const reject = (values: readonly string[], rule: string): void =>
+    values.forEach((value) => form.reject('hosts', { value, rule, example: EXAMPLE }))
+  reject(addresses, 'is the address of more than one member')
+  reject(names, 'is the name of more than one member')
+  reject(loginsOnly, 'is the SSH login of more than one member, but each member needs its own host')
+  reject(
     loopback.map(({ address }) => address),
     'is a loopback address, so the other members cannot reach it',
   )
   return addresses.length + names.length + loginsOnly.length + loopback.length === 0
 }
 
-/** Reports each `peer=` that is another member's address too, or loopback. True if there is none. */
+/** Reports each `peer=` that is loopback or also another member's address. Returns true if all are valid. */
 const checkPeerAddresses = (form: Form, lines: readonly HostLine[]): boolean => {
   const shared = duplicates(lines.flatMap(({ address, peer = address }) => [...new Set([address, peer])]))
-  const faults = [
+  const errors = [
     ...new Set(lines.flatMap(({ address, peer = address }) => (peer === address ? [] : peer))),
   ].flatMap((peer) => {
-    const isLocal = lines.length > 1 && isLoopbackAddress(peer)
-    const rule = isLocal
+    const isLoopback = lines.length > 1 && isLoopbackAddress(peer)
+    const rule = isLoopback
       ? 'is a loopback address, so the other members cannot reach it'
       : 'is the address of more than one member'
-    return isLocal || shared.includes(peer)
+    return isLoopback || shared.includes(peer)
       ? { value: `peer=${peer}`, rule, example: '192.168.1.1 peer=10.0.0.1' }
       : []
   })
-  for (const fault of faults) form.fault('hosts', fault)
-  return faults.length === 0
+  for (const error of errors) form.reject('hosts', error)
+  return errors.length === 0
 }
 
 /**
- * Reports an address that follows `listen=` or `peer=` after a comma, which would silently be another member.
- * True if there is none.
+ * Reports an address that follows `listen=` or `peer=` after a comma, which would silently become another
+ * member. Returns true if there is none.
  */
 const checkListenLists = (form: Form): boolean => {
-  const faults = listRows(form.text('hosts')).flatMap((row) =>
+  const errors = listRows(form.text('hosts')).flatMap((row) =>
     row.slice(1).flatMap((next, index) => {
       const word = row[index]!.split(/\s/).at(-1) ?? ''
       const key = ['listen=', 'peer='].find((one) => word.startsWith(one))
@@ -177,8 +176,8 @@ const checkListenLists = (form: Form): boolean => {
       return { value: `${word},${next}`, rule, example }
     }),
   )
-  for (const fault of faults) form.fault('hosts', fault)
-  return faults.length === 0
+  for (const error of errors) form.reject('hosts', error)
+  return errors.length === 0
 }
 
 /** Checks whether lines share a name only because they share an address, which is reported already. */
@@ -198,7 +197,7 @@ const duplicates = (texts: readonly string[]): readonly string[] => {
 const reportEvenMemberCount = (form: Form, count: number): void => {
   if (count === 0 || count % 2 === 1) return
   const fewer = count - 1
-  form.fault('hosts', {
+  form.reject('hosts', {
     value: '',
     rule:
       `has an even number of hosts: ${count} members tolerate ${formatFailureCount(faultTolerance(count))}, ` +

@@ -22,8 +22,8 @@ export const parseBaseUrl = (text: string): Parsed<string> => {
 const hasLogin = ({ username, password }: URL): boolean => username + password !== ''
 
 /**
- * Returns the spellings of the secret in a mirror's URL, which need not be valid: the password, or else the
- * user name, which is then a token. Empty if the URL has no login.
+ * Returns every encoding of the secret in a mirror's URL, for masking. The secret is the password, or else
+ * the user name, which is then a token. The URL need not be valid. Empty if it has no login.
  */
 export const mirrorSecretsIn = (text: string): readonly string[] => {
   const url = parseHttpUrl(text)
@@ -31,9 +31,9 @@ export const mirrorSecretsIn = (text: string): readonly string[] => {
   const typed = text.slice(0, text.lastIndexOf('@')).replace(/^https?:\/\//i, '')
   const logins = url ? [typed, `${url.username}:${url.password}`] : [typed]
   const secrets = logins.map((login) => login.slice(login.indexOf(':') + 1) || login.slice(0, -1))
-  const sent = Buffer.from(unescape(logins.at(-1)!)).toString('base64')
-  return [...secrets, ...secrets.map((secret) => unescape(secret)), sent]
+  const basicAuth = Buffer.from(unescape(logins.at(-1)!)).toString('base64')
+  return [...secrets, ...secrets.map((secret) => unescape(secret)), basicAuth]
 }
 
-export const holdsMirrorLogin = (input: string, text: string): boolean =>
+export const containsMirrorLogin = (input: string, text: string): boolean =>
   input === 'download-base-url' && !text.startsWith('@') && mirrorSecretsIn(text.trim()).length > 0

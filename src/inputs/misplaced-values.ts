@@ -1,4 +1,4 @@
-/** Values that should have been passed as `@FILE`. */
+/** Errors for values that should have been passed as `@FILE`. */
 import { looksSecret } from './looks-secret.js'
 import { type InputName, type InputProblem, SECRET, variableOf } from './table.js'
 

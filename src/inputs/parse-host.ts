@@ -1,7 +1,7 @@
 import { EVERY_ADDRESS, isLoopbackAddress } from '../cluster/addresses.js'
 import { defaultMemberName } from '../cluster/member.js'
 import { parseAddress, type Address, portParser, parseMemberName } from './parse.js'
-import { bad, type Parsed, good, type Fault } from './table.js'
+import { bad, type Parsed, good, type ParseError } from './table.js'
 
 const MEMBER_EXAMPLE = '192.168.1.1'
 
@@ -79,7 +79,7 @@ export const parseSshTarget = (given: string): Parsed<PartialTarget> => {
   }
   const { host, portText } = splitPort(text.slice(at + 1))
   const address = parseAddress(host)
-  if (!address.ok) return bad(text, address.faults[0]?.rule ?? 'is not a host', TARGET_EXAMPLE)
+  if (!address.ok) return bad(text, address.errors[0]?.rule ?? 'is not a host', TARGET_EXAMPLE)
   if (portText === undefined) return good({ user, host: address.value.address, port: undefined })
   const port = portParser('22')(portText)
   return port.ok
@@ -88,9 +88,9 @@ export const parseSshTarget = (given: string): Parsed<PartialTarget> => {
 }
 
 /** A bare IPv6 address has no port. */
-const splitPort = (place: string): { readonly host: string; readonly portText: string | undefined } => {
-  const [, host, portText] = /^(\[.*\]|[^:]*):([^:]*)$/s.exec(place) ?? []
-  return host === undefined ? { host: place, portText: undefined } : { host, portText }
+const splitPort = (hostAndPort: string): { readonly host: string; readonly portText: string | undefined } => {
+  const [, host, portText] = /^(\[.*\]|[^:]*):([^:]*)$/s.exec(hostAndPort) ?? []
+  return host === undefined ? { host: hostAndPort, portText: undefined } : { host, portText }
 }
 
 /**
@@ -109,7 +109,7 @@ export interface HostLine {
   readonly address: string
   readonly loopback: boolean
   readonly name: string
-  /** Absent if the line has no `listen=`. `0.0.0.0` stands alone, and for IPv6 too. */
+  /** Absent if the line has no `listen=`. `['0.0.0.0']` means every address, including IPv6. */
   readonly listen?: readonly string[]
   /** Absent if the line has no `peer=`. */
   readonly peer?: string
@@ -135,10 +135,10 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
       "hosts: '@inventory.ini'",
     )
   const address = parseMemberAddress(addressText)
-  const faults: Fault[] = address.ok ? [] : [...address.faults]
-  const valueOrRecordFaults = <T>(parsed: Parsed<T> | undefined): T | undefined => {
+  const errors: ParseError[] = address.ok ? [] : [...address.errors]
+  const valueOrRecordErrors = <T>(parsed: Parsed<T> | undefined): T | undefined => {
     if (parsed?.ok) return parsed.value
-    faults.push(...(parsed?.faults ?? []))
+    errors.push(...(parsed?.errors ?? []))
     return undefined
   }
 
@@ -146,20 +146,20 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
   const leaves = attributes.at(-1) === LEAVE
   for (const attribute of leaves ? attributes.slice(0, -1) : attributes) {
     const [, key, value] = /^(name|ssh|listen|peer)=(.*)$/s.exec(attribute) ?? []
-    if (key === undefined || value === undefined) faults.push(unexpectedWordFault(attribute))
+    if (key === undefined || value === undefined) errors.push(unexpectedWordError(attribute))
     else if (given.has(key))
-      faults.push({ value: attribute, rule: `is a second ${key}= on one line`, example: EXAMPLE })
+      errors.push({ value: attribute, rule: `is a second ${key}= on one line`, example: EXAMPLE })
     else given.set(key, value)
   }
 
   const nameText = given.get('name')
   const sshText = given.get('ssh')
-  const ssh = valueOrRecordFaults(sshText === undefined ? undefined : parseSshTarget(sshText))
-  const name = valueOrRecordFaults(nameText === undefined ? undefined : parseMemberName(nameText))
+  const ssh = valueOrRecordErrors(sshText === undefined ? undefined : parseSshTarget(sshText))
+  const name = valueOrRecordErrors(nameText === undefined ? undefined : parseMemberName(nameText))
   const [listenText, peerText] = [given.get('listen'), given.get('peer')]
-  const listen = valueOrRecordFaults(listenText === undefined ? undefined : parseListenAddresses(listenText))
-  const peer = valueOrRecordFaults(peerText === undefined ? undefined : parsePeerAddress(peerText))
-  if (!address.ok || faults.length > 0) return { ok: false, faults }
+  const listen = valueOrRecordErrors(listenText === undefined ? undefined : parseListenAddresses(listenText))
+  const peer = valueOrRecordErrors(peerText === undefined ? undefined : parsePeerAddress(peerText))
+  if (!address.ok || errors.length > 0) return { ok: false, errors }
   const fallback =
     nameText === undefined ? parseMemberName(defaultMemberName(address.value.address)) : undefined
   if (fallback?.ok === false) {
@@ -185,7 +185,7 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
 const LISTEN_EXAMPLE = '192.168.1.1 listen=192.168.1.1+10.0.0.1'
 const PEER_EXAMPLE = '192.168.1.1 peer=10.0.0.1'
 
-/** More addresses than any host serves clients at. Each becomes a name in a certificate. */
+/** More than any host needs. Each address becomes a SAN in the member's certificate. */
 const MAX_LISTEN_ADDRESSES = 16
 
 const parseListenAddresses = (text: string): Parsed<readonly string[]> => {
@@ -200,7 +200,7 @@ const parseListenAddresses = (text: string): Parsed<readonly string[]> => {
   const addresses = new Set<string>()
   for (const word of words) {
     const parsed = parseMemberAddress(word)
-    if (!parsed.ok) return refuse(`has ${word}, which ${parsed.faults[0]?.rule}`)
+    if (!parsed.ok) return refuse(`has ${word}, which ${parsed.errors[0]?.rule}`)
     if (parsed.value.kind === 'name') return refuse('has a name, and etcd listens only at IP addresses')
     addresses.add(parsed.value.address)
   }
@@ -212,10 +212,10 @@ const parsePeerAddress = (text: string): Parsed<Address> => {
   if (text === '') return refuse('lacks an address; remove any space after =')
   if (text.includes('+')) return refuse('has several addresses, but a member has only one peer address')
   const parsed = parseMemberAddress(text)
-  return parsed.ok ? parsed : refuse(parsed.faults[0]?.rule)
+  return parsed.ok ? parsed : refuse(parsed.errors[0]?.rule)
 }
 
-const unexpectedWordFault = (word: string): Fault => {
+const unexpectedWordError = (word: string): ParseError => {
   if (word === LEAVE)
     return { value: word, rule: 'must be the last word of its line', example: `192.168.1.4 ${LEAVE}` }
   return word.includes('=')

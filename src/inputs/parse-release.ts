@@ -33,11 +33,11 @@ const SUMS_LINE = new RegExp(
 export const archiveDigestParser =
   (version: string): Parser<ArchiveDigest> =>
   (line) => {
-    const summed = SUMS_LINE.exec(line)?.groups
-    if (summed?.['version'] !== undefined)
-      return parseDigestOfBuild(summed['digest'] ?? '', {
-        version: summed['version'],
-        arch: (summed['arch'] ?? '').toLowerCase(),
+    const sumsLine = SUMS_LINE.exec(line)?.groups
+    if (sumsLine?.['version'] !== undefined)
+      return parseDigestOfBuild(sumsLine['digest'] ?? '', {
+        version: sumsLine['version'],
+        arch: (sumsLine['arch'] ?? '').toLowerCase(),
       })
     const [build, digest, ...more] = line.split(/\s+/)
     if (digest === undefined) return parseDigestOfBuild(line, { version, arch: '' })

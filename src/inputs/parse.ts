@@ -6,7 +6,8 @@ import { checkSubject } from '../pki/der.js'
 import { parseDuration } from '../time/format.js'
 import type { Choices } from './spec-types.js'
 import { INPUTS } from './spec.js'
-import { bad, good, type Parsed, badSecret, didYouMean, type Parser, type Fault } from './table.js'
+import { bad, good, type Parsed, badSecret, didYouMean, type Parser, type ParseError } from './table.js'
+/** Parsers for single values of inputs. Each returns the normalized value, or errors with an example. */
 
 /** An address in its normal form: IPv6 compressed and without brackets, names in lower case. */
 export interface Address {
@@ -100,12 +101,12 @@ const isAgeRecipient = (text: string): boolean => {
   try {
     return bech32.fromWords(decoded.words).length === AGE_KEY_BYTES[decoded.prefix]
   } catch {
-    // Bits are left over.
+    // `fromWords` throws on invalid padding.
     return false
   }
 }
 
-/** The words YAML 1.2 (core schema) has for booleans, as GitHub's getBooleanInput reads them. */
+/** The booleans of YAML 1.2 (core schema), as GitHub's getBooleanInput reads them. */
 const BOOLEANS: Readonly<Record<string, boolean>> = {
   true: true,
   True: true,
@@ -121,12 +122,12 @@ export const parseBoolean = (text: string): Parsed<boolean> => {
 }
 
 export const oneOf =
-  <const Words extends Choices>(words: Words): Parser<Words[number]> =>
+  <const Values extends Choices>(choices: Values): Parser<Values[number]> =>
   (text) => {
-    const word = words.find((one) => one === text)
-    return word === undefined
-      ? bad(text, `is not one of ${words.join(', ')}${didYouMean(text, words)}`, words[0])
-      : good(word)
+    const choice = choices.find((one) => one === text)
+    return choice === undefined
+      ? bad(text, `is not one of ${choices.join(', ')}${didYouMean(text, choices)}`, choices[0])
+      : good(choice)
   }
 
 type Rows = typeof INPUTS
@@ -312,7 +313,7 @@ const SAN_EXAMPLE = 'etcd.example.com'
 export const parseSan = (text: string): Parsed<string> => {
   const wildcard = text.startsWith('*.')
   const parsed = parseAddress(wildcard ? text.slice(2) : text)
-  if (!parsed.ok) return bad(text, parsed.faults[0]?.rule ?? 'is not a name', SAN_EXAMPLE)
+  if (!parsed.ok) return bad(text, parsed.errors[0]?.rule ?? 'is not a name', SAN_EXAMPLE)
   const { address, kind } = parsed.value
   if (wildcard && kind !== 'name') return bad(text, 'has a wildcard before an IP address', SAN_EXAMPLE)
   if (address === '0.0.0.0' || address === '::')
@@ -338,7 +339,7 @@ export const parseSubject = (text: string): Parsed<readonly (readonly [string, s
       return bad(part, 'is not KEY=VALUE; a comma inside a value is written \\,', SUBJECT_EXAMPLE)
     pairs.push([part.slice(0, equals).trim(), part.slice(equals + 1).trim()])
   }
-  const faults: Fault[] = checkSubject(pairs).map((rule) => ({
+  const errors: ParseError[] = checkSubject(pairs).map((rule) => ({
     value: text,
     rule: `is not a subject: ${rule}`,
     example: SUBJECT_EXAMPLE,
@@ -346,9 +347,9 @@ export const parseSubject = (text: string): Parsed<readonly (readonly [string, s
   const commonNames = pairs.filter(([key]) => key === 'CN').length
   if (commonNames !== 1) {
     const rule = commonNames === 0 ? 'has no CN, which etcd uses to identify clients' : 'has more than one CN'
-    faults.push({ value: text, rule, example: SUBJECT_EXAMPLE })
+    errors.push({ value: text, rule, example: SUBJECT_EXAMPLE })
   }
-  return faults.length === 0 ? good(pairs) : { ok: false, faults }
+  return errors.length === 0 ? good(pairs) : { ok: false, errors }
 }
 
 const splitUnescaped = (text: string): string[] => {
@@ -367,12 +368,12 @@ const splitUnescaped = (text: string): string[] => {
 
 const MIB = 1024 * 1024
 const UNITS: Readonly<Record<string, number>> = { MiB: MIB, GiB: 1024 * MIB }
-/** Less unused space is not worth the pause in which a member does not serve. */
+/** Reclaiming less space is not worth the pause of a defragmentation. */
 const DEFAULT_UNUSED_BYTES = 100 * MIB
 
 /**
- * Parses `40%` or `40% 100MiB`: the share and size of unused space from which a database is defragmented. The
- * size is 100 MiB if it is left out.
+ * Parses `40%` or `40% 100MiB`: the share and size of unused space at which a database is defragmented. The
+ * size defaults to 100 MiB.
  */
 export const parseDefragThreshold = (text: string): Parsed<DefragThreshold> => {
   const [, percent, size, unit = ''] = /^(\d{1,3}) ?%(?: (\d{1,7}) ?([MG]iB))?$/.exec(text) ?? []

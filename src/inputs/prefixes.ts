@@ -1,16 +1,17 @@
 /**
- * Reads a list of key prefixes. A key may contain anything that frames or separates the items of other lists,
- * so each line is kept as it stands, beside its other readings. The strings of a JSON list have no others.
+ * Parses the key prefixes of `restore-keys`. An etcd key may contain commas, quotes or `#`, so a line such as
+ * `/a/, /b/` is ambiguous. The parser keeps each line as written, and lists its other possible readings.
+ * Strings in a JSON list are never ambiguous.
  */
 import type { LineReading, AmbiguousLine } from '../cluster/keys/prefixes.js'
-import { withoutEnds } from '../text.js'
-import { BETWEEN_ITEMS, MARK, MAX_ITEMS, tryParseJson, unpackList } from './list.js'
+import { trimMatching } from '../text.js'
+import { BETWEEN_ITEMS, FRAMING_LINE, MAX_ITEMS, tryParseJson, unpackList } from './list.js'
 import { bad, good, type Parsed } from './table.js'
 
 export const PREFIX_EXAMPLE = '/registry/secrets/shop/'
 
 const BLANK = /[\s\p{Cf}]/u
-const trimBlanksAndInvisibles = (text: string): string => withoutEnds(text, BLANK)
+const trimBlanksAndInvisibles = (text: string): string => trimMatching(text, BLANK)
 
 const QUOTED = /"[^"]*"|'[^']*'|`[^`]*`|[“”„][^“”„]*[“”]|[‘’][^‘’]*[‘’]/.source
 const QUOTED_ITEMS = new RegExp(`(?<=^|[\\s[,;，；、])(?:${QUOTED})`, 'g')
@@ -66,10 +67,10 @@ const rateAsList = (pieces: readonly string[], prefixes: readonly string[]): Lin
     return 'plain'
   if (prefixes.slice(0, -1).every(endsWithSlash) || pieces.slice(1).every((piece) => /^(?:\s|$)/.test(piece)))
     return prefixes.every(startsWithSlash) ? 'plain' : 'possible'
-  const isAlike = later.every(
+  const haveSameStyle = later.every(
     (prefix) => startsWithSlash(prefix) === startsWithSlash(first) && !first.startsWith(prefix),
   )
-  if (!isAlike) return 'unlikely'
+  if (!haveSameStyle) return 'unlikely'
   // `/k,/j` is a list, but `/k,/j/` may be one directory with a comma in its path.
   return startsWithSlash(first) && !endsWithSlash(later.at(-1)!) ? 'plain' : 'possible'
 }
@@ -119,8 +120,9 @@ const otherReadingsOf = (line: string): readonly LineReading[] | undefined => {
 
 /** The lines of a list of prefixes. */
 export interface PrefixList {
-  /** Each line as it stands, and each string of a JSON list; none is empty or there twice. */
+  /** Each line as written, and each string of a JSON list, without empty ones and duplicates. */
   readonly keys: readonly string[]
+  /** The lines that have other possible readings. */
   readonly unclear: readonly AmbiguousLine[]
   /** Words of a comment that are probably prefixes, because YAML's `>` has joined the lines. */
   readonly hidden: readonly string[]
@@ -130,9 +132,9 @@ const contentLines = (text: string): readonly string[] =>
   text
     .split(/\r\n|\r|\n/)
     .map(trimBlanksAndInvisibles)
-    .filter((line) => line !== '' && !MARK.test(line))
+    .filter((line) => line !== '' && !FRAMING_LINE.test(line))
 
-/** The rule that a prefix written like a glob pattern breaks. */
+/** The error for a prefix that is written like a glob pattern. */
 export const ENDS_WITH_STAR =
   'ends with a star; remove the star, or use a JSON list if it is part of the keys'
 
@@ -146,24 +148,24 @@ export const parsePrefixes = (text: string): Parsed<PrefixList> => {
   const whole = given.join('\n')
   const unpacked = unpackList(whole)
   if (!unpacked.ok)
-    return { ok: false, faults: unpacked.faults.map((fault) => ({ ...fault, example: '["/a/", "/b/"]' })) }
+    return { ok: false, errors: unpacked.errors.map((error) => ({ ...error, example: '["/a/", "/b/"]' })) }
   const lines = given.length > 1 && !jsonStrings(whole) ? contentLines(inBrackets(whole) ?? whole) : [whole]
-  const read = [...new Set(lines)].flatMap((line): readonly AmbiguousLine[] => {
+  const entries = [...new Set(lines)].flatMap((line): readonly AmbiguousLine[] => {
     const strings = jsonStrings(line)
     if (strings) return strings.filter((one) => one !== '').map((one) => ({ line: one, readings: [] }))
     const readings = otherReadingsOf(line)
     return readings ? [{ line, readings }] : []
   })
-  const most = read.reduce((sum, { readings }) => sum + (readings.at(-1)?.prefixes.length ?? 1), 0)
-  if (most > MAX_ITEMS) return bad('', `has ${most} items, and at most ${MAX_ITEMS} are allowed`, '')
-  const typed = lines.filter((line) => !jsonStrings(line)).map(splitOffComment)
-  const starred = typed
+  const maxCount = entries.reduce((sum, { readings }) => sum + (readings.at(-1)?.prefixes.length ?? 1), 0)
+  if (maxCount > MAX_ITEMS) return bad('', `has ${maxCount} items, and at most ${MAX_ITEMS} are allowed`, '')
+  const plainLines = lines.filter((line) => !jsonStrings(line)).map(splitOffComment)
+  const starred = plainLines
     .flatMap(({ body }) => readAsPrefixList(body).prefixes)
     .find((prefix) => prefix.endsWith('*'))
   if (starred !== undefined) return bad(starred, ENDS_WITH_STAR, PREFIX_EXAMPLE)
   return good({
-    keys: [...new Set(read.map(({ line }) => line))],
-    unclear: read.filter(({ readings }) => readings.length > 0),
-    hidden: all.length === 1 ? (typed[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
+    keys: [...new Set(entries.map(({ line }) => line))],
+    unclear: entries.filter(({ readings }) => readings.length > 0),
+    hidden: all.length === 1 ? (plainLines[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
   })
 }

@@ -26,8 +26,14 @@ import { reportEmptyItems } from './empty-items.js'
 import { readEtcdUser } from './etcd-login.js'
 import { readEtcdInputs, readPorts, readRelease } from './etcd.js'
 import { readForgeInputs } from './forge.js'
-import { ifComplete, type Form, openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
-import { placeProblem, readLayout, readInputsLeftToCluster, readTlsRequest, givenPlaces } from './layout.js'
+import { ifComplete, type Form, createForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
+import {
+  pathProblem,
+  readLayout,
+  readInputsLeftToCluster,
+  readTlsRequest,
+  givenPathsAndPorts,
+} from './layout.js'
 import { listRows } from './list.js'
 import { readMembers, type SshDefaults } from './members.js'
 import {
@@ -43,55 +49,56 @@ import {
   parseDirectory,
   parseEndpoint,
 } from './parse.js'
-import { refusalOfInputs } from './refusal.js'
+import { invalidInputsFailure } from './refusal.js'
 import { readGoneMembers, readOperationSpecificInputs } from './restore.js'
 import { rejectingFallback, reportEmptyGuards } from './safeguards.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput, Source } from './source.js'
-import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshNeeds } from './ssh.js'
-import { didYouMean, good, type SecretWords, type InputProblem, renderProblem } from './table.js'
+import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshContext } from './ssh.js'
+import { didYouMean, good, type SecretWording, type InputProblem, renderProblem } from './table.js'
 import { readUserInputs } from './users.js'
+/** Reads and validates all inputs. Start at `readInputs`, near the end of this file. */
 
 export const readDefragPolicy = (
   form: Form,
-  asked: OperationAndMode | undefined,
+  requested: OperationAndMode | undefined,
 ): DefragPolicy | undefined => {
-  const recoverSpace = form.ask('recover-space', parseBoolean)
-  if (recoverSpace === true && asked !== undefined && asked.operation !== 'defrag')
+  const recoverSpace = form.parse('recover-space', parseBoolean)
+  if (recoverSpace === true && requested !== undefined && requested.operation !== 'defrag')
     form.warnUnused('recover-space', 'only the defrag operation recovers a full database')
   return ifComplete<DefragPolicy>({
-    threshold: form.ask('defrag-threshold', parseDefragThreshold),
+    threshold: form.parse('defrag-threshold', parseDefragThreshold),
     recoverSpace,
   })
 }
 
 /**
- * Reads `force-new-cluster` with `confirm` and `gone-members`, and reports a member that `hosts` lacks.
- * Undefined if a part is unset or malformed, or, with a warning, if the operation is not deploy.
+ * Reads `force-new-cluster` with `confirm` and `gone-members`, and reports a member that is not in `hosts`.
+ * Returns undefined if one of them is unset or malformed. In an operation other than deploy, only warns.
  */
 export const readForceNewCluster = (
   form: Form,
-  asked: OperationAndMode | undefined,
+  requested: OperationAndMode | undefined,
   members: readonly Member[] | undefined,
 ): ForceNewCluster | undefined => {
-  const member = form.askOr('force-new-cluster', parseMemberName, '')
-  const clusterId = form.askOr('confirm', parseClusterId, '')
-  form.askList('gone-members', parseMemberName)
+  const member = form.parseOr('force-new-cluster', parseMemberName, '')
+  const clusterId = form.parseOr('confirm', parseClusterId, '')
+  form.parseList('gone-members', parseMemberName)
   if (member === '' || members === undefined) return undefined
-  if (asked?.operation !== 'deploy') {
+  if (requested?.operation !== 'deploy') {
     form.warnUnused('force-new-cluster', 'only the deploy operation rebuilds a cluster from a member')
     return undefined
   }
   const names = members.map(({ name }) => name)
-  // A line without a name gets the one that its member has, which only its host can tell.
-  const areKnown = members.every(({ name, address }) => name !== defaultMemberName(address))
-  if (member !== undefined && areKnown && !names.includes(member)) {
+  // A line without `name=` adopts the existing member's name, which is known only after observation.
+  const areNamesKnown = members.every(({ name, address }) => name !== defaultMemberName(address))
+  if (member !== undefined && areNamesKnown && !names.includes(member)) {
     const rule = `is not the name of a member in hosts${didYouMean(member, names)}`
-    form.fault('force-new-cluster', { value: member, rule, example: names[0] ?? '' })
+    form.reject('force-new-cluster', { value: member, rule, example: names[0] ?? '' })
   }
   if (clusterId === '') {
     const rule = 'is empty, and force-new-cluster needs the ID of the cluster; the plan operation shows it'
-    form.fault('confirm', { value: '', rule, example: 'cdf818194e3a8c32' })
+    form.reject('confirm', { value: '', rule, example: 'cdf818194e3a8c32' })
   }
   const gone = readGoneMembers(form, members)
   return member && clusterId && gone ? { member, clusterId, gone } : undefined
@@ -109,12 +116,12 @@ const HOUR_MS = 3_600_000
 
 /** Returns undefined if an input is invalid. */
 export const readHealthPolicy = (form: Form): HealthPolicy | undefined => {
-  const maxLatency = form.askOr('max-latency', durationUpTo(HOUR_MS, '100ms'), 'none' as const)
-  const failOn = form.ask('fail-on', choiceParser('fail-on'))
+  const maxLatency = form.parseOr('max-latency', durationUpTo(HOUR_MS, '100ms'), 'none' as const)
+  const failOn = form.parse('fail-on', choiceParser('fail-on'))
   const policy = ifComplete<Omit<HealthPolicy, 'maxLatencyMs' | 'failsOnWarning'>>({
-    timeoutMs: form.ask('health-timeout', durationUpTo(24 * HOUR_MS, '60s')),
-    commitProbe: form.ask('commit-probe', integerParser(0, 10_000, '100')),
-    expectClusterId: form.askOr('expect-cluster-id', parseClusterId, ''),
+    timeoutMs: form.parse('health-timeout', durationUpTo(24 * HOUR_MS, '60s')),
+    commitProbe: form.parse('commit-probe', integerParser(0, 10_000, '100')),
+    expectClusterId: form.parseOr('expect-cluster-id', parseClusterId, ''),
   })
   if (policy === undefined || maxLatency === undefined || failOn === undefined) return undefined
   return {
@@ -125,22 +132,22 @@ export const readHealthPolicy = (form: Form): HealthPolicy | undefined => {
 }
 
 /**
- * Reads `allow-downtime`, `soak`, `canary`, `max-write-gap` and the hooks around each member. Undefined if
- * one is malformed. Reports a `max-write-gap` without the canary.
+ * Reads the settings of a rolling restart: `allow-downtime`, `soak`, `canary` (the write probe),
+ * `max-write-gap` and the member hooks. Returns undefined if one is malformed.
  */
-export const readRollSettings = (form: Form): RolloutSettings | undefined => {
-  const maxWriteGap = form.askOr('max-write-gap', durationUpTo(HOUR_MS, '2s'), 'none' as const)
-  const canary = form.ask('canary', parseBoolean)
+export const readRolloutSettings = (form: Form): RolloutSettings | undefined => {
+  const maxWriteGap = form.parseOr('max-write-gap', durationUpTo(HOUR_MS, '2s'), 'none' as const)
+  const canary = form.parse('canary', parseBoolean)
   if (canary === false && typeof maxWriteGap === 'number') {
     const rule = 'needs canary to be true; without it, no write gap is measured'
-    form.fault('max-write-gap', { value: form.text('max-write-gap'), rule, example: '' })
+    form.reject('max-write-gap', { value: form.text('max-write-gap'), rule, example: '' })
   }
   const settings = ifComplete<Omit<RolloutSettings, 'maxWriteGapMs'>>({
-    allowDowntime: form.ask('allow-downtime', parseBoolean),
-    soakMs: form.ask('soak', durationUpTo(24 * HOUR_MS, '5s', 0)),
+    allowDowntime: form.parse('allow-downtime', parseBoolean),
+    soakMs: form.parse('soak', durationUpTo(24 * HOUR_MS, '5s', 0)),
     canary,
-    beforeMember: form.askOr('before-member', good, ''),
-    afterMember: form.askOr('after-member', good, ''),
+    beforeMember: form.parseOr('before-member', good, ''),
+    afterMember: form.parseOr('after-member', good, ''),
   })
   if (settings === undefined || maxWriteGap === undefined) return undefined
   return { ...settings, maxWriteGapMs: maxWriteGap === 'none' ? undefined : maxWriteGap }
@@ -151,17 +158,17 @@ export const readRollSettings = (form: Form): RolloutSettings | undefined => {
  * Returns undefined if an input is malformed.
  */
 export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
-  const dir = form.ask('snapshot-dir', parseDirectory)
-  const problem = dir === undefined ? undefined : placeProblem('snapshot-dir', dir)
+  const dir = form.parse('snapshot-dir', parseDirectory)
+  const problem = dir === undefined ? undefined : pathProblem('snapshot-dir', dir)
   if (problem !== undefined) {
-    form.fault('snapshot-dir', { value: dir ?? '', rule: problem, example: '/var/backups/etcd' })
+    form.reject('snapshot-dir', { value: dir ?? '', rule: problem, example: '/var/backups/etcd' })
   }
   const data = withoutTrailingSlashes(form.text('data-dir'))
   if (dir !== undefined && data !== '' && (dir === data || dir.startsWith(`${data}/`))) {
     const rule = 'is inside data-dir, which only etcd may use, and would be lost with it'
-    form.fault('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' })
+    form.reject('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' })
   }
-  const encryptTo = form.askList('snapshot-encrypt-to', rejectingFallback(parseAgeRecipient))
+  const encryptTo = form.parseList('snapshot-encrypt-to', rejectingFallback(parseAgeRecipient))
   if (
     new Set(
       encryptTo?.map((recipient) => ['age1pq1', 'age1tagpq1'].some((start) => recipient.startsWith(start))),
@@ -170,21 +177,21 @@ export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
     // age itself rejects such a mix.
     const rule =
       'mixes post-quantum keys with classic ones, which would make the copy only as safe as a classic key; use keys of one kind'
-    form.fault('snapshot-encrypt-to', { value: '', rule, example: '' })
+    form.reject('snapshot-encrypt-to', { value: '', rule, example: '' })
   }
-  const isAskedFor = form.isSet('snapshot-encrypt-to') && !form.isStanding('snapshot-encrypt-to')
-  if (isAskedFor && !form.isSet('snapshot-download')) {
+  const isSetForThisRun = form.isSet('snapshot-encrypt-to') && !form.isFromFile('snapshot-encrypt-to')
+  if (isSetForThisRun && !form.isSet('snapshot-download')) {
     const rule = 'is for the copy on this machine, and there is none without snapshot-download'
-    form.fault('snapshot-encrypt-to', { value: '', rule, example: 'snapshot-download: backups' })
+    form.reject('snapshot-encrypt-to', { value: '', rule, example: 'snapshot-download: backups' })
   }
   return ifComplete<SnapshotPolicy>({
-    when: form.ask('snapshot', choiceParser('snapshot')),
+    when: form.parse('snapshot', choiceParser('snapshot')),
     dir,
-    keep: form.askOr('snapshot-keep', integerParser(1, 1000, '5'), DEFAULT_KEEP),
+    keep: form.parseOr('snapshot-keep', integerParser(1, 1000, '5'), DEFAULT_KEEP),
     ...(!form.isSet('snapshot-keep') && { isKeepOmitted: true }),
-    download: form.askOr('snapshot-download', good, ''),
+    download: form.parseOr('snapshot-download', good, ''),
     encryptTo,
-    verify: form.ask('snapshot-verify', choiceParser('snapshot-verify')),
+    verify: form.parse('snapshot-verify', choiceParser('snapshot-verify')),
   })
 }
 
@@ -192,23 +199,24 @@ const HOSTS_EXAMPLE = '192.168.1.1, 192.168.1.2, 192.168.1.3'
 const ENDPOINTS_EXAMPLE = 'https://192.168.1.1:2379, https://192.168.1.2:2379, https://192.168.1.3:2379'
 
 export const readEndpoints = (form: Form): readonly string[] | undefined => {
-  const endpoints = form.askList('endpoints', parseEndpoint)
-  const twice = endpoints?.filter((url, index) => endpoints.indexOf(url) !== index) ?? []
-  for (const value of new Set(twice)) {
-    form.fault('endpoints', { value, rule: 'is listed more than once', example: ENDPOINTS_EXAMPLE })
+  const endpoints = form.parseList('endpoints', parseEndpoint)
+  const duplicates = endpoints?.filter((url, index) => endpoints.indexOf(url) !== index) ?? []
+  for (const value of new Set(duplicates)) {
+    form.reject('endpoints', { value, rule: 'is listed more than once', example: ENDPOINTS_EXAMPLE })
   }
   return endpoints
 }
 
-export const checkHostsOrEndpoints = (form: Form, asked: OperationAndMode | undefined): void => {
-  const needs = operationNeeds(asked)
-  if (asked === undefined || needs === undefined) return
-  const word = operationName(asked)
+export const checkHostsOrEndpoints = (form: Form, requested: OperationAndMode | undefined): void => {
+  const needs = operationNeeds(requested)
+  if (requested === undefined || needs === undefined) return
+  const word = operationName(requested)
   const hosts = listRows(form.text('hosts')).length > 0
   const endpoints = listRows(form.text('endpoints')).length > 0
-  const rejectHosts = (rule: string): void => form.fault('hosts', { value: '', rule, example: HOSTS_EXAMPLE })
+  const rejectHosts = (rule: string): void =>
+    form.reject('hosts', { value: '', rule, example: HOSTS_EXAMPLE })
   const rejectEndpoints = (rule: string): void =>
-    form.fault('endpoints', { value: form.text('endpoints'), rule, example: '' })
+    form.reject('endpoints', { value: form.text('endpoints'), rule, example: '' })
   if (needs.endpoints) {
     if (!hosts && !endpoints) rejectHosts(`is empty, and so is endpoints: ${word} needs one of them`)
     if (hosts && endpoints)
@@ -218,8 +226,8 @@ export const checkHostsOrEndpoints = (form: Form, asked: OperationAndMode | unde
     return
   }
   if (!hosts) {
-    const holds = form.text('hosts').includes('#') ? 'contains only comments' : 'is empty'
-    rejectHosts(`${holds}: ${word} needs the hosts that become the members, one per line`)
+    const problem = form.text('hosts').includes('#') ? 'contains only comments' : 'is empty'
+    rejectHosts(`${problem}: ${word} needs the hosts that become the members, one per line`)
   }
   if (endpoints) rejectEndpoints(`is for health and backup without SSH; ${word} works on hosts`)
 }
@@ -238,7 +246,7 @@ export interface Inputs {
   readonly desired: Desired
   readonly givenPlaces: GivenPaths
   readonly secrets: Secrets
-  /** The SSH keys that were found on a person's own machine; absent if none were looked for. */
+  /** The SSH keys that were found on the user's machine; absent if there was no search. */
   readonly keyring?: Keyring
   /** Command lines for the runner, which are in no plan and in no report. */
   readonly commands: Commands
@@ -254,13 +262,12 @@ export interface Inputs {
   readonly missingKey?: string
   /** The same for a plan outside CI, which only warns because the deploy may run elsewhere. */
   readonly missingKeyWarning?: string
-  /** Where each input that is set was set. Absent if all are the run's own inputs or flags. */
+  /** Where each input was set. Absent if no input comes from a variable or the cluster file. */
   readonly origins?: Readonly<Partial<Record<string, string>>>
   /** The cluster's name in etcd-clusters.yml, if it came from there. */
   readonly clusterName?: string
   /** If this run refuses a plan after a change, the CLI shows that plan and asks again. */
   readonly asksAgain?: boolean
-  /** Sentences the user should see though the run goes on. */
   readonly warnings: readonly string[]
 }
 
@@ -276,18 +283,18 @@ export interface InputOrigins {
   /** Problems with the command line, variables or files that the inputs came from. */
   readonly problems?: readonly InputProblem[]
   /** The wording of advice about secrets. The default is that for a GitHub workflow. */
-  readonly secrets?: SecretWords
+  readonly secrets?: SecretWording
   /** The fallback files that unset inputs were read from, by input name. */
   readonly from?: Readonly<Partial<Record<string, string>>>
   /** The variables that inputs were taken from, by the inputs' names. */
   readonly variables?: Readonly<Partial<Record<string, string>>>
-  /** The SSH keys that were found. Whoever looked for them has reported it if there are none. */
+  /** The SSH keys that were found. The key search itself reports missing keys. */
   readonly keyring?: Keyring | undefined
-  /** The inputs that a flag or a file gives without any text. */
+  /** The inputs that a flag or a file sets to the empty string. */
   readonly empty?: Source['empty']
-  /** The places of the inputs that came from etcd-clusters.yml. */
+  /** The file and line of each input that came from etcd-clusters.yml. */
   readonly origins?: Readonly<Partial<Record<string, string>>>
-  /** The inputs that the run itself sets. */
+  /** The inputs that the invocation sets, as opposed to the cluster file. */
   readonly given?: Source['given']
   /** The cluster of etcd-clusters.yml that the inputs describe. */
   readonly cluster?: Source['cluster']
@@ -299,13 +306,13 @@ export interface InputOrigins {
  */
 const readOptionalSettings = (
   form: Form,
-  asked: OperationAndMode | undefined,
+  requested: OperationAndMode | undefined,
   members: readonly Member[] | undefined,
 ): Pick<Desired, 'prune' | 'force' | 'maxFsyncMs' | 'moveData'> => {
-  const prune = form.ask('prune', parseBoolean)
-  const force = readForceNewCluster(form, asked, members)
-  const maxFsync = form.askOr('max-fsync', durationUpTo(HOUR_MS, '20ms'), 'none' as const)
-  const moveData = form.ask('move-data', parseBoolean)
+  const prune = form.parse('prune', parseBoolean)
+  const force = readForceNewCluster(form, requested, members)
+  const maxFsync = form.parseOr('max-fsync', durationUpTo(HOUR_MS, '20ms'), 'none' as const)
+  const moveData = form.parse('move-data', parseBoolean)
   return {
     ...(prune === true && { prune }),
     ...(force && { force }),
@@ -314,11 +321,11 @@ const readOptionalSettings = (
   }
 }
 
-const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: Date) => {
+const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshContext, now: Date) => {
   const ssh = readSsh(form, defaults, needs)
   checkSshCertificate(form, now)
   const sshProxy = readProxyCommand(form, ssh?.jumps ?? [], needs.targets)
-  return { ssh, sshProxy, waitMs: form.ask('wait-for-hosts', durationUpTo(HOUR_MS, '5m', 0)) ?? 0 }
+  return { ssh, sshProxy, waitMs: form.parse('wait-for-hosts', durationUpTo(HOUR_MS, '5m', 0)) ?? 0 }
 }
 
 /**
@@ -326,38 +333,38 @@ const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: 
  * the SSH proxy command separately. Problems are reported in the order of reading.
  */
 export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKeyring = false) => {
-  const word = form.ask('operation', oneOf(OPERATION_VALUES))
-  const asked = word && operationAndMode(word, form.isSet('restore-keys'))
-  reportEmptyGuards(form, asked, env)
+  const operationName = form.parse('operation', oneOf(OPERATION_VALUES))
+  const requested = operationName && operationAndMode(operationName, form.isSet('restore-keys'))
+  reportEmptyGuards(form, requested, env)
   const sshDefaults = readSshDefaults(form)
   const ports = readPorts(form)
-  const hosts = readMembers(form, asked, sshDefaults, ports)
+  const hosts = readMembers(form, requested, sshDefaults, ports)
   const members = hosts?.members
-  const optional = readOptionalSettings(form, asked, members)
+  const optional = readOptionalSettings(form, requested, members)
   const endpoints = readEndpoints(form)
-  checkHostsOrEndpoints(form, asked)
+  checkHostsOrEndpoints(form, requested)
   const viaSsh = form.text('hosts') !== ''
   const targets = (hosts ? stayingAndLeavingMembers(hosts) : []).map((member) => member.ssh)
   const sshNeeds = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK, hasKeyring }
   const { ssh, ...connection } = readSshAccess(form, sshDefaults, sshNeeds, now)
   const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'))
-  const tlsEndpoints = operationNeeds(asked)?.endpoints === true && !viaSsh && hasHttps
-  const { declared: users, request } = readUserInputs(form, asked)
-  const needs = { asked, tlsEndpoints, env, now, users }
-  const { certificates, ...credentials } = readCertificateInputs(form, needs)
-  checkCaNames(form, { asked, members, certificates, now })
-  const layout = readLayout(form, asked)
-  const release = readRelease(form, asked)
-  const specific = readOperationSpecificInputs(form, asked, members)
+  const tlsEndpoints = operationNeeds(requested)?.endpoints === true && !viaSsh && hasHttps
+  const { declared: users, request } = readUserInputs(form, requested)
+  const certificateContext = { requested, tlsEndpoints, env, now, users }
+  const { certificates, ...credentials } = readCertificateInputs(form, certificateContext)
+  checkCaNames(form, { requested, members, certificates, now })
+  const layout = readLayout(form, requested)
+  const release = readRelease(form, requested)
+  const specific = readOperationSpecificInputs(form, requested, members)
   const desired = ifComplete<Desired>({
-    operation: asked?.operation,
-    mode: asked?.mode,
+    operation: requested?.operation,
+    mode: requested?.mode,
     members,
     ...(hosts?.leaving && { leaving: hosts.leaving }),
     ...optional,
     ...reportEmptyItems(form),
-    ...readInputsLeftToCluster(form, asked),
-    ...readTlsRequest(form, asked),
+    ...readInputsLeftToCluster(form, requested),
+    ...readTlsRequest(form, requested),
     endpoints,
     ...readEtcdUser(form),
     ...request,
@@ -369,20 +376,20 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
       user: layout?.serviceUser,
       members: members ?? [],
       version: release?.version ?? '',
-      writesUnits: operationNeeds(asked)?.configuresMembers ?? true,
-      goesBack: specific.allowDowngrade === true,
+      writesUnits: operationNeeds(requested)?.configuresMembers ?? true,
+      allowsDowngrade: specific.allowDowngrade === true,
     }),
     certificates,
     health: readHealthPolicy(form),
-    roll: readRollSettings(form),
+    roll: readRolloutSettings(form),
     snapshot: readSnapshotPolicy(form),
-    defrag: readDefragPolicy(form, asked),
+    defrag: readDefragPolicy(form, requested),
     ...specific,
-    ...readForgeInputs(form, asked, env),
+    ...readForgeInputs(form, requested, env),
   })
   // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
-  form.ask('summary', parseBoolean)
-  checkSnapshotDownload(form, asked, env)
+  form.parse('summary', parseBoolean)
+  checkSnapshotDownload(form, requested, env)
   rejectMisplacedSecrets(form)
   rejectInvalidUtf8(form)
   return { desired, ...connection, ...credentials }
@@ -408,18 +415,18 @@ export const readInputs = (
     cluster,
   }: InputOrigins = {},
 ): Inputs => {
-  const form = openForm(read, secrets, empty, Object.keys(origins))
+  const form = createForm(read, secrets, empty, Object.keys(origins))
   const { desired, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring)
   if (desired === undefined || problems.length + form.problems.length > 0)
-    throw refusalOfInputs(form, { problems, from, origins })
+    throw invalidInputsFailure(form, { problems, from, origins })
   const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) =>
-    form.doubts.find(({ input }) => input === name),
+    form.suspected.find(({ input }) => input === name),
   )
   return Object.freeze({
     ...(missingCa && { missingCa: renderProblem(missingCa) }),
     ...(missingKey && { missingKey: renderProblem(missingKey) }),
     desired: deepFreeze(desired),
-    givenPlaces: Object.freeze(givenPlaces(form, desired)),
+    givenPlaces: Object.freeze(givenPathsAndPorts(form, desired)),
     secrets: gatherSecrets(form.text, client),
     commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
     waitForHostsMs: waitMs,

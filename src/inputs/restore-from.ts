@@ -30,7 +30,7 @@ const withNumericDate = (given: string): string => {
   return year === undefined ? text : `${year}-${number.padStart(2, '0')}-${day.padStart(2, '0')} ${clock}`
 }
 
-/** Times that depend on the moment, the zone or the country of the reader. */
+/** Times that depend on the current time, the time zone or the locale. */
 const VAGUE_TIME =
   /^(?:now|(?:today|yesterday)(?: .{1,20})?|.{1,20} ago|\d\d?:\d\d(?::\d\d)?(?: ?[a-z]{1,5})?|\d\d?[./]\d\d?[./]\d{2,4}(?: .{1,20})?)$/i
 
@@ -39,7 +39,7 @@ const VAGUE_TIME =
  * an offset or UTC as zone. Undefined for a text that does not look like a time.
  */
 const parseRestoreTime = (text: string): Parsed<RestoreFrom> | undefined => {
-  const [, year, month, day, hour, minute, second = '00', half, zone, zoneName] =
+  const [, year, month, day, hour, minute, second = '00', amOrPm, zone, zoneName] =
     TIME.exec(withNumericDate(text)) ?? []
   if (VAGUE_TIME.test(text))
     return bad(text, 'is not a full time; give year, month, day, time of day and zone', TIME_EXAMPLE)
@@ -53,10 +53,10 @@ const parseRestoreTime = (text: string): Parsed<RestoreFrom> | undefined => {
     )
   if (zone === undefined) return bad(text, 'has no time zone; add Z for UTC, or an offset', TIME_EXAMPLE)
   // 15:00 PM can mean only one thing, and 15:00 AM cannot.
-  if (half !== undefined && Number(hour) > (half.toUpperCase() === 'PM' ? 23 : 12))
+  if (amOrPm !== undefined && Number(hour) > (amOrPm.toUpperCase() === 'PM' ? 23 : 12))
     return bad(text, 'is not a valid date and time', TIME_EXAMPLE)
   const hours =
-    half === undefined ? hour : String((Number(hour) % 12) + (half.toUpperCase() === 'PM' ? 12 : 0))
+    amOrPm === undefined ? hour : String((Number(hour) % 12) + (amOrPm.toUpperCase() === 'PM' ? 12 : 0))
   const local = `${year}-${month}-${day}T${hours.padStart(2, '0')}:${minute}:${second}`
   const offset = /^[+-]/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : 'Z'
   const time = new Date(`${local}${offset}`)
@@ -71,7 +71,7 @@ const ON_HOST = /^(?:(?:[\w.-]{1,64}@)?([\w.:-]{1,253}):)?(\/.{1,4000})$/
 
 /**
  * Parses `restore-from`: `latest`, a file on the runner, a time, a snapshot's name or a path on a host, in
- * this order of precedence. A path in `snapshotDir`, as the output `snapshot` has it, counts as a name.
+ * this order of precedence. A path in `snapshotDir`, as in the output `snapshot`, is treated as a name.
  */
 export const parseRestoreFrom = (
   text: string,

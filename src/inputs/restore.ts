@@ -41,10 +41,10 @@ const parseAgeIdentities = (text: string): Parsed<readonly string[]> => {
 }
 
 export const readGoneMembers = (form: Form, members: readonly Member[]): readonly string[] | undefined => {
-  const gone = form.askList('gone-members', parseMemberName)
+  const gone = form.parseList('gone-members', parseMemberName)
   for (const { name } of members.filter((member) => gone?.includes(member.name))) {
     const rule = 'is also listed in hosts; remove that line if the host is gone'
-    form.fault('gone-members', { value: name, rule, example: '' })
+    form.reject('gone-members', { value: name, rule, example: '' })
   }
   return gone
 }
@@ -55,14 +55,14 @@ export const readGoneMembers = (form: Form, members: readonly Member[]): readonl
  * Warns of prefixes that a `#` hides.
  */
 const readKeyPrefixes = (form: Form, { operation }: OperationAndMode, overwrite: boolean | undefined) => {
-  const list = form.askOr('restore-keys', parsePrefixes, { keys: [], unclear: [], hidden: [] })
+  const list = form.parseOr('restore-keys', parsePrefixes, { keys: [], unclear: [], hidden: [] })
   if (list === undefined) return { keys: undefined }
   const { keys, unclear, hidden } = list
   if (keys.length === 0 && (operation === 'restore-keys' || overwrite === true)) {
     const rule =
       'has no prefix; list the keys to restore, or restore the whole cluster with the restore operation, ' +
       'without restore-keys and restore-overwrite'
-    form.fault('restore-keys', { value: '', rule, example: PREFIX_EXAMPLE })
+    form.reject('restore-keys', { value: '', rule, example: PREFIX_EXAMPLE })
   }
   if (hidden.length > 0)
     form.warn(
@@ -78,23 +78,23 @@ const readKeyPrefixes = (form: Form, { operation }: OperationAndMode, overwrite:
  */
 const readRestore = (
   form: Form,
-  asked: OperationAndMode,
+  requested: OperationAndMode,
   members: readonly Member[],
 ): RestoreRequest | undefined => {
   if (!form.isSet('restore-from')) {
     const rule = 'is empty: a restore needs a file on this machine, latest, a time or the name of a snapshot'
-    form.fault('restore-from', { value: '', rule, example: 'latest' })
+    form.reject('restore-from', { value: '', rule, example: 'latest' })
   }
   const dir = withoutTrailingSlashes(form.text('snapshot-dir'))
-  const overwrite = form.ask('restore-overwrite', parseBoolean)
-  const leases = form.askOr('restore-leases', choiceParser('restore-leases'), undefined)
-  form.askOr('snapshot-identity', parseAgeIdentities, [])
+  const overwrite = form.parse('restore-overwrite', parseBoolean)
+  const leases = form.parseOr('restore-leases', choiceParser('restore-leases'), undefined)
+  form.parseOr('snapshot-identity', parseAgeIdentities, [])
   return ifComplete<RestoreRequest>({
-    from: form.askOr('restore-from', (text) => parseRestoreFrom(text, dir, existsSync), undefined),
-    confirm: form.askOr('confirm', parseClusterId, ''),
+    from: form.parseOr('restore-from', (text) => parseRestoreFrom(text, dir, existsSync), undefined),
+    confirm: form.parseOr('confirm', parseClusterId, ''),
     gone: readGoneMembers(form, members),
-    allowUnhashed: form.ask('allow-unhashed-snapshot', parseBoolean),
-    ...readKeyPrefixes(form, asked, overwrite),
+    allowUnhashed: form.parse('allow-unhashed-snapshot', parseBoolean),
+    ...readKeyPrefixes(form, requested, overwrite),
     overwrite,
     ...(leases && { leases }),
   })
@@ -107,12 +107,12 @@ const readDestroy = (
 ): DestroyRequest | undefined => {
   if (mode === 'do' && !form.isSet('confirm')) {
     const rule = 'is empty, and destroy needs the ID of the cluster; the plan-destroy operation shows it'
-    form.fault('confirm', { value: '', rule, example: 'cdf818194e3a8c32' })
+    form.reject('confirm', { value: '', rule, example: 'cdf818194e3a8c32' })
   }
   return ifComplete<DestroyRequest>({
-    confirm: form.askOr('confirm', parseClusterId, ''),
+    confirm: form.parseOr('confirm', parseClusterId, ''),
     gone: readGoneMembers(form, members),
-    removeData: form.ask('remove-data', parseBoolean),
+    removeData: form.parse('remove-data', parseBoolean),
   })
 }
 
@@ -125,20 +125,20 @@ const YEAR_MS = 366 * 86_400_000
 const readMaxSnapshotAge = (form: Form): number | undefined => {
   if (form.isSet('max-snapshot-age') && form.isSet('endpoints')) {
     const rule = 'needs hosts instead of endpoints, because the snapshots are on the hosts'
-    form.fault('max-snapshot-age', { value: '', rule, example: '' })
+    form.reject('max-snapshot-age', { value: '', rule, example: '' })
   }
-  return form.askOr('max-snapshot-age', durationUpTo(YEAR_MS, '48h'), undefined)
+  return form.parseOr('max-snapshot-age', durationUpTo(YEAR_MS, '48h'), undefined)
 }
 
-/** Reports what a backup with `endpoints` lacks, and what it is asked for that only hosts can do. */
+/** For a backup with `endpoints`, reports missing inputs and the inputs that only work with `hosts`. */
 const checkBackupByEndpoints = (form: Form): void => {
   if (!form.isSet('snapshot-download')) {
     const rule = 'is empty: with endpoints, the snapshot is stored only in that directory on this machine'
-    form.fault('snapshot-download', { value: '', rule, example: 'backups' })
+    form.reject('snapshot-download', { value: '', rule, example: 'backups' })
   }
   if (form.text('snapshot-verify').trim() === 'restore') {
     const rule = "needs hosts instead of endpoints, because the test restore runs on the member's host"
-    form.fault('snapshot-verify', { value: 'restore', rule, example: 'digest' })
+    form.reject('snapshot-verify', { value: 'restore', rule, example: 'digest' })
   }
   for (const input of ['snapshot-keep', 'remove-old-data'] as const)
     if (form.isSet(input)) form.warnUnused(input, 'a backup with endpoints deletes nothing')
@@ -146,8 +146,8 @@ const checkBackupByEndpoints = (form: Form): void => {
 
 const readReboot = (form: Form): RebootRequest | undefined =>
   ifComplete<RebootRequest>({
-    when: form.ask('reboot-when', choiceParser('reboot-when')),
-    timeoutMs: form.ask('reboot-timeout', durationUpTo(24 * 3_600_000, '15m')),
+    when: form.parse('reboot-when', choiceParser('reboot-when')),
+    timeoutMs: form.parse('reboot-timeout', durationUpTo(24 * 3_600_000, '15m')),
   })
 
 /** The operations that take the inputs of another one. */
@@ -158,7 +158,9 @@ const warnOfUnusedInputs = (form: Form, operation: Operation): void => {
     const { type, usedBy } = specOf(input)
     if (usedBy.some((user) => (SAME_INPUTS_AS[user] ?? user) === operation)) continue
     const isSet =
-      type === 'boolean' ? form.ask(input, parseBoolean) : !['', defaultOf(input)].includes(form.text(input))
+      type === 'boolean'
+        ? form.parse(input, parseBoolean)
+        : !['', defaultOf(input)].includes(form.text(input))
     if (isSet) form.warnUnused(input, `only the ${usedBy[0]} operation uses it`)
   }
 }
@@ -169,7 +171,7 @@ const warnOfUnusedInputs = (form: Form, operation: Operation): void => {
  */
 export const readOperationSpecificInputs = (
   form: Form,
-  asked: OperationAndMode | undefined,
+  requested: OperationAndMode | undefined,
   members: readonly Member[] = [],
 ): Pick<
   Desired,
@@ -183,23 +185,23 @@ export const readOperationSpecificInputs = (
   | 'cancelRestore'
   | 'removeOldDataMs'
 > => {
-  if (asked === undefined) return {}
-  const operation = SAME_INPUTS_AS[asked.operation] ?? asked.operation
+  if (requested === undefined) return {}
+  const operation = SAME_INPUTS_AS[requested.operation] ?? requested.operation
   warnOfUnusedInputs(form, operation)
   if (operation === 'backup' && form.isSet('endpoints')) checkBackupByEndpoints(form)
-  const restore = operation === 'restore' && readRestore(form, asked, members)
-  const destroy = operation === 'destroy' && readDestroy(form, asked, members)
+  const restore = operation === 'restore' && readRestore(form, requested, members)
+  const destroy = operation === 'destroy' && readDestroy(form, requested, members)
   const reboot = readReboot(form)
   const maxSnapshotAgeMs = operation === 'health' && readMaxSnapshotAge(form)
-  const allowV2Loss = form.ask('allow-v2-loss', parseBoolean)
-  const cancelRestore = operation === 'deploy' && form.ask('cancel-restore', parseBoolean)
-  const allowDowngrade = operation === 'deploy' && form.ask('allow-downgrade', parseBoolean)
+  const allowV2Loss = form.parse('allow-v2-loss', parseBoolean)
+  const cancelRestore = operation === 'deploy' && form.parse('cancel-restore', parseBoolean)
+  const allowDowngrade = operation === 'deploy' && form.parse('allow-downgrade', parseBoolean)
   const stopAfter =
     operation === 'deploy' || operation === 'restore'
-      ? form.askOr('stop-after', parseStopAfter, undefined)
+      ? form.parseOr('stop-after', parseStopAfter, undefined)
       : undefined
   const removeOldDataMs =
-    operation === 'backup' && form.askOr('remove-old-data', durationUpTo(10 * YEAR_MS, '30d'), undefined)
+    operation === 'backup' && form.parseOr('remove-old-data', durationUpTo(10 * YEAR_MS, '30d'), undefined)
   return {
     ...(allowV2Loss && { allowV2Loss }),
     ...(cancelRestore && { cancelRestore }),

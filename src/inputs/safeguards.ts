@@ -5,39 +5,49 @@ import { itemsWithEmpty } from './list.js'
 import { pluginVariables } from './source.js'
 import { bad, INPUT_NAMES, type InputName, type Parser, variableOf } from './table.js'
 
-type Variables = Readonly<Partial<Record<string, string>>>
+type Environment = Readonly<Partial<Record<string, string>>>
 
-export const GUARDS = ['restore-keys', 'expect-plan', 'snapshot-encrypt-to', 'expect-cluster-id'] as const
+export const GUARD_INPUTS = [
+  'restore-keys',
+  'expect-plan',
+  'snapshot-encrypt-to',
+  'expect-cluster-id',
+] as const
 
 /** The GitLab component passes each guard a second time in this variable, as the user wrote it. */
 export const unexpandedVariableOf = (input: InputName): string => variableOf(input, 'UNEXPANDED_')
 
 /**
- * Reports each guard that is given but empty, if the run loses a safeguard that way. An empty flag is an
- * error, which catches `--expect-plan "$DIGEST"` with an unset variable. An empty variable is only a warning,
- * because some pipelines leave it empty on purpose.
+ * Reports each guard input that is set but empty, if that disables a safeguard of this run. An empty flag is
+ * an error, which catches `--expect-plan "$DIGEST"` with an unset variable. An empty variable is only a
+ * warning, because some pipelines leave it empty on purpose.
  */
-export const reportEmptyGuards = (form: Form, asked: OperationAndMode | undefined, env: Variables): void => {
+export const reportEmptyGuards = (
+  form: Form,
+  requested: OperationAndMode | undefined,
+  env: Environment,
+): void => {
   const risks = {
-    'restore-keys': asked?.operation === 'restore' && 'the whole cluster would be replaced',
-    'expect-plan': asked?.mode === 'do' && OPERATIONS[asked.operation].locks && 'any plan would be applied',
+    'restore-keys': requested?.operation === 'restore' && 'the whole cluster would be replaced',
+    'expect-plan':
+      requested?.mode === 'do' && OPERATIONS[requested.operation].locks && 'any plan would be applied',
     'snapshot-encrypt-to': form.isSet('snapshot-download') && 'the copy would not be encrypted',
     'expect-cluster-id': 'any cluster would be accepted',
   }
-  for (const input of GUARDS) {
+  for (const input of GUARD_INPUTS) {
     if (!risks[input]) continue
     const rule = `is given, but empty, so ${risks[input]}; if that is what you want, omit it`
     const variable = form.isSet(input) ? undefined : emptyVariableOf(input, env)
     if (variable !== undefined) form.warn(`${input} (${variable}) ${rule}`)
-    // Scripts that pass every flag leave this one empty until the cluster exists, and get a warning already.
+    // Scripts leave this flag empty until the cluster exists, and an empty flag already causes a warning.
     if (input === 'expect-cluster-id') continue
     if (form.isGivenEmpty(input) || hasOnlyEmptyItems(form.text(input)))
-      form.fault(input, { value: '', rule, example: '' })
+      form.reject(input, { value: '', rule, example: '' })
   }
 }
 
 /** Returns the variable in which the user set an input to an empty value, if there is one. */
-const emptyVariableOf = (input: InputName, env: Variables): string | undefined => {
+const emptyVariableOf = (input: InputName, env: Environment): string | undefined => {
   const isEmpty = (variable: string): boolean => env[variable]?.trim() === ''
   // The GitLab component sets a variable for every input, also for those that the user omits.
   const setsEveryInput = INPUT_NAMES.filter((name) => variableOf(name) in env).length > INPUT_NAMES.length / 2

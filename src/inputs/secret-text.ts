@@ -1,5 +1,6 @@
 import { shell } from '../advised-command.js'
-import { splitOnce, withoutHead, withoutTail } from '../text.js'
+import { splitOnce, trimStartMatching, trimEndMatching } from '../text.js'
+/** Repairs keys and certificates that were encoded or mangled on their way into an input. */
 
 /** A limit on nested encodings that no real secret reaches. */
 const MAX_LAYERS = 12
@@ -7,7 +8,7 @@ const MAX_LAYERS = 12
 /** Characters that shells, JSON, YAML, mails and tables put around lines of base64. */
 const WRAPPING = /[\s\u200b-\u200d\u2060\ufeff"'`\u2018-\u201d>|,{}\\]/g
 
-/** The name before an assigned value, once blanks and quotes are gone: `export KEY=`, `"key":`. */
+/** The name in `export KEY=` or `"key":`, after blanks and quotes were removed. */
 const ASSIGNMENT = /^(?:[\w+-]{1,80}[:=]){1,4}(?=\w)/
 
 /**
@@ -73,7 +74,7 @@ export const decodePercentEscapes = (text: string): string => {
  * Recognizes a common mistake in a result of `cleanPem` that is not usable PEM. Returns a clause with advice
  * that follows the input's name, or undefined. The clause never quotes the text.
  */
-export const whyNoPem = (text: string): string | undefined =>
+export const whyNotPem = (text: string): string | undefined =>
   COMMON_MISTAKES.find(([matches]) => matches(text))?.[1]
 
 const COMMON_MISTAKES: readonly (readonly [matches: (text: string) => boolean, clause: string])[] = [
@@ -125,7 +126,7 @@ export const pemLayers = (given: string): readonly string[] =>
 
 interface Block {
   readonly label: string
-  /** Lines between BEGIN and END as they came. */
+  /** The unmodified lines between BEGIN and END. */
   readonly body: string
   readonly ended: boolean
 }
@@ -180,11 +181,11 @@ const cleanPuttyLines = (text: string): string =>
   `${text
     .replaceAll('\r', '')
     .split('\n')
-    .map((line) => withoutTail(withoutHead(line, /[\s"'>|]/), /[\s"']/))
+    .map((line) => trimEndMatching(trimStartMatching(line, /[\s"'>|]/), /[\s"']/))
     .filter((line) => line !== '')
     .join('\n')}\n`
 
-/** The limit of `user-passwords`. */
+/** The maximum number of lines in `user-passwords`. */
 export const MAX_PASSWORD_LINES = 1000
 
 export interface PasswordLine {

@@ -1,12 +1,12 @@
 import { inspect } from 'node:util'
 import type { ClientPair } from './client-pair.js'
-import { holdsPrivateKey } from './looks-secret.js'
+import { containsPrivateKey } from './looks-secret.js'
 import { mirrorSecretsIn, parseBaseUrl } from './mirror.js'
 import { ageIdentitiesIn } from './restore.js'
 import { cleanPem, passwordLinesIn, pemLayers } from './secret-text.js'
 import type { ReadInput } from './source.js'
 import { cleanSshCertificate } from './ssh.js'
-import { HIDDEN_INPUTS, INPUT_NAMES, type InputName } from './table.js'
+import { MASKED_INPUTS, INPUT_NAMES, type InputName } from './table.js'
 
 /**
  * The credentials of a run. The fields are non-enumerable getters, so printing, spreading or serializing the
@@ -62,19 +62,19 @@ const normalBaseUrl = (text: string): string => {
  * masking comes first.
  */
 export const secretTexts = (read: ReadInput): readonly string[] => {
-  const forms = [...HIDDEN_INPUTS].map(read).flatMap((given) => [...pemLayers(given), cleanPem(given)])
+  const encodings = [...MASKED_INPUTS].map(read).flatMap((given) => [...pemLayers(given), cleanPem(given)])
   // A key in the wrong input is still a secret.
-  const strays = INPUT_NAMES.filter((input) => !HIDDEN_INPUTS.has(input))
+  const misplacedKeys = INPUT_NAMES.filter((input) => !MASKED_INPUTS.has(input))
     .map(read)
-    .filter(holdsPrivateKey)
+    .filter(containsPrivateKey)
   const passwords = [
     ...passwordLinesIn(read('user-passwords')).map(({ password }) => password),
     ...mirrorSecretsIn(read('download-base-url')),
   ]
   return [
     ...new Set(
-      [...forms, ...passwords, ...ageIdentitiesIn(read('snapshot-identity')), ...strays].map((text) =>
-        text.trim(),
+      [...encodings, ...passwords, ...ageIdentitiesIn(read('snapshot-identity')), ...misplacedKeys].map(
+        (text) => text.trim(),
       ),
     ),
   ].filter((text) => text.length >= MIN_LENGTH)

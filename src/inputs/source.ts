@@ -3,15 +3,15 @@ import { basename, dirname, isAbsolute, join } from 'node:path'
 import { firstMinorWith } from '../etcd/flags/check-flag.js'
 import { parseKnownHosts } from '../ssh/known-hosts.js'
 import {
-  clusterOfName,
-  filesNamedBy,
+  selectCluster,
+  referencedFiles,
   isForPullRequest,
   leavesCheckout,
   openClustersFile,
 } from './chosen-cluster.js'
-import { type ClustersFile, type DescribedCluster, DISCOURAGED_IN_FILE } from './clusters-file.js'
+import { type ClustersFile, type ClusterEntry, DISCOURAGED_IN_FILE } from './clusters-file.js'
 import { hostsAsList, type HostsPart } from './hosts-text.js'
-import { holdsMirrorLogin } from './mirror.js'
+import { containsMirrorLogin } from './mirror.js'
 import { looksLikePath, pathWithoutAt, secretOnCommandLine } from './misplaced-values.js'
 import {
   DEFAULTED_BY_RUNNER,
@@ -20,31 +20,31 @@ import {
   didYouMean,
   closestWord,
   type InputProblem,
-  HIDDEN_INPUTS,
+  MASKED_INPUTS,
   INPUT_NAMES,
   inputsOfType,
-  isFleetWord,
+  isFleetOperation,
   isInputName,
   type InputName,
   VARIABLE_PREFIX,
   variableOf,
-  WHOLE_FILES,
+  FILE_CONTENT_INPUTS,
 } from './table.js'
 import { expandTilde } from './tilde.js'
 
 /** Returns the trimmed text of an input with its line ends, or an empty string if it is not set. */
 export type ReadInput = (name: InputName) => string
 
-/** Inputs as the system handed them over. */
+/** The unparsed inputs, and where each one came from. */
 export interface Source {
   readonly read: ReadInput
   /** Problems with the command line, variables or files that the inputs came from. */
   readonly problems: readonly InputProblem[]
   /** The fallback files that unset inputs were read from, by input name. */
   readonly from: Readonly<Partial<Record<string, string>>>
-  /** Variables of ours that inputs were taken from, by the inputs' names. */
+  /** By input name, the ETCD_DEPLOY_* variable that supplied the input. */
   readonly variables: Readonly<Partial<Record<string, string>>>
-  /** The inputs that a flag or a file gives, but without any text. Empty variables count as not set. */
+  /** The inputs that a flag or a file sets to the empty string. An empty variable is treated as not set. */
   readonly empty: readonly InputName[]
   /** Warnings about empty flags and files, single-run inputs in the cluster file, and unknown variables. */
   readonly warnings: readonly string[]
@@ -52,11 +52,11 @@ export interface Source {
   readonly inventoryWarnings: readonly string[]
   /** The file that describes the cluster, if the run uses one. Its problems are in `problems` too. */
   readonly file: ClustersFile | undefined
-  /** The cluster of that file. Undefined also if the run names none, or one that the file lacks. */
-  readonly cluster: DescribedCluster | undefined
-  /** The places of the inputs that came from that file, such as `etcd-clusters.yml:12`. */
+  /** The selected cluster of that file. Undefined if none is selected, or the name is not in the file. */
+  readonly cluster: ClusterEntry | undefined
+  /** The location of each input that came from that file, such as `etcd-clusters.yml:12`. */
   readonly origins: Readonly<Partial<Record<InputName, string>>>
-  /** The inputs that the run itself sets: by a flag, an input of the step or a variable. */
+  /** The inputs that the invocation sets: with a flag, an input of the CI step or a variable. */
   readonly given: readonly InputName[]
 }
 
@@ -81,18 +81,18 @@ export interface SourceOptions {
   readonly readFile: (path: string) => string
   /** Look-ups for inputs that are not set. They take precedence over the defaults. */
   readonly fallbacks?: Readonly<Partial<Record<InputName, (known: KnownInputs) => FallbackFile | undefined>>>
-  /** Where the run is, which decides how etcd-clusters.yml is found. Without it, none is looked for. */
+  /** Determines how etcd-clusters.yml is found. If absent, no cluster file is used. */
   readonly where?: 'ci' | 'terminal'
   /** A file that is already parsed, and the cluster to take from it. */
   readonly file?: ClustersFile
-  readonly cluster?: DescribedCluster
+  readonly cluster?: ClusterEntry
 }
 
 /** What is known before any fallback is looked up. */
 export interface KnownInputs {
-  /** Reads an input as the run or the file sets it. Empty if neither does. */
+  /** Reads an input without its default: empty unless the invocation or the cluster file sets it. */
   readonly read: ReadInput
-  readonly cluster: DescribedCluster | undefined
+  readonly cluster: ClusterEntry | undefined
 }
 
 const RUNNER_PATHS = inputsOfType('local-path')
@@ -105,55 +105,53 @@ export const pluginVariables = (name: InputName): readonly string[] => [
   ...new Set([variableOf(name, PLUGIN), `${PLUGIN}${name.toUpperCase()}`]),
 ]
 
-/**
- * Variables with our prefix that are not inputs: other settings, facts for hooks, outputs of earlier jobs.
- */
-const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|PLANS_FOR|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/
+/** The ETCD_DEPLOY_* variables that are not inputs: settings, variables for hooks, and outputs. */
+const NON_INPUT_VARIABLE = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|PLANS_FOR|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/
 
-/** The texts that one place gives for inputs. An input that it does not set has no key. */
+/** The input texts from one source. An input that the source does not set has no key. */
 type Texts = Readonly<Partial<Record<InputName, string>>>
 
-/** What is noticed while texts are collected. */
-interface Noticed {
+/** Accumulates problems and warnings while the input texts are collected. */
+interface Collector {
   readonly problems: InputProblem[]
-  /** What was to fill a file or a shell's variable may have failed, which would silently drop a setting. */
+  /** Empty files and flags. Each is a warning, because the command that fills it may have failed. */
   readonly blanks: { readonly name: InputName; readonly warning: string }[]
   /** The flags and files that `hosts` consists of. */
   readonly hostsParts: HostsPart[]
   /** Returns the text of a file for an input, or an empty string after recording why it cannot be read. */
-  readonly fileText: (name: InputName, label: string, path: string) => string
+  readonly readInputFile: (name: InputName, label: string, path: string) => string
 }
 
 /**
- * Collects the text of each input, with the problems and warnings on the way: from the run itself, else from
- * its cluster in etcd-clusters.yml, that file's `defaults`, a fallback file, or the built-in default.
+ * Collects the text of each input. In order of precedence, it comes from the invocation, the cluster in
+ * etcd-clusters.yml, that file's `defaults`, a fallback file, or the built-in default.
  */
 export const collectInputTexts = (options: SourceOptions): Source => {
   const { env, fallbacks = {} } = options
-  const noticed = startNoticing(options)
-  const { problems, blanks, hostsParts } = noticed
-  const { texts: given, variables } = textsOfRun(options, noticed)
-  const { file, cluster } = fileAndCluster(options, inputReaderFor(given), problems)
-  const { texts: described, origins } = textsOfCluster({ file, cluster, given, env }, noticed)
-  const written = { ...described, ...given }
+  const collector = createCollector(options)
+  const { problems, blanks, hostsParts } = collector
+  const { texts: given, variables } = readInvocationTexts(options, collector)
+  const { file, cluster } = loadFileAndCluster(options, inputReaderFor(given), problems)
+  const { texts: fromFile, origins } = readClusterTexts({ file, cluster, given, env }, collector)
+  const explicit = { ...fromFile, ...given }
   const flagOrInput = options.commandLine.flags.has('hosts') ? '--hosts' : 'hosts'
-  const hosts = hostsAsList(hostsParts.length > 0 ? hostsParts : [{ text: written.hosts ?? '' }], {
+  const hosts = hostsAsList(hostsParts.length > 0 ? hostsParts : [{ text: explicit.hosts ?? '' }], {
     label: origins.hosts === undefined ? flagOrInput : `${origins.hosts}: hosts`,
-    given: inputReaderFor(written),
+    given: inputReaderFor(explicit),
     readFile: options.readFile,
   })
   problems.push(...hosts.problems)
-  written.hosts = hosts.text
-  const known = { read: inputReaderFor(written), cluster }
+  explicit.hosts = hosts.text
+  const known = { read: inputReaderFor(explicit), cluster }
   const from: Partial<Record<string, string>> = {}
-  const foundText = (name: InputName): string | undefined => {
+  const fallbackText = (name: InputName): string | undefined => {
     const found = fallbacks[name]?.(known)
     if (found !== undefined) from[name] = found.path
     return found?.text
   }
   const texts = Object.fromEntries(
     INPUT_NAMES.map((name) => {
-      const text = written[name] ?? foundText(name) ?? DEFAULTS.get(name) ?? ''
+      const text = explicit[name] ?? fallbackText(name) ?? DEFAULTS.get(name) ?? ''
       return [name, RUNNER_PATHS.has(name) ? expandTilde(text.trim(), env) : text]
     }),
   )
@@ -170,7 +168,7 @@ export const collectInputTexts = (options: SourceOptions): Source => {
       ...blanks.map(({ warning }) => warning),
       ...singleRunWarnings(origins, read),
       ...unknownVariables(env, VARIABLE_PREFIX, variableOf)
-        .filter((name) => !NO_INPUT.test(name))
+        .filter((name) => !NON_INPUT_VARIABLE.test(name))
         .map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
     ],
     file,
@@ -188,13 +186,13 @@ const singleRunWarnings = (origins: Source['origins'], read: ReadInput): readonl
         `${origins[name]}: ${name} is meant for a single run, but in this file it ${effect}; remove it, and pass it to the run that needs it`,
     )
 
-const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
-  const problems = commandLine.faults.map(({ word, rule }) =>
-    problemWithoutValue(word || 'the command line', rule),
+const createCollector = ({ commandLine, readFile }: SourceOptions): Collector => {
+  const problems = commandLine.errors.map(({ argument, rule }) =>
+    problemWithoutValue(argument || 'the command line', rule),
   )
-  const blanks: Noticed['blanks'] = []
+  const blanks: Collector['blanks'] = []
   const hostsParts: HostsPart[] = []
-  const fileText: Noticed['fileText'] = (name, label, path) => {
+  const readInputFile: Collector['readInputFile'] = (name, label, path) => {
     try {
       const text = readFile(path)
       if (text.trim() === '') blanks.push({ name, warning: `${label} refers to an empty file: ${path}` })
@@ -211,24 +209,24 @@ const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
       return ''
     }
   }
-  return { problems, blanks, hostsParts, fileText }
+  return { problems, blanks, hostsParts, readInputFile }
 }
 
 /**
- * Returns the texts that a run sets itself: on the command line, else in INPUT_NAME (GitHub, Gitea, Forgejo),
- * PLUGIN_NAME (Woodpecker, Drone) or ETCD_DEPLOY_NAME. An empty variable counts as not set. A runner sets
- * every INPUT_NAME, so behind an empty one no other variable is read.
+ * Returns the inputs that the invocation sets: on the command line, else in INPUT_NAME (GitHub, Gitea,
+ * Forgejo), PLUGIN_NAME (Woodpecker, Drone) or ETCD_DEPLOY_NAME. An empty variable is treated as not set.
+ * A runner sets every INPUT_NAME, so the other variables are not read even if INPUT_NAME is empty.
  */
-const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, noticed: Noticed) => {
-  const { problems, blanks, hostsParts, fileText } = noticed
+const readInvocationTexts = ({ env, commandLine, plugin }: SourceOptions, collector: Collector) => {
+  const { problems, blanks, hostsParts, readInputFile } = collector
   const flagText = (name: InputName, value: string): string => {
-    if (value.startsWith('@')) return fileText(name, `--${name}`, expandTilde(value.slice(1), env))
-    if (WHOLE_FILES.has(name) && looksLikePath(value)) {
+    if (value.startsWith('@')) return readInputFile(name, `--${name}`, expandTilde(value.slice(1), env))
+    if (FILE_CONTENT_INPUTS.has(name) && looksLikePath(value)) {
       problems.push(pathWithoutAt(`--${name}`, `--${name} @FILE`))
       return ''
     }
     if (value.trim() === '') blanks.push({ name, warning: `--${name} is given, but empty` })
-    const isSecret = HIDDEN_INPUTS.has(name) ? value !== '' : holdsMirrorLogin(name, value)
+    const isSecret = MASKED_INPUTS.has(name) ? value !== '' : containsMirrorLogin(name, value)
     if (isSecret) problems.push(secretOnCommandLine(name))
     if (name === 'hosts') hostsParts.push({ text: value })
     return value
@@ -237,11 +235,11 @@ const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, noticed: Notice
     const value = env[variable]
     // GitLab's variables of type File: the value is the path of a file that is named as the variable.
     return value && isAbsolute(value) && basename(value) === variable
-      ? fileText(name, variable, value)
+      ? readInputFile(name, variable, value)
       : value
   }
   const variables: Partial<Record<string, string>> = {}
-  const ownVariable = (name: InputName): string | undefined => {
+  const etcdDeployVariable = (name: InputName): string | undefined => {
     // In a hook, this variable describes the member, and must not upgrade a cluster that the hook works on.
     if (name === 'version' && env['ETCD_DEPLOY_STEP']) return undefined
     const text = variableText(name)
@@ -254,7 +252,7 @@ const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, noticed: Notice
     const flags = commandLine.flags.get(name)
     if (flags !== undefined) return flags.map((value) => flagText(name, value)).join('\n')
     const input = env[`INPUT_${name.toUpperCase()}`]
-    if (input === undefined) return pluginSetting(name) ?? ownVariable(name)
+    if (input === undefined) return pluginSetting(name) ?? etcdDeployVariable(name)
     return input.trim() !== '' || DEFAULTED_BY_RUNNER.has(name) ? input : undefined
   }
   const texts: Texts = Object.fromEntries(
@@ -263,13 +261,13 @@ const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, noticed: Notice
   return { texts, variables }
 }
 
-const fileAndCluster = (
+const loadFileAndCluster = (
   { env, readFile, where, ...chosen }: SourceOptions,
   read: ReadInput,
   problems: InputProblem[],
 ): Pick<Source, 'file' | 'cluster'> => {
   if (chosen.cluster !== undefined) return { file: chosen.file, cluster: chosen.cluster }
-  if (isFleetWord(read('operation'))) return { file: undefined, cluster: undefined }
+  if (isFleetOperation(read('operation'))) return { file: undefined, cluster: undefined }
   const request = {
     config: expandTilde(read('config'), env),
     cluster: read('cluster'),
@@ -279,31 +277,29 @@ const fileAndCluster = (
   const file = where && openClustersFile({ ...request, env, readFile })
   problems.push(...(file?.problems ?? []))
   if (file === undefined || file.clusters.length === 0) return { file, cluster: undefined }
-  const choice = clusterOfName(file, request.cluster)
+  const choice = selectCluster(file, request.cluster)
   if ('problem' in choice) problems.push(choice.problem)
   return { file, cluster: 'cluster' in choice ? choice.cluster : undefined }
 }
 
-/**
- * `hosts` and `endpoints` exclude each other, so one that the run sets replaces the other in the file too.
- */
+/** `hosts` and `endpoints` exclude each other, so setting one also overrides the other in the file. */
 const ALTERNATIVE: Readonly<Partial<Record<InputName, InputName>>> = {
   hosts: 'endpoints',
   endpoints: 'hosts',
 }
 
 /**
- * Returns the texts of a cluster that the run does not set itself, with their places. Paths are relative to
- * the file, and `@path` is read. An empty value counts as not set, and so drops that of `defaults`.
+ * Returns the cluster's inputs that the invocation does not override, with their locations. Paths are
+ * relative to the file, and `@path` is read. An empty value unsets the value from `defaults`.
  */
-const textsOfCluster = (
+const readClusterTexts = (
   { file, cluster, given, env }: Pick<Source, 'file' | 'cluster'> & { given: Texts; env: NodeJS.ProcessEnv },
-  { problems, fileText }: Noticed,
+  { problems, readInputFile }: Collector,
 ) => {
   const texts: Partial<Record<InputName, string>> = {}
   const origins: Partial<Record<InputName, string>> = {}
   if (file === undefined || cluster === undefined) return { texts, origins }
-  const besideFile = (written: string): string => {
+  const resolveFromFile = (written: string): string => {
     const path = expandTilde(written.trim(), env)
     return isAbsolute(path) ? path : join(dirname(file.path), path)
   }
@@ -311,7 +307,7 @@ const textsOfCluster = (
     if (name in given || given[ALTERNATIVE[name] ?? name] || text.trim() === '') continue
     origins[name] = `${file.path}:${line}`
     const label = `${origins[name]}: ${name}`
-    const paths = filesNamedBy(text).map(besideFile)
+    const paths = referencedFiles(text).map(resolveFromFile)
     if (isForPullRequest(env) && paths.some(leavesCheckout))
       problems.push(
         problemWithoutValue(
@@ -319,9 +315,10 @@ const textsOfCluster = (
           'refers to a file outside the checkout, which is not allowed in a pull request',
         ),
       )
-    else if (WHOLE_FILES.has(name) && looksLikePath(text)) problems.push(pathWithoutAt(label, "'@FILE'"))
-    else if (paths.length > 0) texts[name] = paths.map((path) => fileText(name, label, path)).join('\n')
-    else texts[name] = RUNNER_PATHS.has(name) ? besideFile(text) : text
+    else if (FILE_CONTENT_INPUTS.has(name) && looksLikePath(text))
+      problems.push(pathWithoutAt(label, "'@FILE'"))
+    else if (paths.length > 0) texts[name] = paths.map((path) => readInputFile(name, label, path)).join('\n')
+    else texts[name] = RUNNER_PATHS.has(name) ? resolveFromFile(text) : text
   }
   return { texts, origins }
 }

@@ -55,7 +55,7 @@ export interface InputSpec {
 
 type NoSecretInFile = { readonly file: false } | { readonly type: Exclude<InputSpec['type'], SecretType> }
 
-/** The planner cannot import this layer and has its own `KeptInput`, so the compiler keeps the two equal. */
+/** The planner cannot import this layer and has its own `KeptInput`. This type keeps both lists equal. */
 type KeptIfPlannerKeeps<Name> = Name extends KeptInput ? { readonly kept: object } : { readonly kept?: never }
 
 export type InputTable = {

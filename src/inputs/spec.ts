@@ -14,7 +14,7 @@ const RESTORES = ['restore', 'restore-keys'] as const
 const ROLLING = ['deploy', 'defrag', 'restart', 'reboot'] as const
 const SNAPSHOTTING = ['deploy', 'backup', 'restore'] as const
 const DOWNLOADING = [...CHECKS, ...RESTORES, 'deploy', 'backup'] as const
-const LOGGING_IN = [...CHECKS, ...RESTORES, ...ROLLING, 'diagnose', 'backup'] as const
+const USING_ETCD_LOGIN = [...CHECKS, ...RESTORES, ...ROLLING, 'diagnose', 'backup'] as const
 
 export const INPUTS = {
   // Operation and target
@@ -26,7 +26,12 @@ export const INPUTS = {
   endpoints: { type: 'list', usedBy: WITHOUT_SSH, file: true, featured: true, oneCluster: true },
   'allow-even-members': { type: 'boolean', usedBy: CONFIGURING, file: true },
   prune: { type: 'boolean', usedBy: ['deploy'], file: true },
-  'expect-cluster-id': { type: 'text', usedBy: [...LOGGING_IN, 'destroy'], file: true, oneCluster: true },
+  'expect-cluster-id': {
+    type: 'text',
+    usedBy: [...USING_ETCD_LOGIN, 'destroy'],
+    file: true,
+    oneCluster: true,
+  },
 
   // SSH
   'ssh-user': { type: 'text', usedBy: ALL, file: true, featured: true },
@@ -53,8 +58,8 @@ export const INPUTS = {
   'ca-rotation': { type: ['pause', 'finish'], usedBy: ['deploy'], file: true },
   'client-cert': { type: 'certificate', usedBy: [...ROLLING, ...CHECKS, 'backup'], file: true },
   'client-key': { type: 'private-key', usedBy: [...ROLLING, ...CHECKS, 'backup'], file: false },
-  'etcd-user': { type: 'text', usedBy: LOGGING_IN, file: true },
-  'etcd-password': { type: 'password', usedBy: LOGGING_IN, file: false },
+  'etcd-user': { type: 'text', usedBy: USING_ETCD_LOGIN, file: true },
+  'etcd-password': { type: 'password', usedBy: USING_ETCD_LOGIN, file: false },
   users: { type: 'mapping', usedBy: ['deploy'], file: true, freeText: true },
   'user-passwords': { type: 'password', usedBy: ['deploy'], file: false },
   authentication: { type: 'boolean', usedBy: ['deploy'], file: true },

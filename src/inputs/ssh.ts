@@ -11,14 +11,14 @@ import {
 } from '../ssh/known-hosts.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
 import { readSshCertificate, whySshCertificateUnusable } from '../ssh/wire.js'
-import { withoutEnds } from '../text.js'
+import { trimMatching } from '../text.js'
 import { ifComplete, type Form } from './form.js'
 import { listLines } from './list.js'
 import { resolveTarget, type SshDefaults } from './members.js'
 import { parseLoginName, parseSshTarget } from './parse-host.js'
 import { choiceParser, portParser } from './parse.js'
-import { decodeLayers, whyNoPem, cleanPem } from './secret-text.js'
-import { emptySecretFault } from './table.js'
+import { decodeLayers, whyNotPem, cleanPem } from './secret-text.js'
+import { emptySecretError } from './table.js'
 
 /**
  * Restores known_hosts lines that a tool escaped, quoted, encoded (see `decodeLayers`), joined or turned into
@@ -28,7 +28,7 @@ import { emptySecretFault } from './table.js'
 export const cleanKnownHosts = (given: string): string => {
   if (isUsableKnownHosts(given) && !hasJoinedLines(given)) return given
   const inside = decodeLayers(given, hasHostKey).at(-1) ?? given
-  const lines = splitJoinedLines(withoutEnds(inside, /[\s"'\ufeff]/))
+  const lines = splitJoinedLines(trimMatching(inside, /[\s"'\ufeff]/))
   if (isUsableKnownHosts(lines)) return lines
   const listed = splitJoinedLines(
     listLines(inside)
@@ -47,7 +47,7 @@ const isUsableKnownHosts = (text: string): boolean => {
   return entries.length > 0 && problems.length === 0 && !/^["']/.test(text.trim())
 }
 
-/** A text with an `@` or a `#` does not count, because markers and comments make it unsafe to split. */
+/** Returns false for a text with `@` or `#`, because markers and comments make it unsafe to split. */
 const hasJoinedLines = (text: string): boolean =>
   !/[\n\r@#]/.test(text.trim()) && (text.match(new RegExp(KEY, 'g')) ?? []).length > 1
 
@@ -59,85 +59,88 @@ const splitJoinedLines = (text: string): string =>
         .replace(/[,;，；、]? (?=\S+ (?:ssh-|ecdsa-sha2-|sk-)[\w@.-]{1,60} AAAA)/g, '\n')
     : text
 
-export interface SshNeeds {
-  /** True if the run logs in anywhere. Inputs that are set are checked either way. */
+export interface SshContext {
+  /** True if the run uses SSH. Inputs that are set are validated either way. */
   readonly needed: boolean
   /** Logins of the members, as far as they are known. */
   readonly targets: readonly SshTarget[]
   /** SSH_AUTH_SOCK of the runner. */
   readonly agent: string | undefined
-  /** True if keys were looked for on this machine, so that neither a key nor an agent is needed. */
+  /** True if this machine was searched for keys, so that neither a key input nor an agent is required. */
   readonly hasKeyring?: boolean
 }
 
 /** `ssh-user` and `ssh-port` apply to every login that does not specify its own. */
 export const readSshDefaults = (form: Form): SshDefaults => ({
-  user: form.ask('ssh-user', parseLoginName),
-  port: form.ask('ssh-port', portParser('22')),
+  user: form.parse('ssh-user', parseLoginName),
+  port: form.parse('ssh-port', portParser('22')),
 })
 
 /**
  * Reads the jump hosts, the host keys and how they are checked. Warns of `accept-new`. Also reports problems
  * of the private key, without returning it.
  */
-export const readSsh = (form: Form, defaults: SshDefaults, needs: SshNeeds): DesiredSsh | undefined => {
-  const hostKeyChecking = form.ask('ssh-host-key-checking', choiceParser('ssh-host-key-checking'))
-  const partial = form.askList('ssh-jump', parseSshTarget)
+export const readSsh = (form: Form, defaults: SshDefaults, context: SshContext): DesiredSsh | undefined => {
+  const hostKeyChecking = form.parse('ssh-host-key-checking', choiceParser('ssh-host-key-checking'))
+  const partial = form.parseList('ssh-jump', parseSshTarget)
   const jumps = partial?.map((jump) => resolveTarget(jump, defaults)).filter((jump) => jump !== undefined)
   if (jumps !== undefined) reportRepeatedJumpHost(form, jumps)
-  checkLoginKey(form, needs)
+  checkLoginKey(form, context)
   checkSudoPassword(form)
-  if (hostKeyChecking === 'accept-new' && needs.needed) {
+  if (hostKeyChecking === 'accept-new' && context.needed) {
     form.warn(
       'ssh-host-key-checking is accept-new: the key of a host that is not in ssh-known-hosts is accepted unchecked, ' +
         'whoever answers; add the lines that this run prints to ssh-known-hosts, and switch back to strict',
     )
   }
-  const strict = hostKeyChecking === 'strict' && needs.needed
+  const strict = hostKeyChecking === 'strict' && context.needed
   const knownHosts = cleanKnownHosts(form.text('ssh-known-hosts'))
-  checkKnownHosts(form, knownHosts, { targets: strict ? [...(jumps ?? []), ...needs.targets] : [], strict })
+  checkKnownHosts(form, knownHosts, { targets: strict ? [...(jumps ?? []), ...context.targets] : [], strict })
   return ifComplete<DesiredSsh>({ knownHosts, hostKeyChecking, jumps })
 }
 
 const reportRepeatedJumpHost = (form: Form, jumps: readonly SshTarget[]): void => {
-  const places = jumps.map(({ host, port }) => knownHostsName(host, port))
-  const twice = places.find((place, index) => places.indexOf(place) !== index)
-  if (twice === undefined) return
+  const names = jumps.map(({ host, port }) => knownHostsName(host, port))
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index)
+  if (duplicate === undefined) return
   const rule = 'is listed twice; list each jump host once, in order'
-  form.fault('ssh-jump', { value: twice, rule, example: 'admin@bastion.example.com' })
+  form.reject('ssh-jump', { value: duplicate, rule, example: 'admin@bastion.example.com' })
 }
 
 /**
  * Reports an `ssh-private-key` that is unusable. A missing key does not stop a run by itself, because the
  * hosts may need none (Tailscale SSH), unless a passphrase or a certificate shows that a key was intended.
  */
-const checkLoginKey = (form: Form, { needed, agent, hasKeyring }: SshNeeds): void => {
+const checkLoginKey = (form: Form, { needed, agent, hasKeyring }: SshContext): void => {
   const text = form.text('ssh-private-key')
   const example = form.secrets.example('ssh-private-key')
   if (text === '') {
     if (!needed || hasKeyring || (agent !== undefined && agent !== '')) return
     const noAgent = ', and there is no SSH agent either (SSH_AUTH_SOCK is not set)'
-    const fault = emptySecretFault(form.secrets, 'ssh-private-key', noAgent)
-    if (form.isSet('ssh-passphrase') || form.isSet('ssh-certificate')) form.fault('ssh-private-key', fault)
+    const error = emptySecretError(form.secrets, 'ssh-private-key', noAgent)
+    if (form.isSet('ssh-passphrase') || form.isSet('ssh-certificate')) form.reject('ssh-private-key', error)
     else
-      form.doubt('ssh-private-key', { ...fault, rule: `${fault.rule}; ignore this if the hosts need no key` })
+      form.suspect('ssh-private-key', {
+        ...error,
+        rule: `${error.rule}; ignore this if the hosts need no key`,
+      })
     return
   }
   const key = cleanPem(text)
   const check = checkPrivateKey(key, form.text('ssh-passphrase'))
   if (check.ok) return
-  const mistake = check.kind === 'no-key' ? whyNoPem(key) : undefined
+  const mistake = check.kind === 'no-key' ? whyNotPem(key) : undefined
   const rule = mistake ?? `cannot be used: ${check.problem}; ${check.next}`
-  form.fault('ssh-private-key', { value: text, rule, example })
+  form.reject('ssh-private-key', { value: text, rule, example })
 }
 
 /** Older releases of sudo read 255 bytes, including the line end (SUDO_CONV_REPL_MAX). */
 const MAX_SUDO_PASSWORD_BYTES = 254
 
-/** Reports a password that sudo would read only in part, and whose rest would count as a second attempt. */
+/** Reports a password that sudo would read only in part. sudo would take the rest as a second attempt. */
 const checkSudoPassword = (form: Form): void => {
   const value = form.text('sudo-password')
-  const reject = (rule: string): void => form.fault('sudo-password', { value, rule, example: '' })
+  const reject = (rule: string): void => form.reject('sudo-password', { value, rule, example: '' })
   if (Buffer.byteLength(value) > MAX_SUDO_PASSWORD_BYTES)
     reject(`is longer than ${MAX_SUDO_PASSWORD_BYTES} bytes`)
   else if (/\p{Cc}/u.test(value)) reject('has more than one line, or a control character')
@@ -154,11 +157,11 @@ export const checkKnownHosts = (
   text: string,
   { targets, strict }: { readonly targets: readonly SshTarget[]; readonly strict: boolean },
 ): void => {
-  const note = (value: string, rule: string): void =>
-    form.fault('ssh-known-hosts', { value, rule, example: KNOWN_HOSTS_EXAMPLE })
+  const reject = (value: string, rule: string): void =>
+    form.reject('ssh-known-hosts', { value, rule, example: KNOWN_HOSTS_EXAMPLE })
   if (text === '') {
     if (strict) {
-      note(
+      reject(
         '',
         `is empty, so the hosts cannot be verified: ${form.secrets.emptyBecause}; ` +
           'give the lines that ssh-keyscan prints for them, after comparing the fingerprints',
@@ -167,13 +170,14 @@ export const checkKnownHosts = (
     return
   }
   const { entries, authorities, problems } = parseKnownHosts(text)
-  for (const rule of describeInvalidLines(text, problems, entries.length + authorities.length)) note('', rule)
+  for (const rule of describeInvalidLines(text, problems, entries.length + authorities.length))
+    reject('', rule)
   if (problems.length > 0) return
   const unknown = targets.filter(({ host, port }) => knownKeyTypes(entries, host, port).length === 0)
   for (const { host, port } of distinctHosts(unknown)) {
     const authority = certAuthorityLineNumber(authorities, host, port)
     const scan = port === 22 ? shell`ssh-keyscan ${host}` : shell`ssh-keyscan -p ${port} ${host}`
-    note(
+    reject(
       '',
       `has no line for ${knownHostsName(host, port)}${authority === undefined ? '' : ` but the certificate authority in line ${authority} (certificates of hosts are not supported)`}` +
         `, so that host would be refused: add what "${scan}" prints, ` +
@@ -217,22 +221,22 @@ export const readProxyCommand = (
   targets: readonly SshTarget[],
 ): string => {
   const command = form.text(INPUT).trim()
-  const fault = (value: string, rule: string): void => form.fault(INPUT, { value, rule, example: EXAMPLE })
+  const reject = (value: string, rule: string): void => form.reject(INPUT, { value, rule, example: EXAMPLE })
   const unknown = unknownTokens(command)
   for (const token of unknown) {
-    fault(token, 'is unknown: use %h (host), %p (port), %r (login), and %% for a percent sign')
+    reject(token, 'is unknown: use %h (host), %p (port), %r (login), and %% for a percent sign')
   }
   if (command === '' || unknown.length > 0) return command
   // All hosts after the first jump host are reached through it.
   const reached = jumps.length > 0 ? jumps.slice(0, 1) : targets
   const unsafe = [...new Set(reached.flatMap((target) => unsafeTokenValues(command, target)))]
-  for (const word of unsafe) fault(word, 'cannot be filled in: a shell could read it as more than one word')
+  for (const word of unsafe) reject(word, 'cannot be filled in: a shell could read it as more than one word')
   if (unsafe.length > 0) return command
-  const places = new Set(reached.map(({ host, port }) => `${host} ${port}`)).size
-  if (new Set(reached.map((target) => proxyCommandFor(command, target))).size < places) {
-    fault(
+  const hostCount = new Set(reached.map(({ host, port }) => `${host} ${port}`)).size
+  if (new Set(reached.map((target) => proxyCommandFor(command, target))).size < hostCount) {
+    reject(
       command,
-      `is the same for several of the ${places} hosts, and would reach the wrong one: add %h, and %p if the ports differ`,
+      `is the same for several of the ${hostCount} hosts, and would reach the wrong one: add %h, and %p if the ports differ`,
     )
   }
   return command
@@ -251,8 +255,8 @@ export const cleanSshCertificate = (given: string): string =>
 export const checkSshCertificate = (form: Form, now: Date): void => {
   const given = form.text('ssh-certificate')
   if (given === '') return
-  const fault = (rule: string): void => {
-    form.fault('ssh-certificate', {
+  const reject = (rule: string): void => {
+    form.reject('ssh-certificate', {
       value: given,
       rule,
       example: 'ssh-ed25519-cert-v01@openssh.com AAAAIHNza...',
@@ -260,16 +264,16 @@ export const checkSshCertificate = (form: Form, now: Date): void => {
   }
   const certificate = readSshCertificate(cleanSshCertificate(given))
   if (certificate === undefined) {
-    return fault(
+    return reject(
       /(?:^|\s)(?:ssh-|ecdsa-sha2-)[\w-]+ AAAA/.test(given)
         ? 'is a public key without a certificate; give the file that ends in "-cert.pub"'
         : 'is not an OpenSSH certificate for an Ed25519, ECDSA or RSA key; use the contents of the file that ends in "-cert.pub"',
     )
   }
-  const useless = whySshCertificateUnusable(certificate, now)
-  if (useless !== undefined) fault(`${useless}; have a new one signed`)
+  const problem = whySshCertificateUnusable(certificate, now)
+  if (problem !== undefined) reject(`${problem}; have a new one signed`)
   const key = checkPrivateKey(cleanPem(form.text('ssh-private-key')), form.text('ssh-passphrase'))
   if (key.ok && !key.key.key.getPublicSSH().equals(certificate.key)) {
-    fault('does not match ssh-private-key; set a key and its own certificate')
+    reject('does not match ssh-private-key; set a key and its own certificate')
   }
 }

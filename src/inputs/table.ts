@@ -4,6 +4,7 @@ import { Failure, type FailureFacts } from '../failure.js'
 import action from './action.json'
 import type { Choices, InputName, InputSpec, InputType } from './spec-types.js'
 import { INPUTS } from './spec.js'
+/** Views of the input table in spec.ts, and the result and error types that all input parsers share. */
 
 export type { InputName }
 
@@ -25,22 +26,22 @@ export const choicesOf = (name: InputName): Choices | undefined => {
   return typeof type === 'string' ? undefined : type
 }
 
-/** The inputs that are masked in logs. */
-export const HIDDEN_INPUTS = inputsOfType('private-key', 'password')
+/** The inputs that are masked in logs. Certificates are public, so they are only in `SECRET_INPUTS`. */
+export const MASKED_INPUTS = inputsOfType('private-key', 'password')
 
-/** Inputs whose text is never shown, not even in part and not even when it is wrong. */
+/** The inputs that error messages never quote, not even in part. */
 export const SECRET_INPUTS = inputsOfType('private-key', 'password', 'certificate')
 
 /** The inputs that CI systems usually supply from their secret store. */
 export const CREDENTIAL_INPUTS: readonly InputName[] = [...SECRET_INPUTS, ...inputsOfType('known-hosts')]
 
 /** The inputs that hold the contents of a file, which is never one short word. */
-export const WHOLE_FILES = inputsOfType('private-key', 'certificate', 'known-hosts')
+export const FILE_CONTENT_INPUTS = inputsOfType('private-key', 'certificate', 'known-hosts')
 
 /** The prefix of the variables that hold inputs outside of GitHub. */
 export const VARIABLE_PREFIX = 'ETCD_DEPLOY_'
 
-/** The variable in which `--all` tells its plans which operation they are for. */
+/** When `--all` plans each cluster in a child process, this variable has the operation that it will run. */
 export const PLANS_FOR = `${VARIABLE_PREFIX}PLANS_FOR`
 
 /** Returns the environment variable of an input: `ssh-port` -> `ETCD_DEPLOY_SSH_PORT`. */
@@ -53,38 +54,39 @@ export const DEFAULTS: ReadonlyMap<string, string> = new Map(
 )
 
 /**
- * The inputs whose default a runner fills in, so that an empty one was written empty, which is an error. They
- * cannot stand in etcd-clusters.yml, whose values such a default would beat.
+ * The inputs whose default the runner fills in, so an empty value was set explicitly and is an error. They
+ * cannot be set in etcd-clusters.yml, because the runner's default would override the file.
  */
 export const DEFAULTED_BY_RUNNER: ReadonlySet<string> = new Set(action.defaultedByRunner)
 
-/** The places and settings of a new cluster. An existing cluster keeps those that were left out. */
-export const DEFAULT_PLACES: Readonly<Partial<Record<InputName, string>>> = Object.fromEntries(
+/** The defaults that apply only to a new cluster. An existing cluster keeps its own values. */
+export const NEW_CLUSTER_DEFAULTS: Readonly<Partial<Record<InputName, string>>> = Object.fromEntries(
   inputsWhere(({ kept }) => kept?.initial !== undefined).map((name) => [name, specOf(name).kept?.initial]),
 )
 
 /** Returns the default of an input, or an empty string if it has none. */
-export const defaultOf = (name: InputName): string => DEFAULT_PLACES[name] ?? DEFAULTS.get(name) ?? ''
+export const defaultOf = (name: InputName): string => NEW_CLUSTER_DEFAULTS[name] ?? DEFAULTS.get(name) ?? ''
 
-/** A cluster's name in etcd-clusters.yml. It is also that of a folder, an environment and an artifact. */
+/** A cluster name in etcd-clusters.yml. It is also used for a directory, a CI environment and an artifact. */
 export const CLUSTER_NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/
 
-/** The values of the input `operation` that are about the whole file of clusters, and contact no host. */
-export const FLEET_WORDS = ['clusters', 'overview'] as const
-export type FleetWord = (typeof FLEET_WORDS)[number]
+/** The values of `operation` that work on the whole cluster file, and contact no host. */
+export const FLEET_OPERATIONS = ['clusters', 'overview'] as const
+export type FleetOperation = (typeof FLEET_OPERATIONS)[number]
 
-export const isFleetWord = (text: string): text is FleetWord => FLEET_WORDS.some((word) => word === text)
+export const isFleetOperation = (text: string): text is FleetOperation =>
+  FLEET_OPERATIONS.some((word) => word === text)
 
 /** The inputs on a command line. */
 export interface GivenFlags {
   /** Every value that was given for a name, in order. */
   readonly flags: ReadonlyMap<string, readonly string[]>
-  /** Invalid words of the command line, each with a clause that explains why. */
-  readonly faults: readonly { readonly word: string; readonly rule: string }[]
+  /** The invalid arguments, each with a clause that explains why. */
+  readonly errors: readonly { readonly argument: string; readonly rule: string }[]
 }
 
 /** A problem that a parser found in a text. The caller knows which input it belongs to. */
-export interface Fault {
+export interface ParseError {
   /** The part that is wrong, as given. */
   readonly value: string
   /**
@@ -100,7 +102,7 @@ export interface Fault {
 /** The result of a parser: a value, or the errors in the text. */
 export type Parsed<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly faults: readonly Fault[] }
+  | { readonly ok: false; readonly errors: readonly ParseError[] }
 
 export type Parser<T> = (text: string) => Parsed<T>
 
@@ -109,67 +111,63 @@ export const good = <T>(value: T): Parsed<T> => ({ ok: true, value })
 
 export const badSecret = (value: string, rule: string, example: string): Parsed<never> => ({
   ok: false,
-  faults: [{ value, rule, example, secret: true }],
+  errors: [{ value, rule, example, secret: true }],
 })
 
 export const bad = (value: string, rule: string, example: string): Parsed<never> => ({
   ok: false,
-  faults: [{ value, rule, example }],
+  errors: [{ value, rule, example }],
 })
 
 /** The wording of advice about secrets and empty values, which depends on the CI system. */
-export interface SecretWords {
+export interface SecretWording {
   readonly example: (input: InputName) => string
   readonly emptyBecause: string
   /** Advice to append if neither an input nor a file gives any hosts. */
   readonly withoutHosts: string
-  /**
-   * Returns an expression that falls back to the default if a forwarded value is empty. Empty if not needed.
-   */
-  readonly handedOn: (input: InputName) => string
+  /** Returns an expression that forwards a workflow input, or its default if empty. Empty outside GitHub. */
+  readonly forwardingExample: (input: InputName) => string
 }
 
 /* eslint-disable no-restricted-syntax -- This wording is used only on GitHub. */
 /** The wording for a GitHub workflow, where a secret often does not exist or is not visible to the run. */
-export const BY_WORKFLOW: SecretWords = {
+export const GITHUB_WORDING: SecretWording = {
   example: (input) => `\${{ secrets.${input.toUpperCase().replaceAll('-', '_')} }}`,
   emptyBecause:
     'the secret it comes from is probably not set, or not visible to this workflow ' +
     '(forks and other environments do not see it)',
   withoutHosts: '',
   // `inputs.soak` is empty unless the run was started by hand. `format` preserves an explicit false.
-  handedOn: (input) => `\${{ format('{0}', inputs.${input}) || '${defaultOf(input)}' }}`,
+  forwardingExample: (input) => `\${{ format('{0}', inputs.${input}) || '${defaultOf(input)}' }}`,
 }
 /* eslint-enable no-restricted-syntax */
 
 /** The wording for other systems and for a terminal, where secrets come from variables or files. */
-export const BY_VARIABLE: SecretWords = {
+export const GENERIC_WORDING: SecretWording = {
   example: (input) => `--${input}=@FILE, or the variable ${variableOf(input)}`,
   emptyBecause: 'it was not given, or its variable is not set here',
   withoutHosts: `; pass --hosts, or run ${shell`etcd-deploy init`} to create etcd-clusters.yml`,
-  handedOn: () => '',
+  forwardingExample: () => '',
 }
 
-export const BY_GITLAB: SecretWords = {
-  ...BY_VARIABLE,
+export const GITLAB_WORDING: SecretWording = {
+  ...GENERIC_WORDING,
   example: (input) => `the CI/CD variable ${variableOf(input)}`,
   emptyBecause:
     'its CI/CD variable is not set, has another environment scope, or is protected while this branch is not',
 }
 
 /** `more` is inserted after "is empty". */
-export const emptySecretFault = (words: SecretWords, input: InputName, more = ''): Fault => ({
+export const emptySecretError = (wording: SecretWording, input: InputName, more = ''): ParseError => ({
   value: '',
-  rule: `is empty${more}: ${words.emptyBecause}`,
-  example: words.example(input),
+  rule: `is empty${more}: ${wording.emptyBecause}`,
+  example: wording.example(input),
 })
 
 /** A larger edit distance is not a typo. */
 const MAX_TYPOS = 3
 
-/**
- * Returns the known word that a misspelled or shortened one probably means, or undefined if none is close.
- */
+/** Returns the known word that a misspelled or shortened word probably means, if any is close. */
 export const closestWord = (word: string, known: readonly string[]): string | undefined => {
   const maxTypos = Math.min(MAX_TYPOS, Math.floor(word.length / 3))
   const [best] = known

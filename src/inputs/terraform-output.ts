@@ -1,5 +1,5 @@
 /** Recognizes what `terraform output` prints for anything but a flat list, so that it gives one error. */
-import type { Fault } from './table.js'
+import type { ParseError } from './table.js'
 
 const FORMS: readonly (readonly [RegExp, string])[] = [
   [
@@ -26,7 +26,7 @@ const FORMS: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** The value is not quoted, because other outputs may be secret. */
-export const findTerraformMistake = (text: string): Fault | undefined => {
+export const findTerraformMistake = (text: string): ParseError | undefined => {
   const [, rule] = FORMS.find(([form]) => form.test(text)) ?? []
   return rule === undefined ? undefined : { value: '', rule, example: '' }
 }

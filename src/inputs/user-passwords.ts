@@ -1,11 +1,11 @@
-/** Reads `user-passwords`. No problem quotes a line: any part of a malformed one may be a password. */
+/** Reads `user-passwords`. Errors never quote a line, because any part of it may be a password. */
 import type { DeclaredUser } from '../cluster/auth/users.js'
 import type { OperationAndMode } from '../cluster/operations.js'
 import type { Form } from './form.js'
 import { MAX_PASSWORD_LINES, type PasswordLine, passwordLinesIn } from './secret-text.js'
-import { emptySecretFault } from './table.js'
+import { emptySecretError } from './table.js'
 
-/** bcrypt takes no more. */
+/** The limit of bcrypt. */
 const MAX_BYTES = 72
 
 const whyUnusablePassword = (password: string): string | undefined => {
@@ -32,25 +32,28 @@ const whyBadPasswordLine = (
 }
 
 /**
- * Reports malformed lines, and users with `login: password` that have no password. A plan may do without all
- * of them. The password of `etcd-user` is `etcd-password`, which a deploy sets if it `switchesOn`.
+ * Reports malformed lines, and users with `login: password` that have no password. A plan may omit all
+ * passwords. Also checks `etcd-password` if the deploy sets it: for a listed user, or to enable auth.
  */
 export const checkUserPasswords = (
   form: Form,
   users: readonly DeclaredUser[],
-  { asked, switchesOn }: { readonly asked: OperationAndMode; readonly switchesOn: boolean },
+  {
+    asked: requested,
+    switchesOn: enablesAuth,
+  }: { readonly asked: OperationAndMode; readonly switchesOn: boolean },
 ): void => {
-  const [text, ownName, ownPassword] = [
+  const [text, etcdUser, etcdPassword] = [
     form.text('user-passwords'),
     form.text('etcd-user'),
     form.text('etcd-password'),
   ]
-  const reject = (rule: string): void => form.fault('user-passwords', { value: '', rule, example: '' })
-  const setsOwn = switchesOn || users.some(({ name }) => name === ownName)
-  const ownFault = setsOwn && whyUnusablePassword(ownPassword)
-  if (ownFault) form.fault('etcd-password', { value: '', rule: ownFault, example: '' })
-  if (setsOwn && ownName.includes(':') && ownPassword !== '')
-    form.fault('etcd-user', {
+  const reject = (rule: string): void => form.reject('user-passwords', { value: '', rule, example: '' })
+  const setsEtcdPassword = enablesAuth || users.some(({ name }) => name === etcdUser)
+  const passwordProblem = setsEtcdPassword && whyUnusablePassword(etcdPassword)
+  if (passwordProblem) form.reject('etcd-password', { value: '', rule: passwordProblem, example: '' })
+  if (setsEtcdPassword && etcdUser.includes(':') && etcdPassword !== '')
+    form.reject('etcd-user', {
       value: '',
       rule: 'has a colon, so etcdctl cannot give it a password',
       example: '',
@@ -65,7 +68,7 @@ export const checkUserPasswords = (
     const why = whyBadPasswordLine(entry, user, seen.has(name))
     seen.add(name)
     if (why) reject(`in its line ${line} ${why}`)
-    else if (name === ownName && ownPassword !== '' && password !== ownPassword)
+    else if (name === etcdUser && etcdPassword !== '' && password !== etcdPassword)
       reject(
         `in its line ${line} gives etcd-user a password that differs from etcd-password, which would lock this action out; to change it, log in as a second user with root: true and login: password, which an earlier deploy has added`,
       )
@@ -74,13 +77,13 @@ export const checkUserPasswords = (
   if (unused.length > 0)
     form.warn(`user-passwords: line ${unused.join(', ')} is not used, because users does not list that name`)
   const missing = users.filter(
-    ({ name, usesPassword }) => usesPassword && name !== ownName && !seen.has(name),
+    ({ name, usesPassword }) => usesPassword && name !== etcdUser && !seen.has(name),
   )
   const names = missing.map(({ name }) => name).join(', ')
   if (missing.length > 0 && text !== '') reject(`has no line for ${names}, with login: password in users`)
-  else if (missing.length > 0 && asked.mode === 'do')
-    form.fault(
+  else if (missing.length > 0 && requested.mode === 'do')
+    form.reject(
       'user-passwords',
-      emptySecretFault(form.secrets, 'user-passwords', `, but ${names} must have one`),
+      emptySecretError(form.secrets, 'user-passwords', `, but ${names} must have one`),
     )
 }

@@ -2,7 +2,7 @@
 import type { YAMLError } from 'yaml'
 
 /** An error in the YAML itself. `rule` is a clause that follows the line number. */
-export interface LineFault {
+export interface LineError {
   readonly line: number
   readonly rule: string
 }
@@ -35,7 +35,7 @@ const UNUSUAL_SPACE: LinePattern = [
   'has a non-breaking or wide space; replace it with a regular space',
 ]
 
-/** What pasting or another keyboard layout leaves in a line. The parser often fails only on a later line. */
+/** Mistakes from pasting or from another keyboard layout. The parser often fails only on a later line. */
 const TYPING_ERRORS: readonly LinePattern[] = [
   [/^ *\t[ \t]*[^\s#]/, 'is indented with a tab, and YAML accepts only spaces'],
   UNUSUAL_SPACE,
@@ -43,52 +43,54 @@ const TYPING_ERRORS: readonly LinePattern[] = [
   [/^```/, 'is the fence of a Markdown block; delete it'],
 ]
 
-const faultsByPattern = (text: string, patterns: readonly LinePattern[]): readonly LineFault[] =>
+const errorsByPattern = (text: string, patterns: readonly LinePattern[]): readonly LineError[] =>
   text.split(/\r\n?|\n/).flatMap((line, index) => {
     const [, rule] = patterns.find(([pattern]) => pattern.test(line)) ?? []
     return rule === undefined ? [] : [{ line: index + 1, rule }]
   })
 
-export const unusualSpacesIn = (text: string): readonly LineFault[] => faultsByPattern(text, [UNUSUAL_SPACE])
+export const unusualSpacesIn = (text: string): readonly LineError[] => errorsByPattern(text, [UNUSUAL_SPACE])
 
 const CONFLICT = 'has a merge conflict marker; resolve the conflict, and remove the markers'
 
 /** Returns the start of each conflict, or else the markers left over from resolving one. */
-export const mergeConflictsIn = (text: string): readonly LineFault[] => {
-  const starts = faultsByPattern(text, [[/^<{7}(?: |$)/, CONFLICT]])
-  return starts.length > 0 ? starts : faultsByPattern(text, [[/^(?:={7}|>{7}|\|{7})(?: |$)/, CONFLICT]])
+export const mergeConflictsIn = (text: string): readonly LineError[] => {
+  const starts = errorsByPattern(text, [[/^<{7}(?: |$)/, CONFLICT]])
+  return starts.length > 0 ? starts : errorsByPattern(text, [[/^(?:={7}|>{7}|\|{7})(?: |$)/, CONFLICT]])
 }
 
 /** Returns each error in a value, but only the first error in the structure, which causes the later ones. */
 export const explainYamlErrors = (
   text: string,
-  errors: readonly YAMLError[],
+  yamlErrors: readonly YAMLError[],
   lineAt: (offset: number) => number,
-): readonly LineFault[] => {
-  const typingErrors = faultsByPattern(text, TYPING_ERRORS)
+): readonly LineError[] => {
+  const typingErrors = errorsByPattern(text, TYPING_ERRORS)
   if (typingErrors.length > 0) return typingErrors
   const rules = new Map<number, string>()
   let first: YAMLError | undefined
-  for (const error of errors) {
+  for (const error of yamlErrors) {
     const rule = VALUE_RULES[error.code]
     if (rule !== undefined) rules.set(lineAt(error.pos[0]), rule)
     else if (first === undefined || lineAt(error.pos[0]) < lineAt(first.pos[0])) first = error
   }
-  const faults = [...rules].map(([line, rule]) => ({ line, rule }))
+  const errors = [...rules].map(([line, rule]) => ({ line, rule }))
   if (first !== undefined && !rules.has(lineAt(first.pos[0])))
-    faults.push(structureFault(text, first, errors, lineAt))
-  return faults.sort((a, b) => a.line - b.line)
+    errors.push(structureError(text, first, yamlErrors, lineAt))
+  return errors.sort((a, b) => a.line - b.line)
 }
 
-const structureFault = (
+const structureError = (
   text: string,
   { code, message, pos }: YAMLError,
-  errors: readonly YAMLError[],
+  yamlErrors: readonly YAMLError[],
   lineAt: (offset: number) => number,
-): LineFault => {
+): LineError => {
   const line = lineAt(pos[0])
   // A key that is indented too far continues the value above it, which is where the parser reports it.
-  const joined = errors.find((other) => other.code === 'MULTILINE_IMPLICIT_KEY' && other.pos[0] === pos[0])
+  const joined = yamlErrors.find(
+    (other) => other.code === 'MULTILINE_IMPLICIT_KEY' && other.pos[0] === pos[0],
+  )
   if (code === 'BLOCK_AS_IMPLICIT_KEY' && joined !== undefined)
     return {
       line: lineAt(joined.pos[1]),

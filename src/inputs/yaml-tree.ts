@@ -1,8 +1,8 @@
 import type { Alias, Node, YAMLMap } from 'yaml'
 import { yaml } from '../etcd/settings/yaml.js'
-import { explainYamlErrors, type LineFault, MAX_DEPTH, mergeConflictsIn } from './yaml-errors.js'
+import { explainYamlErrors, type LineError, MAX_DEPTH, mergeConflictsIn } from './yaml-errors.js'
 
-export type { LineFault }
+export type { LineError }
 
 /** A YAML value as it was written. Every scalar is text, so that `3.10` or `0123e4` stays what it is. */
 export type Tree = { readonly line: number } & (
@@ -19,38 +19,38 @@ export interface TreeEntry {
   readonly value: Tree
 }
 
-/** The most that a file may stand for once its aliases are written out, in characters. */
+/** The maximum size of a file with its aliases expanded, in characters. */
 export const MAX_EXPANDED = 16 * 1024 * 1024
 
-/** What each value counts beside its characters, so that a flood of empty ones is bounded too. */
+/** Added to the size for each value, so that a flood of empty values also reaches the limit. */
 const COST_OF_VALUE = 16
 
 const MAX_LENIENT_DEPTH = 100
 
 /**
  * Reads one YAML document with its aliases and `<<` resolved. The tree is undefined if the text is not YAML
- * or exceeds a limit. Time grows linearly with the text, which the library's own checks of keys and aliases
- * would not give. `isLenient` is for other tools' files: tags are ignored, the last of repeated keys takes
- * precedence, and values can be nested more deeply.
+ * or exceeds a limit. It takes linear time, unlike the library's own checks of keys and aliases. `isLenient`
+ * is for other tools' files: tags are ignored, the last of repeated keys takes precedence, and values can be
+ * nested more deeply.
  */
 export const readYamlTree = (
   text: string,
   { isLenient = false } = {},
-): { tree: Tree | undefined; faults: readonly LineFault[] } => {
+): { tree: Tree | undefined; errors: readonly LineError[] } => {
   const { LineCounter, parseDocument } = yaml()
   const lineCounter = new LineCounter()
   const options = { schema: 'failsafe', uniqueKeys: false, prettyErrors: false, lineCounter } as const
   const plain = text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n')
   const conflicts = mergeConflictsIn(plain)
-  if (conflicts.length > 0) return { tree: undefined, faults: conflicts }
+  if (conflicts.length > 0) return { tree: undefined, errors: conflicts }
   const document = parseDocument(plain, options)
   const lineAt = (offset: number): number => Math.max(1, lineCounter.linePos(offset).line)
   const tags = document.warnings.filter(({ code }) => code === 'TAG_RESOLVE_FAILED' && !isLenient)
-  const errors = [...document.errors, ...tags]
-  if (errors.length > 0) return { tree: undefined, faults: explainYamlErrors(plain, errors, lineAt) }
-  const walk: Walk = { lineAt, isLenient, anchors: new Map(), faults: [], size: 0 }
+  const yamlErrors = [...document.errors, ...tags]
+  if (yamlErrors.length > 0) return { tree: undefined, errors: explainYamlErrors(plain, yamlErrors, lineAt) }
+  const walk: Walk = { lineAt, isLenient, anchors: new Map(), errors: [], size: 0 }
   const tree = treeOfNode(document.contents, 1, 0, walk)
-  return { tree: walk.size > MAX_EXPANDED ? undefined : tree, faults: walk.faults }
+  return { tree: walk.size > MAX_EXPANDED ? undefined : tree, errors: walk.errors }
 }
 
 /** The state of one pass through a document. */
@@ -59,7 +59,7 @@ interface Walk {
   readonly isLenient: boolean
   /** The anchors so far, each with the size that an alias of it adds. */
   readonly anchors: Map<string, { readonly tree: Tree; readonly size: number }>
-  readonly faults: LineFault[]
+  readonly errors: LineError[]
   size: number
 }
 
@@ -74,7 +74,7 @@ const treeOfNode = (node: Node | null, lineAbove: number, depth: number, walk: W
   let tree: Tree = { kind: 'nothing', line }
   const maxDepth = walk.isLenient ? MAX_LENIENT_DEPTH : MAX_DEPTH
   if (depth > maxDepth) {
-    walk.faults.push({ line, rule: `is nested more than ${maxDepth} deep` })
+    walk.errors.push({ line, rule: `is nested more than ${maxDepth} deep` })
   } else if (isMap(node)) {
     tree = { kind: 'mapping', line, entries: entriesOfMap(node, line, depth, walk) }
   } else if (isSeq(node)) {
@@ -93,9 +93,9 @@ const treeOfAlias = ({ source }: Alias, line: number, walk: Walk): Tree => {
   const anchor = walk.anchors.get(source)
   walk.size += anchor?.size ?? 0
   if (anchor === undefined) {
-    walk.faults.push({ line, rule: 'has an alias without an anchor above it; put a value with * in quotes' })
+    walk.errors.push({ line, rule: 'has an alias without an anchor above it; put a value with * in quotes' })
   } else if (walk.size > MAX_EXPANDED) {
-    walk.faults.push({
+    walk.errors.push({
       line,
       rule: 'has an alias that expands the file to more than 16 MiB, the limit',
     })
@@ -103,7 +103,7 @@ const treeOfAlias = ({ source }: Alias, line: number, walk: Walk): Tree => {
   return anchor?.tree ?? { kind: 'text', line, text: '' }
 }
 
-/** Returns a mapping's own entries, then those that only `<<` gives it. Reports a key that is repeated. */
+/** Returns a mapping's own entries, then those merged in with `<<`. Reports repeated keys. */
 const entriesOfMap = (map: YAMLMap, lineAbove: number, depth: number, walk: Walk): readonly TreeEntry[] => {
   const entries = new Map<string, TreeEntry>()
   const merged: Tree[] = []
@@ -113,16 +113,16 @@ const entriesOfMap = (map: YAMLMap, lineAbove: number, depth: number, walk: Walk
     const value = treeOfNode(pair.value as Node | null, line, depth + 1, walk)
     const earlier = key.kind === 'text' && !walk.isLenient ? entries.get(key.text) : undefined
     if (key.kind !== 'text') {
-      if (walk.size <= MAX_EXPANDED) walk.faults.push({ line, rule: 'has a key that is not a string' })
+      if (walk.size <= MAX_EXPANDED) walk.errors.push({ line, rule: 'has a key that is not a string' })
     } else if (key.text === '<<') merged.push(...(value.kind === 'list' ? value.items : [value]))
-    else if (earlier) walk.faults.push({ line, rule: `repeats the key of line ${earlier.line}; keep one` })
+    else if (earlier) walk.errors.push({ line, rule: `repeats the key of line ${earlier.line}; keep one` })
     else entries.set(key.text, { key: key.text, line, value })
   }
   for (const source of merged) {
     if (source.kind === 'mapping') {
       for (const entry of source.entries) if (!entries.has(entry.key)) entries.set(entry.key, entry)
     } else if (walk.size <= MAX_EXPANDED) {
-      walk.faults.push({ line: source.line, rule: 'is given to <<, which takes only mappings' })
+      walk.errors.push({ line: source.line, rule: 'is given to <<, which takes only mappings' })
     }
   }
   return [...entries.values()]

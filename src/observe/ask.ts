@@ -32,7 +32,7 @@ import {
   toStatusEntry,
 } from '../etcd/api/replies.js'
 import { ALARMS_RPC, hashKvRpc, MEMBERS_RPC, STATUS_RPC } from '../etcd/api/rpc.js'
-import { errorSentence, withoutStop } from '../failure.js'
+import { errorSentence, withoutPeriod } from '../failure.js'
 import { RpcError, type TokenClient } from './token-client.js'
 
 /** A query to one endpoint: as an etcdctl command with its parser, and as a call of a `TokenClient`. */
@@ -120,7 +120,7 @@ export const runAndParse = async <T>(
   try {
     return read(await run(argv, timeoutMs))
   } catch (error) {
-    return { ok: false, reason: withoutStop(errorSentence(error)) }
+    return { ok: false, reason: withoutPeriod(errorSentence(error)) }
   }
 }
 

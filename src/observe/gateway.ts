@@ -10,7 +10,7 @@ import {
 } from '../cluster/status/answers.js'
 import { USUAL_REQUEST_MS } from '../etcd/api/etcdctl.js'
 import { parseGatewayStatus, parseMemberList } from '../etcd/api/replies.js'
-import { errorSentence, withoutStop } from '../failure.js'
+import { errorSentence, withoutPeriod } from '../failure.js'
 import type { Site } from '../host/site.js'
 import { forwardedAgent, type ForwardedTls } from '../ssh/forward.js'
 import { jsonFields } from '../text.js'
@@ -105,7 +105,7 @@ export const gatewayReader = (agent: Agent, endpoint: string, login?: EtcdLogin)
     try {
       return { ok: true, value: read(await post(path, body, timeoutMs)) }
     } catch (error) {
-      return { ok: false, reason: withoutStop(errorSentence(error)) }
+      return { ok: false, reason: withoutPeriod(errorSentence(error)) }
     }
   }
   return {

@@ -14,7 +14,7 @@ import { atCurrentAddress } from '../etcd/settings/settings.js'
 import { checkV2Store, parseV2Check, showsDamagedData } from '../etcd/storage/data.js'
 import { describeV2Keys, hasV2Content } from '../etcd/storage/v2-keys.js'
 import { walIdentity } from '../etcd/storage/wal.js'
-import { errorSentence, withoutStop } from '../failure.js'
+import { errorSentence, withoutPeriod } from '../failure.js'
 import { runEtcdctl } from '../host/etcdctl.js'
 import { type FactsReply, readFacts } from '../host/facts.js'
 import { lastStartJournal } from '../host/service.js'
@@ -132,7 +132,7 @@ const runV2Check = async ({ member, site }: SeenHost): Promise<V2Fact> => {
   try {
     return { member: member.name, ...parseV2Check(await runEtcdctl(site, command)) }
   } catch (error) {
-    return { member: member.name, kind: 'unknown', reason: withoutStop(errorSentence(error)) }
+    return { member: member.name, kind: 'unknown', reason: withoutPeriod(errorSentence(error)) }
   }
 }
 

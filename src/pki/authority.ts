@@ -42,7 +42,7 @@ export interface AuthorityCheck {
 
 /**
  * Returns the signing CA, built from `ca-cert` and `ca-key`, or all their problems, and any warnings. The
- * issuer is the latest issue of the first CA that matches the key. Quotes neither input, and never throws.
+ * issuer is the latest reissue of the first CA that matches the key. Quotes neither input, and never throws.
  */
 export const checkAuthority = (certPem: string, keyPem: string, now: Date): AuthorityCheck => {
   const bundle = readCaBundle(certPem)

@@ -251,8 +251,8 @@ export const expiryWarnings = ({ notAfter }: CertificateFacts, now: Date): reado
 }
 
 /**
- * Returns the problems and the near expiry of a CA in `ca-cert` as warnings. For a CA that is only trusted,
- * and signs nothing in this run. A certificate whose reissue is in `bundle` too has no effect.
+ * For a CA in `ca-cert` that is trusted but signs nothing in this run, returns its problems and near expiry
+ * as warnings. Returns none if `bundle` also has a later reissue of that CA.
  */
 export const trustedCaWarnings = (
   certificate: CertificateFacts,
@@ -296,8 +296,8 @@ const unusableCaBundleResult = (rule: string): CaBundleRead => ({
 const KUBERNETES = new Set(['kubernetes', 'kubernetes-ca'])
 
 /**
- * Warns of each CA that is named like the Kubernetes CA. etcd admits every client certificate of its CA, so
- * each kubelet and user could read and write all data. A name is not conclusive, so this is only a warning.
+ * Warns about each CA that is named like the Kubernetes CA. etcd accepts every client certificate of its CA,
+ * so each kubelet and user could read and write all data. A name is not conclusive, so this is no error.
  */
 export const kubernetesCaWarnings = (pem: string): readonly string[] =>
   certificatesIn(pem)

@@ -127,7 +127,7 @@ export const certificatesIn = (pem: string): readonly CertificateFacts[] =>
     .filter(({ label }) => isCertificateLabel(label))
     .flatMap(({ der }) => parseCertificate(der) ?? [])
 
-/** Checks whether two certificates have the same name and key. Either then verifies all that the CA signs. */
+/** Checks for the same subject and key. Either certificate then verifies everything that the CA signs. */
 export const isSameCa = (a: CertificateFacts, b: CertificateFacts): boolean =>
   a.subjectDer.equals(b.subjectDer) && a.x509.publicKey.equals(b.x509.publicKey)
 
@@ -164,7 +164,7 @@ export const parseCertificate = (der: Buffer): CertificateFacts | undefined => {
   return CACHE.get(key)
 }
 
-/** A plan asks for the same few certificates over and over, and reading one takes a millisecond. */
+/** A plan parses the same few certificates many times, and each parse takes a millisecond. */
 const CACHE = new Map<string, CertificateFacts | undefined>()
 const MAX_CACHED = 128
 

@@ -72,12 +72,12 @@ export const issueCertificate = (authority: Authority, template: CertificateTemp
 }
 
 /**
- * The comment in a certificate for all members. Nothing else shows that mode if each member got its copy at
- * another time, as the new one of two does.
+ * Marks a certificate that all members share. Comparing the members' certificates cannot detect that mode if
+ * they got their copies at different times, as when the second member of two is new.
  */
 const SHARED_COMMENT = ia5('etcd-deploy: certificate-mode shared')
 
-export const saysShared = ({ extensions }: CertificateFacts): boolean =>
+export const isMarkedShared = ({ extensions }: CertificateFacts): boolean =>
   extensionValue(extensions, EXTENSION.comment)?.equals(encodeDer(SHARED_COMMENT)) ?? false
 
 const allExtensions = (authority: Authority, template: CertificateTemplate): readonly Der[] => [
@@ -294,7 +294,7 @@ export const issueForRequest = async (
 
 const HOUR_MS = 3_600_000
 
-/** The name that etcd's audit and its role-based access see. */
+/** The user name that etcd's logs and role-based access control see. */
 export const CLIENT_COMMON_NAME = 'etcd-deploy'
 
 /**
@@ -324,8 +324,8 @@ export const issueClientCertificate = async (
 }
 
 /**
- * Returns the subject of a client's certificate. One for a client with a password has no CN: with
- * authentication on, the JSON gateway rejects a request whose certificate has one (server/embed/serve.go).
+ * Returns the subject of a client certificate. A client with a password gets no CN: with authentication
+ * enabled, the JSON gateway rejects a request whose certificate has a CN (server/embed/serve.go).
  */
 export const clientSubject = (name: string, usesPassword = false): CertificateRequest['subject'] => [
   [usesPassword ? 'OU' : 'CN', name],
@@ -341,12 +341,12 @@ export const signingRequest = (
 ): string => {
   const key = createPrivateKey(privateKeyPem())
   const { digest, algorithm } = signatureScheme(key)
-  const asked = sequence(...requestedExtensions({ subject, sans, publicKey, usages }))
+  const extensions = sequence(...requestedExtensions({ subject, sans, publicKey, usages }))
   const info = sequence(
     derInteger(Buffer.from([0])),
     encodeName(subject),
     decodeDer(publicKey.export({ type: 'spki', format: 'der' })),
-    explicit(0, sequence(oid(EXTENSION_REQUEST), set(asked))),
+    explicit(0, sequence(oid(EXTENSION_REQUEST), set(extensions))),
   )
   const signature = sign(digest, encodeDer(info), key)
   return writePem('CERTIFICATE REQUEST', encodeDer(sequence(info, algorithm(), bits(signature))))

@@ -10,7 +10,7 @@ import {
 import { type CertificateFacts, latestReissue } from './certificate.js'
 import { formatName } from './der.js'
 
-/** The public side of the CA that signs members' certificates. */
+/** The CA that signs members' certificates, without its private key. */
 export interface Issuer {
   /** The whole bundle as it goes to the hosts. */
   readonly caPem: string
@@ -30,8 +30,8 @@ export interface IssuerCheck {
 
 /**
  * Checks `ca-cert` for a run with `ca-sign-command`, and returns the signing CA or the problems. The first
- * certificate counts as the signing CA, because there is no key to identify it by. A change of the CA relies
- * on this order.
+ * certificate is taken as the signing CA, because there is no key to identify it by. CA rotation relies on
+ * this order.
  */
 export const checkIssuer = (certPem: string, now: Date): IssuerCheck => {
   const { certificates, problems: unreadable } = readCaBundle(certPem)

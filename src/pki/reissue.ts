@@ -1,4 +1,4 @@
-/** Requests for certificates that are like those which another tool issued. */
+/** Builds requests for certificates that are equivalent to those that another tool issued. */
 import type { CertificateKey } from '../cluster/desired.js'
 import { allowsUsage, type CertificateFacts, extensionValue } from './certificate.js'
 import { checkSubject, childrenOf, decodeDer, EXTENSION, splitSansByKind } from './der.js'
@@ -6,18 +6,17 @@ import { type CertificateRequest, MEMBER_USAGES } from './issue.js'
 
 const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']
 
-/** The differences of a new certificate from its model. */
+/** How the names of a new certificate differ from those of its model. */
 export interface Renaming {
-  /** Replaces alternative names and the common name that are equal to a key. An empty value drops a name. */
+  /** Maps old to new names, in the SANs and the common name. An empty value drops a SAN. */
   readonly replace?: ReadonlyMap<string, string>
   /** Further DNS names and addresses. */
   readonly add?: readonly string[]
 }
 
 /**
- * Returns a request with the subject, key type, DNS and IP names, and server and client usages of `model`.
- * `add` has more names, and `replace` maps names and the CN ('' drops a name). An unsupported key type
- * becomes rsa-4096 if RSA, else ecdsa-p384.
+ * Returns a request with the subject, key type, SANs and usages of `model`. An unsupported key type becomes
+ * rsa-4096 if it is RSA, and otherwise ecdsa-p384.
  */
 export const requestLike = (
   model: CertificateFacts,

@@ -10,7 +10,7 @@ import {
   readPem,
 } from './certificate.js'
 import { formatName, sameName, type ExtendedUsage, type SubjectAltNames, splitSansByKind } from './der.js'
-import { type CertificateRequest, MEMBER_USAGES, DAY_MS, saysShared } from './issue.js'
+import { type CertificateRequest, MEMBER_USAGES, DAY_MS, isMarkedShared } from './issue.js'
 import type { Issuer } from './issuer.js'
 import { issuerIn } from './trust.js'
 import { type ChainToVerify, verifyChain, whyGoCannotParse } from './verify.js'
@@ -49,7 +49,7 @@ export const reviewCertificate = ({
     ...reviewValidity(found, issuer, now, renewBeforeMs),
     ...(found.isCa === true ? ['is a CA certificate, which no member may use'] : []),
     ...reviewSans(found.sans, wanted),
-    ...(saysShared(found) && !wanted.isShared ? ['is for all members, expected one of its own'] : []),
+    ...(isMarkedShared(found) && !wanted.isShared ? ['is for all members, expected one of its own'] : []),
     ...reviewUsages(found, usages),
     ...encodingOrConstraintProblems(found, { certificatePem: pem, caPem: trustedPem, at: now, usages }),
     ...reviewSubjectAndKey(found, wanted),
@@ -82,8 +82,8 @@ const encodingOrConstraintProblems = (leaf: CertificateFacts, chain: ChainToVeri
 }
 
 /**
- * Returns a clause if a certificate is not valid now, or expires within `renewBeforeMs`. Near expiry does not
- * count if `issuer` expires no later, because a new certificate would not last longer.
+ * Returns a clause if a certificate is not valid now, or expires within `renewBeforeMs`. Near expiry is
+ * ignored if `issuer` expires no later, because a new certificate would not last longer.
  */
 export const reviewValidity = (
   { notBefore, notAfter }: CertificateFacts,
@@ -115,14 +115,14 @@ const reviewSans = (found: SubjectAltNames, { sans, subject }: CertificateReques
 }
 
 const canonicalNames = ({ dns, ips }: SubjectAltNames): readonly string[] => {
-  const sorted = splitSansByKind([...dns, ...ips])
-  return [...sorted.dns, ...sorted.ips]
+  const byKind = splitSansByKind([...dns, ...ips])
+  return [...byKind.dns, ...byKind.ips]
 }
 
 const reviewUsages = (found: CertificateFacts, wanted: readonly ExtendedUsage[]): readonly string[] =>
   wanted.filter((usage) => !allowsUsage(found, usage)).map((usage) => `lacks the extended key usage ${usage}`)
 
-export interface SignedFor {
+export interface SigningContext {
   readonly issuer: Issuer
   readonly request: CertificateRequest
   /** The key that the request was made with. */
@@ -138,7 +138,7 @@ export interface SignedFor {
  */
 export const readSignedCertificate = (
   printed: string,
-  { issuer, request, publicKey, now, renewBeforeMs }: SignedFor,
+  { issuer, request, publicKey, now, renewBeforeMs }: SigningContext,
 ): { readonly certificatePem: string } | { readonly wrong: readonly string[] } => {
   const blocks = readPem(printed).filter(({ label }) => isCertificateLabel(label))
   if (blocks.length === 0) return { wrong: ['it printed no certificate in PEM'] }

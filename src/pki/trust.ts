@@ -9,6 +9,7 @@ import {
 } from './certificate.js'
 import { formatName } from './der.js'
 import { daysUntil } from './expiry.js'
+/** Compares certificates and CA bundles: which CA signed a certificate, and which CAs a bundle contains. */
 
 /**
  * Checks whether a CA in `caPem` signed the leaf, directly or through the intermediates in `leafPem`. Ignores
@@ -51,7 +52,7 @@ export const isFromSameAuthority = (
   )
 
 /** Checks whether the first certificate of `pem` is in `bundlePem`. */
-export const bundleHolds = (bundlePem: string, pem: string): boolean => {
+export const bundleContains = (bundlePem: string, pem: string): boolean => {
   const [certificate] = certificatesIn(pem)
   return (
     certificate !== undefined &&
@@ -90,7 +91,7 @@ export const trustedCasAbove = (
  */
 export const otherCasInAll = (bundles: readonly string[], pem: string): readonly CertificateFacts[] => {
   const [first = '', ...others] = bundles.filter((bundle) => certificatesIn(bundle).length > 0)
-  return casMissingFrom(first, pem).filter((ca) => others.every((other) => bundleHolds(other, ca.pem)))
+  return casMissingFrom(first, pem).filter((ca) => others.every((other) => bundleContains(other, ca.pem)))
 }
 
 const hasIssued = (ca: CertificateFacts, { x509 }: CertificateFacts): boolean =>

@@ -1,10 +1,10 @@
 /**
- * The reasons for which etcd would reject a certificate that a plan can report without a host: chain,
- * validity, key usages, name constraints, a CA's critical extensions, and a few common encoding mistakes.
+ * Predicts, without a host, why etcd would reject a certificate: chain, validity, key usages, name
+ * constraints, a CA's critical extensions, and a few common encoding mistakes.
  *
- * This is deliberately not all of Go's crypto/x509. The etcd on the host checks certificate and CA before
- * they are put in place (host/check-key-pair.ts), and finds the rest: weak signatures, path lengths,
- * policies, malformed DER. So a doubtful case passes here.
+ * This is deliberately a subset of Go's crypto/x509, and accepts doubtful cases. The etcd binary on the host
+ * checks the certificate and CA before they are installed (host/check-key-pair.ts), and finds the rest: weak
+ * signatures, path lengths, policies and malformed DER.
  */
 import { formatTimestamp } from '../time/format.js'
 import {
@@ -44,7 +44,7 @@ export interface ChainToVerify {
   readonly usages: readonly ExtendedUsage[]
 }
 
-/** The facts that are checked of a leaf, which need not be signed yet. */
+/** The checked fields of a leaf certificate, which need not be signed yet. */
 type Leaf = Pick<CertificateFacts, 'sans' | 'extendedUsages'>
 
 /** The CAs above a leaf, from its issuer to a trusted one. */
@@ -128,8 +128,8 @@ const maySign = ({ isCa, maySignCertificates, extensions }: CertificateFacts): b
 }
 
 /**
- * Returns, for each usage, the usage and name problems of the chain that has the fewest. Only chains whose
- * CAs are valid at `at` count; without one, returns the date problems of all chains.
+ * Returns, for each usage, the usage and name problems of the chain that has the fewest. Considers only the
+ * chains whose CAs are valid at `at`. If there is none, returns the validity problems of all chains.
  */
 const problemsOfBestChain = (
   leaf: Leaf,
@@ -215,9 +215,9 @@ export const whyGoCannotParse = ({ serial, extensions, x509 }: CertificateFacts)
 const GO_EXTENSIONS: readonly string[] = [...Object.values(EXTENSION), '2.5.29.31', '2.5.29.32']
 
 /**
- * Returns the critical extensions of a CA that Go does not know, and that make it reject all that the CA
- * signs. On the hosts this would show too late: a change of the CA restarts every member before the new CA
- * signs anything.
+ * Returns the critical extensions of a CA that Go does not know, and that make it reject everything that the
+ * CA signs. The hosts would reveal this too late, because a CA rotation restarts every member before the new
+ * CA signs anything.
  */
 export const unknownCriticalExtensions = (ca: CertificateFacts): readonly string[] =>
   ca.extensions

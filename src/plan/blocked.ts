@@ -4,7 +4,7 @@ import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/status/d
 import type { CaStep } from '../cluster/target.js'
 import {
   type NextStep,
-  runOf,
+  advisedRun,
   kindsAndAdviceOf,
   Failure,
   FIX_LISTED_PROBLEMS,
@@ -47,7 +47,7 @@ export const planAgain = (operation: Operation): NextStep => {
   const word = operationName({ operation, mode: 'plan' })
   return {
     next: `run the ${word} operation again, review it, and give its plan-digest`,
-    nextRun: runOf(word),
+    nextRun: advisedRun(word),
   }
 }
 

@@ -1,6 +1,6 @@
 import { shell } from '../advised-command.js'
 import { type Message, renderMessage } from '../message.js'
-import { inert } from '../text.js'
+import { escapeForLog } from '../text.js'
 
 /** The number of annotations that GitHub shows per level and step (its docs: "workflow commands"). */
 const MAX_SHOWN = 10
@@ -80,7 +80,7 @@ const quoteOutput = (
 ): readonly string[] => {
   const lines = text
     .split('\n')
-    .map((line) => inert(stripColours(line)).trimEnd())
+    .map((line) => escapeForLog(stripColours(line)).trimEnd())
     .filter((line) => line !== '')
   return lines.length === 0
     ? ['  | (no output)']

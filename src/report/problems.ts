@@ -8,7 +8,7 @@ import {
   failureFacts,
   type NamedHost,
   type Problem,
-  withoutStop,
+  withoutPeriod,
 } from '../failure.js'
 import { redactAll } from './redact.js'
 
@@ -27,7 +27,7 @@ export const errorParts = (error: unknown, redact: (text: string) => string): Er
   const hosts = masked(errorChain(error).flatMap((one) => (one instanceof Failure && one.facts.hosts) || []))
   const causes = (error instanceof Failure && masked(error.facts.causes)) || [{ text: why }]
   const items = [...(parts?.items ?? []), ...each].map(
-    (text) => known.get(text) ?? { what: withoutStop(text) },
+    (text) => known.get(text) ?? { what: withoutPeriod(text) },
   )
   return {
     what: parts?.what ?? what,

@@ -3,9 +3,9 @@ import { relative, resolve } from 'node:path'
 import { type Ci, STATE } from '../ci/port.js'
 import { isPlanOnly, operationName } from '../cluster/operations.js'
 import { errorSentence, Failure, NOTHING_CHANGED } from '../failure.js'
-import type { Access } from '../forge/repository.js'
+import type { ApiAccess } from '../forge/repository.js'
 import { realPath, repositoryRoot } from '../git.js'
-import { filesNamedBy } from '../inputs/chosen-cluster.js'
+import { referencedFiles } from '../inputs/chosen-cluster.js'
 import { FROM_PULL_REQUEST } from '../inputs/forge.js'
 import type { Inputs } from '../inputs/read.js'
 import { PLAN_NOT_APPROVED } from '../plan/blocked.js'
@@ -22,7 +22,7 @@ import {
 import { NEW_PULL_REQUEST } from './ending/outdated-approval.js'
 import type { Run } from './run.js'
 
-const accessFor = (ci: Ci, { read }: GivenInputs, signal: AbortSignal): Access => ({
+const accessFor = (ci: Ci, { read }: GivenInputs, signal: AbortSignal): ApiAccess => ({
   ci,
   signal,
   env: process.env,
@@ -90,7 +90,7 @@ const clusterFiles = ({ file, cluster }: GivenInputs): readonly string[] => {
   if (file === undefined || cluster === undefined) return []
   const config = resolve(file.path)
   const root = repositoryRoot(config) ?? realPath(resolve(process.env['GITHUB_WORKSPACE'] ?? ''))
-  const named = [...cluster.values.values()].flatMap(({ text }) => filesNamedBy(text))
+  const named = [...cluster.values.values()].flatMap(({ text }) => referencedFiles(text))
   const paths = [config, ...named.map((path) => resolve(config, '..', path.trim()))]
   const { GITHUB_RUN_ATTEMPT: attempt, GITHUB_WORKFLOW_REF: ref = '' } = process.env
   const workflow = Number(attempt) > 1 ? /\.\w+\/workflows\/[^/@]+(?=@)/.exec(ref) : null

@@ -10,7 +10,7 @@ import type { Message } from '../message.js'
 import type { Stage } from '../plan/stage.js'
 import type { Outcome, RunResults } from '../report/outcome.js'
 import { formatDuration } from '../time/format.js'
-import { type Live, makeActivityReporter, Phases } from '../time/live.js'
+import { type ActivityReporter, makeActivityReporter, Phases } from '../time/live.js'
 
 /** What the CI system's environment says about a run. */
 export interface RunEnvironment {
@@ -51,7 +51,7 @@ export interface Run {
   readonly environment: RunEnvironment
   readonly phases: Phases
   /** The progress lines of the current log group. */
-  readonly live: Live
+  readonly live: ActivityReporter
   readonly progress: Progress
   /** The locks that the run holds now. */
   readonly locks: Set<RunLock>

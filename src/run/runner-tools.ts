@@ -10,13 +10,13 @@ import { withClientFiles } from '../host/as-member.js'
 import { etcdLoginOf } from '../inputs/etcd-login.js'
 import { type TokenClient, tokenClient } from '../observe/token-client.js'
 import {
-  attachEtcdctlHere,
+  attachLocalEtcdctl,
   etcdctlFromArchive,
   type EtcdTool,
   programOnPath,
   requireTools,
-  runEtcdctlHere,
-  whyNoEtcdctl,
+  runLocalEtcdctl,
+  whyToolUnusable,
 } from '../runner/etcdctl.js'
 import { withSecretFile } from '../runner/files.js'
 import { endpointTls } from './certificates/client-tls.js'
@@ -71,9 +71,9 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
       const etcdctlAs =
         (login: EtcdLogin | undefined): RunEtcdctl =>
         ([, ...args], timeoutMs) =>
-          runEtcdctlHere(withClientFiles([binary, ...args], files), timeoutMs, login)
+          runLocalEtcdctl(withClientFiles([binary, ...args], files), timeoutMs, login)
       const attach: RunnerTools['attach'] = (args) =>
-        attachEtcdctlHere(withClientFiles([binary, ...args], files), user, run.signal)
+        attachLocalEtcdctl(withClientFiles([binary, ...args], files), user, run.signal)
       return work({ etcdctl: etcdctlAs(user), etcdctlAs, attach, clients, tempDir, served })
     }).finally(async () => recordCertificateExpiry(run, await served))
   } finally {
@@ -84,7 +84,7 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
 /** Returns the binary that reads snapshot files: etcdutl, or etcdctl with `version` 3.4. Throws Failure. */
 export const findSnapshotReader = async (run: Run): Promise<RunEtcdctl> => {
   const binary = await findTool(run, snapshotTool(run.inputs.desired.release.version || RECOMMENDED))
-  return ([, ...args], timeoutMs) => runEtcdctlHere([binary, ...args], timeoutMs)
+  return ([, ...args], timeoutMs) => runLocalEtcdctl([binary, ...args], timeoutMs)
 }
 
 /**
@@ -96,7 +96,7 @@ const findTool = (run: Run, tool: EtcdTool): Promise<string> =>
     const path = process.env['PATH']
     await requireTools(['timeout'], path)
     const found = await programOnPath(tool, path)
-    const unusable = found && (await whyNoEtcdctl(found, tool))
+    const unusable = found && (await whyToolUnusable(found, tool))
     if (found !== undefined && unusable === undefined) {
       run.ci.info(`using ${found}`)
       return found

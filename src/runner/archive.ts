@@ -19,6 +19,7 @@ import {
 import { Failure, errorClause } from '../failure.js'
 import { makeDownloadLogger } from '../time/live.js'
 import { downloadFile, downloadText, MissingDownload, type DownloadLimits } from './download.js'
+/** Obtains a verified etcd release archive on the runner, and manages the download cache. */
 
 /** Computes the SHA-256 of a file, in lower-case hex. */
 export const sha256OfFile = async (path: string, signal?: AbortSignal): Promise<string> => {
@@ -34,7 +35,7 @@ export const MIN_ARCHIVE_BYTES = 1_000_000
  * Returns why a file cannot be a release archive, based on its first bytes and its size. Returns undefined if
  * it can be one.
  */
-export const whyNoArchive = async (path: string): Promise<string | undefined> => {
+export const whyNotArchive = async (path: string): Promise<string | undefined> => {
   const handle = await open(path, 'r')
   try {
     const { size } = await handle.stat()
@@ -49,8 +50,7 @@ export const whyNoArchive = async (path: string): Promise<string | undefined> =>
   }
 }
 
-/** An archive's cache directory is named after its digest, so it is never ambiguous. */
-export const archiveFolder = (cacheDir: string, sha256: string): string => join(cacheDir, sha256)
+export const archiveDirectory = (cacheDir: string, sha256: string): string => join(cacheDir, sha256)
 
 /** Returns the path of the cached file with this digest, if there is one. A damaged file is removed. */
 export const findCached = async (
@@ -59,7 +59,7 @@ export const findCached = async (
   fileName: string,
   signal?: AbortSignal,
 ): Promise<string | undefined> => {
-  const path = join(archiveFolder(cacheDir, sha256), fileName)
+  const path = join(archiveDirectory(cacheDir, sha256), fileName)
   if (!(await stat(path).catch(() => undefined))?.isFile()) return undefined
   if ((await sha256OfFile(path, signal)) === sha256) return path
   await rm(path, { force: true })
@@ -67,44 +67,44 @@ export const findCached = async (
 }
 
 /** The prefix of all unfinished files in the cache. */
-export const PARTIALS = '.partial-'
+export const PARTIAL_PREFIX = '.partial-'
 
 /** The prefix of this process's unfinished files in the cache. No other process ever uses it. */
-export const PARTIAL = `${PARTIALS}${randomUUID()}-`
+export const OWN_PARTIAL_PREFIX = `${PARTIAL_PREFIX}${randomUUID()}-`
 
 /**
- * Removes the unfinished files that an ended process left in the cache, and returns their names. `partial` is
- * the prefix that this process gave those files (see `PARTIAL`). A prefix of any other form removes nothing.
+ * Removes the unfinished files that an exited process left in the cache, and returns their names. `prefix` is
+ * the `OWN_PARTIAL_PREFIX` of that process. A prefix of any other form removes nothing.
  */
 export const removeUnfinishedCacheFiles = async (
   cacheDir: string,
-  partial: string,
+  prefix: string,
 ): Promise<readonly string[]> => {
   // An empty or shorter prefix would match the files of other processes.
-  if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial)) return []
-  const left = (await readdir(cacheDir).catch(() => [])).filter((name) => name.startsWith(partial))
-  for (const name of left) await rm(join(cacheDir, name), { recursive: true, force: true })
-  return left
+  if (!/^\.partial-[0-9a-f-]{36}-$/.test(prefix)) return []
+  const names = (await readdir(cacheDir).catch(() => [])).filter((name) => name.startsWith(prefix))
+  for (const name of names) await rm(join(cacheDir, name), { recursive: true, force: true })
+  return names
 }
 
 export type Keep = (sha256: string, fileName: string, inside?: string) => Promise<string>
 
 /**
  * Runs `work` with a unique temporary path in the cache, and removes that path afterwards. `work` calls
- * `keep` to rename its finished file, at that path or `inside` it, to its final place. So a cached file is
- * always complete.
+ * `keep` to rename the finished file, at that path or `inside` it, to its final path. A cached file is
+ * therefore always complete.
  */
 export const withPartialFile = async <T>(
   cacheDir: string,
   work: (path: string, keep: Keep) => Promise<T>,
 ): Promise<T> => {
-  await makeCacheFolder(cacheDir)
-  const path = join(cacheDir, `${PARTIAL}${randomUUID()}`)
+  await makeCacheDirectory(cacheDir)
+  const path = join(cacheDir, `${OWN_PARTIAL_PREFIX}${randomUUID()}`)
   try {
     return await work(path, async (sha256, fileName, inside = '') => {
-      const folder = archiveFolder(cacheDir, sha256)
-      await makeCacheFolder(folder)
-      const kept = join(folder, fileName)
+      const directory = archiveDirectory(cacheDir, sha256)
+      await makeCacheDirectory(directory)
+      const kept = join(directory, fileName)
       await rename(join(path, inside), kept)
       return kept
     })
@@ -113,12 +113,12 @@ export const withPartialFile = async <T>(
   }
 }
 
-const makeCacheFolder = async (folder: string): Promise<void> => {
+const makeCacheDirectory = async (directory: string): Promise<void> => {
   try {
-    await mkdir(folder, { recursive: true, mode: 0o700 })
+    await mkdir(directory, { recursive: true, mode: 0o700 })
   } catch (cause) {
     throw new Failure({
-      what: `cannot create the cache directory ${folder} on this machine`,
+      what: `cannot create the cache directory ${directory} on this machine`,
       why: (cause as NodeJS.ErrnoException).code ?? String(cause),
       next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a directory that this user may write',
       cause,
@@ -151,7 +151,7 @@ export interface ObtainedArchive {
 /** The digest that an archive must have, and its source. */
 interface ExpectedDigest {
   readonly sha256: string
-  /** The source in words: "the digest pinned for etcd 3.6.14". */
+  /** For messages: "the checksum pinned for etcd 3.6.14 on amd64". */
   readonly source: string
 }
 
@@ -164,8 +164,8 @@ export const obtainArchive = async (options: ObtainOptions): Promise<ObtainedArc
   options.release.archive === '' ? obtainFromMirror(options) : verifyLocalArchive(options)
 
 /**
- * Returns the path and digest of the release archive that the input `archive` names. Throws Failure if it is
- * missing, is another release or has the wrong digest, and only warns if no digest is known.
+ * Returns the path and digest of the release archive in the input `archive`. Throws Failure if it is missing,
+ * is another release or has the wrong digest. Only warns if no digest is known.
  */
 const verifyLocalArchive = async ({
   release,
@@ -182,11 +182,11 @@ const verifyLocalArchive = async ({
       next: 'give the path of a release archive; {version} in it stands for X.Y.Z, {arch} for amd64, arm64, ppc64le or s390x',
     })
   }
-  const wrong = await whyNoArchive(path)
-  if (wrong) {
+  const problem = await whyNotArchive(path)
+  if (problem) {
     throw new Failure({
       what: `archive: ${path} cannot be used`,
-      why: wrong,
+      why: problem,
       next: `give etcd-v${release.version}-linux-${arch}.tar.gz as it was published`,
     })
   }
@@ -206,8 +206,8 @@ const verifyLocalArchive = async ({
 }
 
 /**
- * Throws Failure if the archive's directory is named after another release. This comes before the checksum,
- * whose advice would only move the error to the hosts.
+ * Throws Failure if the archive's directory is named after another release. This precedes the checksum error,
+ * whose advice to set `archive-sha256` would only make the run fail later, on the hosts.
  */
 const requireRelease = async (path: string, version: string, arch: Arch): Promise<void> => {
   const found = releaseOfFolder(await firstEntryOf(path))
@@ -256,8 +256,8 @@ const obtainFromMirror = async (options: ObtainOptions): Promise<ObtainedArchive
       })
     })
     if (sha256 !== expected.sha256) {
-      const wrong = await whyNoArchive(partial)
-      throw digestFailure(publicUrl(url), sha256, expected, wrong)
+      const problem = await whyNotArchive(partial)
+      throw digestFailure(publicUrl(url), sha256, expected, problem)
     }
     return { path: await keep(sha256, fileName), sha256, origin: 'download' as const }
   })

@@ -1,4 +1,4 @@
-/** Tells permanent download errors from those that a retry may fix, and gives each its cause and fix. */
+/** Separates permanent download errors from those that a retry may fix, and explains the permanent ones. */
 import type { UsedProxy } from './proxy.js'
 
 /** The latest request of a download, after any redirects. */

@@ -53,7 +53,7 @@ const httpGet = async (
   }
 }
 
-/** Names only the server, because the rest of a redirect's URL may grant access. */
+/** The message shows only the server, because the rest of a redirect's URL may be a credential. */
 const whyNotFollowed = (from: URL, location: string): string | undefined => {
   if (!URL.canParse(location, from.href)) return 'it is redirected to an invalid URL'
   const { protocol, host } = new URL(location, from)
@@ -201,19 +201,23 @@ const tryDownload = async (
       socketTimeout: 2 * limits.stallMs,
     }))
   }
-  const stopper = new AbortController()
-  const timer = setTimeout(() => stopper.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs)
+  const controller = new AbortController()
+  const timer = setTimeout(
+    () => controller.abort(new Error(`no data for ${limits.stallMs} ms`)),
+    limits.stallMs,
+  )
   let bytes = 0
-  let before = 0
+  let bytesAtLastCheck = 0
   const speedCheck = setInterval(() => {
-    if (bytes - before < limits.minBytes) stopper.abort(slowDownloadError(bytes - before, limits))
-    before = bytes
+    if (bytes - bytesAtLastCheck < limits.minBytes)
+      controller.abort(slowDownloadError(bytes - bytesAtLastCheck, limits))
+    bytesAtLastCheck = bytes
   }, limits.windowMs)
   // AbortSignal.any is missing before Node 20.3.
-  const cancel = (): void => stopper.abort(signal?.reason)
+  const cancel = (): void => controller.abort(signal?.reason)
   if (signal?.aborted) cancel()
   signal?.addEventListener('abort', cancel)
-  const stop = stopper.signal
+  const stop = controller.signal
   try {
     const response = await httpGet(newClient, url, route, stop)
     timer.refresh()

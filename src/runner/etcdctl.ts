@@ -19,10 +19,8 @@ const getExecOutput: typeof Exec.getExecOutput = async (name, ...rest) => {
   return exec.getExecOutput(`"${path.replaceAll('"', '\\"')}"`, ...rest)
 }
 
-/**
- * The variables that child processes inherit: no inputs, no tokens, and no ETCDCTL_* (fatal next to flags).
- */
-const PASSED_ON = ['PATH', 'HOME', 'TMPDIR', 'LANG', 'LC_ALL']
+/** Child processes get no inputs, no tokens, and no ETCDCTL_*, which etcdctl rejects together with flags. */
+const INHERITED_VARIABLES = ['PATH', 'HOME', 'TMPDIR', 'LANG', 'LC_ALL']
 
 /** The time between SIGTERM and SIGKILL. */
 const KILL_AFTER_S = 2
@@ -35,7 +33,7 @@ const TIMEOUT_FAILED = 125
 
 export const childEnvironment = (env: NodeJS.ProcessEnv): Record<string, string> =>
   Object.fromEntries(
-    PASSED_ON.flatMap((name) => {
+    INHERITED_VARIABLES.flatMap((name) => {
       const value = env[name]
       return value === undefined ? [] : [[name, value]]
     }),
@@ -46,17 +44,17 @@ export const childEnvironment = (env: NodeJS.ProcessEnv): Record<string, string>
  * Failure if it cannot be started, times out or is killed. A login goes into its environment, because other
  * users could read an argument.
  */
-export const runEtcdctlHere = async (
+export const runLocalEtcdctl = async (
   argv: readonly string[],
   timeoutMs: number,
   login?: EtcdLogin,
 ): Promise<EtcdctlResult> => {
   const program = argv[0] ?? ''
-  // @actions/exec cannot end a process that hangs; coreutils' timeout does it from inside.
+  // @actions/exec cannot kill a process that hangs, so coreutils' timeout does.
   const limit = ['-k', String(KILL_AFTER_S), String(Math.ceil(timeoutMs / 1000))]
-  const words = login ? withTimeToLogIn(argv) : argv
+  const args = login ? withTimeToLogIn(argv) : argv
   const startedAt = Date.now()
-  const { exitCode, stdout, stderr } = await getExecOutput('timeout', [...limit, ...words], {
+  const { exitCode, stdout, stderr } = await getExecOutput('timeout', [...limit, ...args], {
     silent: true,
     ignoreReturnCode: true,
     env: etcdctlEnvironment(login),
@@ -82,14 +80,14 @@ const etcdctlEnvironment = (login: EtcdLogin | undefined): Record<string, string
  * Runs etcdctl with the standard streams of this process, until it ends or `signal` is aborted. Returns its
  * exit status as a shell would. Throws Failure if it cannot be started.
  */
-export const attachEtcdctlHere = (
-  [program = '', ...words]: readonly string[],
+export const attachLocalEtcdctl = (
+  [program = '', ...args]: readonly string[],
   login: EtcdLogin | undefined,
   signal: AbortSignal,
 ): Promise<number> =>
   new Promise((resolve, reject) => {
     signal.throwIfAborted()
-    const child = spawn(program, words, { stdio: 'inherit', env: etcdctlEnvironment(login) })
+    const child = spawn(program, args, { stdio: 'inherit', env: etcdctlEnvironment(login) })
     signal.addEventListener('abort', () => child.kill(), { once: true })
     child.once('exit', (code, name) => resolve(code ?? 128 + system.signals[name!]))
     child.once('error', (cause) =>
@@ -115,9 +113,9 @@ export const programOnPath = async (
   name: string,
   searchPath: string | undefined,
 ): Promise<string | undefined> => {
-  for (const folder of (searchPath ?? '').split(delimiter)) {
-    const candidate = join(folder, name)
-    if (isAbsolute(folder) && (await isProgram(candidate))) return candidate
+  for (const directory of (searchPath ?? '').split(delimiter)) {
+    const candidate = join(directory, name)
+    if (isAbsolute(directory) && (await isProgram(candidate))) return candidate
   }
   return undefined
 }
@@ -136,7 +134,7 @@ const PACKAGES = { timeout: 'coreutils', tar: 'tar', gzip: 'gzip' } as const
 
 export type Tool = keyof typeof PACKAGES
 
-/** Throws Failure if the runner lacks one of these tools, so that no member is blamed for it. */
+/** Throws Failure if the runner lacks one of these tools, so that the error is not attributed to a member. */
 export const requireTools = async (tools: readonly Tool[], searchPath: string | undefined): Promise<void> => {
   const found = await Promise.all(tools.map((tool) => programOnPath(tool, searchPath)))
   const missing = tools.filter((_, index) => found[index] === undefined)
@@ -153,11 +151,14 @@ export const requireTools = async (tools: readonly Tool[], searchPath: string | 
 export type EtcdTool = 'etcdctl' | 'etcdutl'
 
 /**
- * Returns why this file is no usable `tool`, or undefined if `TOOL version` prints a version. It may be
- * for another architecture, or lack libraries. Throws Failure if the call cannot start or finish.
+ * Returns why this file is not a usable `tool`, or undefined if `TOOL version` prints a version. The file may
+ * be for another architecture, or lack libraries. Throws Failure if the call cannot start or finish.
  */
-export const whyNoEtcdctl = async (path: string, tool: EtcdTool = 'etcdctl'): Promise<string | undefined> => {
-  const { code, stdout, stderr } = await runEtcdctlHere([path, 'version'], VERSION_TIMEOUT_MS)
+export const whyToolUnusable = async (
+  path: string,
+  tool: EtcdTool = 'etcdctl',
+): Promise<string | undefined> => {
+  const { code, stdout, stderr } = await runLocalEtcdctl([path, 'version'], VERSION_TIMEOUT_MS)
   if (/^(etcd[cu]tl) version: \d/m.exec(stdout)?.[1] === tool) return undefined
   const output = visibleLine(`${stderr}\n${stdout}`)
   return `"${tool} version" ended with exit status ${code}${output === '' ? '' : `: ${output}`}`
@@ -184,9 +185,9 @@ export const etcdctlFromArchive = async (
       next: `give a whole etcd release as archive, or install ${tool} on this machine`,
     })
   }
-  return withPartialFile(cacheDir, async (folder, keep) => {
-    await mkdir(folder, { mode: 0o700 })
-    await runTar(archive.path, ['-xzf', archive.path, '-C', folder, '--no-same-owner', '--', member])
+  return withPartialFile(cacheDir, async (directory, keep) => {
+    await mkdir(directory, { mode: 0o700 })
+    await runTar(archive.path, ['-xzf', archive.path, '-C', directory, '--no-same-owner', '--', member])
     return keep(archive.sha256, tool, member)
   })
 }

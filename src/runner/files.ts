@@ -6,6 +6,7 @@ import type { ReadableStream } from 'node:stream/web'
 import { syncDirectories } from '../durable.js'
 import { errorClause, Failure } from '../failure.js'
 import { ignoreInGit } from '../git.js'
+/** Writes keys and other secrets on the runner, without exposing them to other users. */
 
 /**
  * Writes files that only their owner can ever read, and renames them into place once all are complete. The
@@ -14,37 +15,37 @@ import { ignoreInGit } from '../git.js'
  * Throws Failure.
  */
 export const writePrivately = async (
-  folder: string,
+  directory: string,
   files: Readonly<Record<string, string>>,
   warn?: (message: string) => void,
 ): Promise<void> => {
-  const made: string[] = []
+  const temporaryPaths: string[] = []
   let handle: FileHandle | undefined
   try {
-    await mkdir(folder, { recursive: true, mode: 0o700 })
-    handle = await open(folder, constants.O_RDONLY | constants.O_DIRECTORY | constants.O_NOFOLLOW)
-    await requirePrivateFolder(folder, handle)
+    await mkdir(directory, { recursive: true, mode: 0o700 })
+    handle = await open(directory, constants.O_RDONLY | constants.O_DIRECTORY | constants.O_NOFOLLOW)
+    await requirePrivateDirectory(directory, handle)
     const keys = Object.keys(files).filter((name) => name.endsWith('.key'))
     await ignoreInGit(
-      folder,
+      directory,
       keys.flatMap((name) => [name, `.${name}.*`]),
       warn,
     )
     const inside = `/proc/self/fd/${handle.fd}`
-    const placed: (readonly [from: string, to: string])[] = []
+    const renames: (readonly [from: string, to: string])[] = []
     for (const [name, text] of Object.entries(files)) {
       const partial = `${inside}/.${name}.${randomUUID()}`
-      made.push(partial)
+      temporaryPaths.push(partial)
       await writeNewPrivateFile(partial, text)
-      placed.push([partial, `${inside}/${name}`])
+      renames.push([partial, `${inside}/${name}`])
     }
     // A rename replaces an existing file or link, and does not follow the link.
-    for (const [from, to] of placed) await rename(from, to)
-    syncDirectories(folder)
+    for (const [from, to] of renames) await rename(from, to)
+    syncDirectories(directory)
   } catch (cause) {
-    for (const path of made) await rm(path, { force: true }).catch(() => undefined)
+    for (const path of temporaryPaths) await rm(path, { force: true }).catch(() => undefined)
     throw new Failure({
-      what: `cannot write to ${folder} on this machine`,
+      what: `cannot write to ${directory} on this machine`,
       why: errorClause(cause),
       next: 'choose a directory that belongs to the user who runs this, or one that does not exist yet',
       cause,
@@ -55,10 +56,10 @@ export const writePrivately = async (
 }
 
 /** Throws unless the directory belongs to this user, and no other user can write to it or replace it. */
-const requirePrivateFolder = async (path: string, folder: FileHandle): Promise<void> => {
-  const own = await folder.stat()
-  if (own.uid !== process.getuid?.()) throw new Error('it belongs to another user')
-  if (isWritableByOthers(own)) throw new Error('others may write there')
+const requirePrivateDirectory = async (path: string, handle: FileHandle): Promise<void> => {
+  const stats = await handle.stat()
+  if (stats.uid !== process.getuid?.()) throw new Error('it belongs to another user')
+  if (isWritableByOthers(stats)) throw new Error('others may write there')
   for (let below = path; below !== dirname(below); below = dirname(below)) {
     const above = await lstat(`${dirname(below)}/.`)
     const { uid } = await lstat(below)
@@ -70,7 +71,7 @@ const requirePrivateFolder = async (path: string, folder: FileHandle): Promise<v
 
 const STICKY = 0o1000
 
-/** Root's group and this user's own group do not count as others. */
+/** Write access for root's group or this user's primary group is allowed. */
 const isWritableByOthers = ({ mode, gid }: { readonly mode: number; readonly gid: number }): boolean =>
   (mode & 0o002) !== 0 || ((mode & 0o020) !== 0 && gid !== process.getgid?.() && gid !== 0)
 
@@ -102,11 +103,11 @@ export const encryptStream = async (
  * Runs `work` with a path from which child processes can read a secret, as etcdctl's --key requires. The
  * secret is never in a named file: an empty one (0600) is created, unlinked, and only then filled. The path
  * is `/proc/PID/fd/N`, which only this user can read, any number of times. The file is in /dev/shm, or else
- * in `fallbackFolder`. Linux only.
+ * in `fallbackDir`. Linux only.
  */
 export const withSecretFile = async <T>(
   text: string,
-  fallbackFolder: string,
+  fallbackDir: string,
   work: (path: string) => Promise<T>,
 ): Promise<T> => {
   if (process.platform !== 'linux') {
@@ -116,7 +117,7 @@ export const withSecretFile = async <T>(
       next: 'run this on Linux',
     })
   }
-  const handle = await openUnlinkedFile(['/dev/shm', fallbackFolder])
+  const handle = await openUnlinkedFile(['/dev/shm', fallbackDir])
   try {
     await handle.writeFile(text)
     return await work(`/proc/${process.pid}/fd/${handle.fd}`)
@@ -131,10 +132,10 @@ export const withSecretFile = async <T>(
  * Uses the first directory in which a private file can be created and unlinked. Throws Failure if there is
  * none.
  */
-const openUnlinkedFile = async (folders: readonly string[]): Promise<FileHandle> => {
+const openUnlinkedFile = async (directories: readonly string[]): Promise<FileHandle> => {
   const reasons: string[] = []
-  for (const folder of folders) {
-    const path = join(folder, `.etcd-deploy-${randomUUID()}`)
+  for (const directory of directories) {
+    const path = join(directory, `.etcd-deploy-${randomUUID()}`)
     try {
       const handle = await open(path, 'wx+', 0o600)
       try {
@@ -146,7 +147,7 @@ const openUnlinkedFile = async (folders: readonly string[]): Promise<FileHandle>
         throw error
       }
     } catch (error) {
-      reasons.push(`${folder} (${(error as NodeJS.ErrnoException).code ?? String(error)})`)
+      reasons.push(`${directory} (${(error as NodeJS.ErrnoException).code ?? String(error)})`)
     }
   }
   throw new Failure({

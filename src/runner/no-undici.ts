@@ -1,5 +1,5 @@
 /**
- * Stands in for the package undici in the bundle (`paths` in tsconfig.json). GitHub's packages load it at
+ * Replaces the package undici in the bundle (`paths` in tsconfig.json). GitHub's packages load it at
  * every start, but use it only in `getAgentDispatcher`, which nothing here calls. It is a megabyte of code.
  */
 export class ProxyAgent {

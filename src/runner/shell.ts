@@ -4,6 +4,7 @@ import type { Readable, Writable } from 'node:stream'
 import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { formatDuration } from '../time/format.js'
+/** Runs the user's commands on the runner: hooks, `ssh-proxy-command` and `ca-sign-command`. */
 
 /** The time for which output of background processes is still read after their command has exited. */
 const OUTPUT_GRACE_MS = 500
@@ -15,7 +16,7 @@ export interface ShellCommand {
   readonly stdin: Writable
   readonly stdout: Readable
   readonly stderr: Readable
-  /** Resolves with a clause if the command failed, otherwise empty. Background processes are not awaited. */
+  /** Resolves with why the command failed, or an empty string. Does not wait for background processes. */
   readonly ended: Promise<string>
   /** Ends the command's whole process group. Resolves once it has exited or was killed. */
   stop(): Promise<void>
@@ -39,8 +40,8 @@ export const startLocalCommand = async (
     ['sh', '-e', '-c', command],
   ] as const
   let why = ''
-  for (const [program, ...words] of shells) {
-    const child = spawn(program, words, { cwd, env, detached: true, stdio: ['pipe', 'pipe', 'pipe'] })
+  for (const [program, ...args] of shells) {
+    const child = spawn(program, args, { cwd, env, detached: true, stdio: ['pipe', 'pipe', 'pipe'] })
     // A command need not read its stdin.
     child.stdin.on('error', () => {})
     const error = await new Promise<Error | undefined>((resolve) => {
@@ -124,7 +125,7 @@ export const waitForCommand = async (
  * because most CI systems put the job's secrets, and our inputs, into variables too. RUNNER_TRACKING_ID lets
  * the runner end processes that a command left behind.
  */
-const HARMLESS: ReadonlySet<string> = new Set([
+const SAFE_VARIABLES: ReadonlySet<string> = new Set([
   'PATH',
   'HOME',
   'USER',
@@ -206,14 +207,14 @@ const filterEnvironment = (
 
 /** Returns the environment for a user's command that needs no credentials. */
 export const safeEnvironment = (env: NodeJS.ProcessEnv): Record<string, string> =>
-  filterEnvironment(env, (name) => HARMLESS.has(name))
+  filterEnvironment(env, (name) => SAFE_VARIABLES.has(name))
 
 /**
  * Returns the environment for a user's command that logs in to an external service. It has the network
  * settings and the credentials of known tools, but no other secret of the job.
  */
 export const environmentWithCredentials = (env: NodeJS.ProcessEnv): Record<string, string> =>
-  filterEnvironment(env, (name) => HARMLESS.has(name) || NETWORK.test(name) || CREDENTIALS.test(name))
+  filterEnvironment(env, (name) => SAFE_VARIABLES.has(name) || NETWORK.test(name) || CREDENTIALS.test(name))
 
 const MAX_REASON_LENGTH = 300
 
@@ -248,9 +249,9 @@ export const runHook = async (command: string, hook: Hook): Promise<void> => {
     throw hookFailure(hook, error.message)
   })
   shell.stdin.end()
-  const last = logLines(shell, hook)
+  const lastLine = logLines(shell, hook)
   const failure = await waitForCommand(shell, hook)
-  if (failure !== '') throw hookFailure(hook, `${failure}${reasonSuffix(last())}`)
+  if (failure !== '') throw hookFailure(hook, `${failure}${reasonSuffix(lastLine())}`)
 }
 
 export const hookEnvironment = (
@@ -290,7 +291,7 @@ const hookFailure = ({ name, member }: Hook, why: string): Failure =>
 
 const reasonSuffix = (line: string): string => (line === '' ? '' : `: ${line.slice(0, MAX_REASON_LENGTH)}`)
 
-export interface Signing {
+export interface SignerOptions {
   /** The signing request in PEM, for the command's stdin. */
   readonly request: string
   /** The member or client that the certificate is for. */
@@ -313,14 +314,14 @@ const MAX_STDERR = 600
  * Runs `ca-sign-command` on a request, and returns its unchecked stdout. Throws Failure if it fails, prints
  * too much or times out, and the signal's reason if the run is cancelled.
  */
-export const runSigner = async (command: string, signing: Signing): Promise<string> => {
+export const runSigner = async (command: string, signing: SignerOptions): Promise<string> => {
   const { request, holder: of, days, env = process.env } = signing
   const [name, variable] =
     'member' in of ? [of.member, 'ETCD_DEPLOY_MEMBER'] : [of.client, 'ETCD_DEPLOY_CLIENT']
   signing.signal.throwIfAborted()
-  const about = { [variable]: name, ETCD_DEPLOY_CERTIFICATE_DAYS: String(days) }
+  const variables = { [variable]: name, ETCD_DEPLOY_CERTIFICATE_DAYS: String(days) }
   const shell = await startLocalCommand(command, {
-    env: { ...environmentWithCredentials(env), ...about },
+    env: { ...environmentWithCredentials(env), ...variables },
   }).catch((error: Error) => {
     throw signerFailure(name, error.message)
   })
@@ -334,8 +335,8 @@ export const runSigner = async (command: string, signing: Signing): Promise<stri
   const failure = await waitForCommand(shell, signing)
   if (printed.length > MAX_PRINTED) throw signerFailure(name, 'it printed more than 1 MiB')
   if (failure === '') return printed
-  const words = visibleLine(stderr.trim())
-  throw signerFailure(name, words === '' ? failure : `${failure}; it printed: ${words}`)
+  const errorOutput = visibleLine(stderr.trim())
+  throw signerFailure(name, errorOutput === '' ? failure : `${failure}; it printed: ${errorOutput}`)
 }
 
 export const signerFailure = (name: string, why: string, next?: string): Failure =>

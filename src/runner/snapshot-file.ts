@@ -129,7 +129,7 @@ const decryptOrUnpackOnce = async (
   }
 }
 
-/** The plain content of a file, and the facts that are needed to check it. */
+/** The decrypted and unpacked content of a file, and the facts that are needed to check it. */
 export interface OpenedSnapshot extends Content {
   readonly facts: SnapshotFileFacts
 }
@@ -146,7 +146,7 @@ export const openSnapshotFile = async (file: RunnerFile): Promise<OpenedSnapshot
     const packing = packingOf(head)
     if (packing === undefined)
       return { ...content, name: basename(content.name), facts: await scanSnapshot(head, content.read()) }
-    // The library for xz decodes one stream at a time, so it would wait for itself.
+    // The xz library decodes one stream at a time, so nested xz would deadlock.
     if (layers.length === MAX_LAYERS || (packing === 'xz' && layers.includes('xz'))) {
       const why = `it is still ${describePacking(packing)} after ${layers.join(', ')} were taken off`
       throw unusableSnapshotFailure(file.path, { why, next: UNPACK })

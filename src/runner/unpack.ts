@@ -1,6 +1,6 @@
 /**
- * The formats in which people keep snapshots: compression and archives. All are read as streams, so nothing
- * is written to the runner's disk, and memory does not grow with the file. Libraries load at their first use.
+ * Unpacks compressed and archived snapshots. All formats are read as streams, so nothing is written to the
+ * runner's disk, and memory use does not grow with the file. Each library is loaded on first use.
  */
 import { posix } from 'node:path'
 import { pipeline, Readable, type Transform } from 'node:stream'
@@ -19,7 +19,7 @@ export interface Content {
   readonly read: () => Chunks
 }
 
-/** The error for content that is whole, but not supported. */
+/** The error for content that is intact, but in an unsupported format. */
 export class Unsupported extends Error {
   constructor(readonly problem: FileProblem) {
     super(problem.why)
@@ -94,7 +94,7 @@ async function* decompressXz(source: Chunks): Chunks {
 
 /** Enough for zstd's levels up to 20. The decoder copies its window for every block that it writes. */
 const MAX_ZSTD_WINDOW = 32 * MIB
-/** A byte of zstd can stand for 32 KiB, and the decoder returns at once all that a piece holds. */
+/** One byte of zstd can expand to 32 KiB, and the decoder returns all of a piece's output at once. */
 const ZSTD_PIECE_BYTES = 1024
 
 const requireSupportedFrame = ({ windowBytes, needsDictionary }: ZstdFrame): void => {
@@ -138,7 +138,7 @@ const NEVER_A_SNAPSHOT = /^(?:\.|[\da-f]{16}-[\da-f]{16}\.(?:snap|wal)$|[01]\.tm
  * Picks the snapshot among the files of an archive, by name and size. Backups of kubespray and RKE have other
  * files beside it. Throws Unsupported unless exactly one file can be the snapshot.
  */
-const snapshotAmong = <File extends ArchivedFile>(all: readonly File[]): File => {
+const pickSnapshot = <File extends ArchivedFile>(all: readonly File[]): File => {
   const files = all.filter(({ name }) => !NEVER_A_SNAPSHOT.test(posix.basename(name)))
   const likely = files.filter(
     ({ name, size }) => hasDigestBySize(size, 4096) || /\.(?:db|age|gz|zst|xz|zip)$/.test(name),
@@ -179,7 +179,7 @@ const snapshotInTar = async (archive: Content): Promise<Content> => {
   } finally {
     await listing.return(undefined)
   }
-  const { name, index } = snapshotAmong(files)
+  const { name, index } = pickSnapshot(files)
   async function* readEntry(source: Chunks): Chunks {
     let skipped = 0
     for await (const entry of tarEntries(source)) {
@@ -227,7 +227,7 @@ const snapshotInZip = async (archive: Content): Promise<Content> => {
   for await (const entry of zip.eachEntry())
     if (!entry.fileName.endsWith('/'))
       files.push({ name: entry.fileName, size: entry.uncompressedSize, entry })
-  const { name, entry } = snapshotAmong(files)
+  const { name, entry } = pickSnapshot(files)
   if (!entry.canDecodeFileData())
     throw new Unsupported({
       why: 'it is a zip archive with a password or an unusual compression',

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { shell } from '../advised-command.js'
 import type { SshTarget, Member } from '../cluster/member.js'
-import { Failure, withoutStop, errorSentence } from '../failure.js'
+import { Failure, withoutPeriod, errorSentence } from '../failure.js'
 import { visibleLine } from '../text.js'
 import type { Credentials } from './agent.js'
 import { connectFailure } from './connect-failure.js'
@@ -137,7 +137,7 @@ const noCommandsFailure = (
   user: string,
   { why, said }: Extract<Exchange, { kind: 'none' }>,
 ): Failure => {
-  const quoted = withoutStop(visibleLine(said))
+  const quoted = withoutPeriod(visibleLine(said))
   return new Failure({
     what: 'the login works, but runs no commands',
     where: context.where,

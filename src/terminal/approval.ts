@@ -1,4 +1,4 @@
-/** A change of a cluster from etcd-clusters.yml, outside CI: show the plan, ask, and do exactly that. */
+/** Interactive approval for a cluster in etcd-clusters.yml: show the plan, ask, and apply only that plan. */
 import type { Ci } from '../ci/port.js'
 import { DEFAULT_KEEP, type Desired } from '../cluster/desired.js'
 import { OPERATIONS } from '../cluster/operations.js'
@@ -18,21 +18,21 @@ import type { Progress, Run } from '../run/run.js'
 import { untilAborted } from '../time/abort.js'
 import { askYesOrNo, type Prompt } from './question.js'
 
-/** `destroy` takes any ID as `confirm` from hosts that have none. */
+/** A placeholder for `confirm`. `destroy` accepts any ID if the hosts have no cluster ID. */
 export const ANY_CLUSTER_ID = '1'
 
 export interface Approval {
   readonly ci: Ci
   readonly clusterName: string
-  /** The inputs that the command itself sets, and not the file. */
+  /** The inputs that the invocation sets, as opposed to the cluster file. */
   readonly given: readonly InputName[]
-  /** Undefined if there is nobody to ask. */
+  /** Undefined if there is no terminal. */
   readonly prompt: Prompt | undefined
-  /** Begins a run. The last one that was begun is the one that is reported. */
+  /** Starts a run. Only the last run that was started is reported. */
   readonly start: (inputs: Inputs, ci: Ci) => Run
 }
 
-type Shown = Omit<ReadyPlan, 'units'>
+type ShownPlan = Omit<ReadyPlan, 'units'>
 
 /** A backup needs no approval if it cannot delete more than usual. */
 export const mayNeedApproval = (desired: Desired, given: readonly InputName[]): boolean => {
@@ -42,36 +42,36 @@ export const mayNeedApproval = (desired: Desired, given: readonly InputName[]): 
 }
 
 /**
- * Plans without a lock, asks if the plan changes something, and then carries out that plan and no other.
- * Asks again if the rest can be planned only afterwards. Throws Failure if a plan is not approved, or the
- * hosts have changed meanwhile.
+ * Plans without a lock, asks for approval if the plan changes something, and then applies exactly that plan.
+ * Asks again if the remaining work can only be planned afterwards. Throws Failure if a plan is not approved,
+ * or if the hosts have changed in the meantime.
  */
 export const performAfterApproval = async (inputs: Inputs, approval: Approval): Promise<void> => {
   const { given, start } = approval
-  const asked = withConfirm(inputs.desired, given.includes('confirm') ? confirmOf(inputs.desired) : '')
+  const requested = withConfirm(inputs.desired, given.includes('confirm') ? confirmValue(inputs.desired) : '')
   const log = logWithoutRepeats(approval.ci)
-  const planning = start({ ...inputs, desired: { ...asked, mode: 'plan' } }, log.first)
-  if (asked.operation !== 'deploy') await performOperation(planning, planning.inputs.desired)
+  const planning = start({ ...inputs, desired: { ...requested, mode: 'plan' } }, log.first)
+  if (requested.operation !== 'deploy') await performOperation(planning, planning.inputs.desired)
   else if (await (await loadDeploy()).planOrFinishDeploy(planning, () => start(inputs, log.second))) return
   const { plan, planDigest = '' } = planning.progress
-  if (plan?.kind !== 'ready' || planDigest === '') throw new Error(`${asked.operation} has shown no plan`)
+  if (plan?.kind !== 'ready' || planDigest === '') throw new Error(`${requested.operation} has shown no plan`)
   const hasWork =
-    asked.operation === 'backup'
+    requested.operation === 'backup'
       ? deletesMoreThanUsual(plan, planning.progress, given)
       : plan.stages.some(({ kind }) => kind !== 'verify')
   if (hasWork) {
-    await untilAborted(requireApproval(asked, plan, approval), planning.signal)
-    // The question has the summary.
-    log.shown(plan.summary)
+    await untilAborted(requireApproval(requested, plan, approval), planning.signal)
+    // The prompt has already shown the summary.
+    log.markShown(plan.summary)
   }
-  const confirm = confirmOf(asked) || plan.needsConfirm || (asked.destroy ? ANY_CLUSTER_ID : '')
-  const approved = { ...withConfirm(asked, confirm), expectPlan: asked.expectPlan || planDigest }
-  const asksAgain = asked.expectPlan === '' && plan.openEnd !== undefined
-  const doing = start({ ...inputs, desired: approved, asksAgain }, log.second)
-  await performOperation(doing, asked).catch((error: unknown) => {
-    if (asked.expectPlan !== '' || !isNotApproved(error)) throw error
-    if (!asksAgain || !doing.progress.changed) throw inWordsOfApproval(error)
-    return performRest(inputs, approval, doing.progress)
+  const confirm = confirmValue(requested) || plan.needsConfirm || (requested.destroy ? ANY_CLUSTER_ID : '')
+  const approved = { ...withConfirm(requested, confirm), expectPlan: requested.expectPlan || planDigest }
+  const asksAgain = requested.expectPlan === '' && plan.openEnd !== undefined
+  const applying = start({ ...inputs, desired: approved, asksAgain }, log.second)
+  await performOperation(applying, requested).catch((error: unknown) => {
+    if (requested.expectPlan !== '' || !isNotApproved(error)) throw error
+    if (!asksAgain || !applying.progress.changed) throw rewordForPrompt(error)
+    return performRest(inputs, approval, applying.progress)
   })
 }
 
@@ -89,7 +89,7 @@ const performRest = async (inputs: Inputs, approval: Approval, earlier: Progress
   })
 }
 
-const confirmOf = ({ destroy, restore }: Desired): string => (destroy ?? restore)?.confirm ?? ''
+const confirmValue = ({ destroy, restore }: Desired): string => (destroy ?? restore)?.confirm ?? ''
 
 const withConfirm = (desired: Desired, confirm: string): Desired => ({
   ...desired,
@@ -98,11 +98,11 @@ const withConfirm = (desired: Desired, confirm: string): Desired => ({
 })
 
 /**
- * Checks whether a backup deletes a snapshot that it would keep by the `snapshot-keep` that the hosts have
- * recorded, or old data because of a flag. `remove-old-data` in the file is the cluster's own setting.
+ * Checks whether a backup deletes a snapshot that the `snapshot-keep` recorded on the hosts would keep, or
+ * deletes old data because of a flag. `remove-old-data` in the cluster file counts as usual.
  */
 export const deletesMoreThanUsual = (
-  { stages }: Pick<Shown, 'stages'>,
+  { stages }: Pick<ShownPlan, 'stages'>,
   { recorded }: Pick<Progress, 'recorded'>,
   given: readonly InputName[],
 ): boolean => {
@@ -117,26 +117,27 @@ export const deletesMoreThanUsual = (
 }
 
 /**
- * Asks whether to carry out a plan, and throws Failure unless the answer is yes. Where `confirm` is needed
- * and not given, the person types its value instead.
+ * Asks whether to apply a plan, and throws Failure unless the answer is yes. If `confirm` is required but not
+ * set, the user must type its value instead.
  */
 export const requireApproval = async (
-  asked: Desired,
-  shown: Shown,
+  requested: Desired,
+  shown: ShownPlan,
   { prompt, clusterName }: Pick<Approval, 'prompt' | 'clusterName'>,
 ): Promise<void> => {
   const { summary, needsConfirm } = shown
-  const toType = confirmOf(asked) === '' ? (needsConfirm ?? (asked.destroy && clusterName)) : undefined
+  const requiredAnswer =
+    confirmValue(requested) === '' ? (needsConfirm ?? (requested.destroy && clusterName)) : undefined
   if (prompt === undefined) {
     throw new Failure({
-      what: `${asked.operation} asks before it changes ${clusterName}, and there is no terminal`,
+      what: `${requested.operation} asks before it changes ${clusterName}, and there is no terminal`,
       why: `its plan is: ${summary}`,
       ...NOTHING_CHANGED,
-      next: `to skip the confirmation, add --yes${toType ? ` --confirm ${needsConfirm ?? ANY_CLUSTER_ID}` : ''}`,
+      next: `to skip the confirmation, add --yes${requiredAnswer ? ` --confirm ${needsConfirm ?? ANY_CLUSTER_ID}` : ''}`,
     })
   }
   const refusal = (why: string): Failure =>
-    new Failure({ what: `${asked.operation} was not approved`, why, ...NOTHING_CHANGED })
+    new Failure({ what: `${requested.operation} was not approved`, why, ...NOTHING_CHANGED })
   const ask: Prompt = (question) =>
     prompt(question).catch(() => {
       throw refusal('the question was cancelled')
@@ -144,20 +145,21 @@ export const requireApproval = async (
   // The overview may have scrolled out of sight.
   const irreversible = irreversibleChanges(shown).map((change) => `Cannot be undone: ${change}.\n`)
   const plan = `\nPlan for ${clusterName}: ${summary}.\n${irreversible.join('')}`
-  if (toType === undefined) {
+  if (requiredAnswer === undefined) {
     if (!(await askYesOrNo(ask, `${plan}Do this?`))) throw refusal('the answer was no')
     return
   }
   const what = needsConfirm === undefined ? 'name' : 'ID'
-  const answer = await ask(`${plan}To do this, type the cluster's ${what}, ${toType}: `)
-  if (answer.toLowerCase() !== toType.toLowerCase()) throw refusal(`the answer was not ${toType}`)
+  const answer = await ask(`${plan}To do this, type the cluster's ${what}, ${requiredAnswer}: `)
+  if (answer.toLowerCase() !== requiredAnswer.toLowerCase())
+    throw refusal(`the answer was not ${requiredAnswer}`)
 }
 
 const isNotApproved = (error: unknown): error is Failure =>
   error instanceof Failure && error.facts.kinds?.includes(PLAN_NOT_APPROVED) === true
 
-/** Rewords a failure that speaks of `expect-plan` for a person who has answered a question instead. */
-const inWordsOfApproval = (error: Failure): Failure =>
+/** Rewords an `expect-plan` failure for a user who approved the plan at a prompt instead. */
+const rewordForPrompt = (error: Failure): Failure =>
   error.withFacts({
     what: 'the required change is not in the plan that was shown',
     why: error.facts.why && 'the hosts or the cluster have changed since',
@@ -166,12 +168,12 @@ const inWordsOfApproval = (error: Failure): Failure =>
   })
 
 /**
- * Returns a log for the run that plans, and one for the run that follows it. The second leaves out, once
- * each, the lines and headings that the first has printed, and those that `shown` was told of.
+ * Returns a log for the planning run and a log for the run that applies the plan. The second log skips, once
+ * each, the lines and headings that the first has printed or that were passed to `markShown`.
  */
 export const logWithoutRepeats = (
   ci: Ci,
-): Record<'first' | 'second', Ci> & { readonly shown: (line: string) => void } => {
+): Record<'first' | 'second', Ci> & { readonly markShown: (line: string) => void } => {
   const printed: string[] = []
   const wrap = (isNew: (line: string) => boolean): Ci => {
     const filtered = (verb: 'info' | 'notice') => (line: string) => {
@@ -184,7 +186,7 @@ export const logWithoutRepeats = (
     return { ...ci, group, info: filtered('info'), notice: filtered('notice'), warning }
   }
   return {
-    shown: (line) => void printed.push(`info ${line}`),
+    markShown: (line) => void printed.push(`info ${line}`),
     first: wrap((line) => printed.push(line) > 0),
     second: wrap((line) => !printed.includes(line) || printed.splice(printed.indexOf(line), 1).length === 0),
   }

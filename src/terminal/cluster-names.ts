@@ -4,12 +4,12 @@ import { CLUSTER_NAME, variableOf } from '../inputs/table.js'
 import { expandTilde } from '../inputs/tilde.js'
 
 /**
- * Returns the names in the etcd-clusters.yml that a command would use here, one per line, for a shell to
- * complete. Empty if there is none. bash expands each word, so only valid names are returned.
+ * Returns the cluster names in etcd-clusters.yml, one per line, for shell completion. Empty if there is no
+ * such file. Invalid names are omitted, because bash expands each name.
  */
 export const clusterNamesToComplete = (env: NodeJS.ProcessEnv): string => {
   const config = expandTilde(env[variableOf('config')] ?? '', env)
-  const wish = { config, cluster: '', hasHosts: false, isTerminal: true, env, readFile: readTextFile }
-  const clusters = openClustersFile(wish)?.clusters ?? []
+  const request = { config, cluster: '', hasHosts: false, isTerminal: true, env, readFile: readTextFile }
+  const clusters = openClustersFile(request)?.clusters ?? []
   return clusters.flatMap(({ name }) => (CLUSTER_NAME.test(name) ? `${name}\n` : [])).join('')
 }

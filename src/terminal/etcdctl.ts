@@ -1,4 +1,4 @@
-/** The command `etcdctl`. Standard output belongs to etcdctl alone, and no results are written. */
+/** The `etcdctl` subcommand. Only etcdctl writes to standard output, and no outputs or report are written. */
 import { constants } from 'node:os'
 import { flushStreams, openCi } from '../ci/open.js'
 import { isInCi } from '../ci/port.js'
@@ -7,31 +7,31 @@ import { readEtcdctlCall } from '../etcd/api/etcdctl-call.js'
 import { readInputs } from '../inputs/read.js'
 import { secretTexts } from '../inputs/secrets.js'
 import { collectInputTexts, readTextFile, userKnownHosts } from '../inputs/source.js'
-import { BY_VARIABLE, inputFailure } from '../inputs/table.js'
-import { detectPlace } from '../place.js'
+import { GENERIC_WORDING, inputFailure } from '../inputs/table.js'
+import { detectEnvironment } from '../run-environment.js'
 import { layOutError } from '../report/error-layout.js'
 import { makeSecretRegistry } from '../report/redact.js'
 import { runUsersEtcdctl } from '../run/etcdctl.js'
 import { type RunOptions, newRun } from '../run/run.js'
 import { waitAtMost } from '../time/abort.js'
-import { type KeyReading, readWithFoundKeys } from './found-inputs.js'
+import { type KeySearchOptions, readWithFoundKeys } from './found-inputs.js'
 
-/** The exit status if this program fails, as with ssh. etcdctl's own go from 1 to 6, and 128. */
-const OWN_FAILURE = 255
+/** The exit status if etcd-deploy itself fails, as with ssh. etcdctl uses 1 to 6, and 128. */
+const OWN_FAILURE_STATUS = 255
 
 /** The time for closing connections and deleting temporary files after a signal. */
-const WIND_UP_MS = 2000
+const CLEANUP_MS = 2000
 
 /** Runs etcdctl against the cluster, and ends the process with its exit status. */
 export const etcdctlCommand = async (commandLine: CommandLine): Promise<void> => {
   const { env, stdout, stderr } = process
-  const keeper = makeSecretRegistry()
+  const secrets = makeSecretRegistry()
   const log = await openCi('command-line', {
-    redact: keeper.redact,
+    redact: secrets.redact,
     env,
     stdout: stderr,
     stderr,
-    folder: undefined,
+    directory: undefined,
   })
   const controller = new AbortController()
   const interrupted = new Promise<number>((resolve) => {
@@ -44,20 +44,20 @@ export const etcdctlCommand = async (commandLine: CommandLine): Promise<void> =>
     for (const stream of [stdout, stderr]) stream.on('error', () => stop('SIGPIPE'))
   })
   const { signal } = controller
-  // Routine lines would stay between etcdctl's own.
+  // Routine log lines would be mixed with etcdctl's output.
   const ci = { ...log, info: log.debug, aside: log.debug, progress: () => undefined }
-  const work = connectAndRun(commandLine, {
+  const running = connectAndRun(commandLine, {
     ci,
     signal,
     abort: () => controller.abort(),
-    keepSecret: keeper.keep,
+    keepSecret: secrets.keep,
   }).catch((error: unknown) => {
-    if (!signal.aborted) ci.fail(layOutError(error, keeper.redact))
-    return OWN_FAILURE
+    if (!signal.aborted) ci.fail(layOutError(error, secrets.redact))
+    return OWN_FAILURE_STATUS
   })
-  const code = await Promise.race([interrupted, work])
+  const code = await Promise.race([interrupted, running])
   // A slow reader, such as a pager, gets all the output.
-  if (signal.aborted) await waitAtMost(work, WIND_UP_MS)
+  if (signal.aborted) await waitAtMost(running, CLEANUP_MS)
   else await Promise.race([interrupted, flushStreams([stdout, stderr], 2 ** 31 - 1)])
   process.exit(code)
 }
@@ -65,12 +65,12 @@ export const etcdctlCommand = async (commandLine: CommandLine): Promise<void> =>
 /** Reads the inputs as `status` does, and returns etcdctl's exit status. Throws Failure. */
 const connectAndRun = async (
   commandLine: CommandLine,
-  around: Pick<RunOptions, 'ci' | 'signal' | 'abort' | 'keepSecret'>,
+  context: Pick<RunOptions, 'ci' | 'signal' | 'abort' | 'keepSecret'>,
 ): Promise<number> => {
   const { env } = process
-  const { ci, keepSecret } = around
+  const { ci, keepSecret } = context
   const startedAt = new Date()
-  const call = readEtcdctlCall(commandLine.passedOn ?? [], commandLine.beforeDashes)
+  const call = readEtcdctlCall(commandLine.etcdctlArgs ?? [], commandLine.beforeDashes)
   const source = collectInputTexts({
     env,
     commandLine,
@@ -80,15 +80,21 @@ const connectAndRun = async (
     fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
   })
   secretTexts(source.read).forEach(keepSecret)
-  const parse: KeyReading['parse'] = (known, keyring) => {
+  const parse: KeySearchOptions['parse'] = (known, keyring) => {
     for (const warning of known.warnings) ci.warning(warning)
     if (known.file && !known.cluster) throw inputFailure(known.problems)
-    return readInputs(known.read, env, startedAt, { ...known, keyring, secrets: BY_VARIABLE })
+    return readInputs(known.read, env, startedAt, { ...known, keyring, secrets: GENERIC_WORDING })
   }
   const { inputs, log } = !isInCi(env)
-    ? await readWithFoundKeys({ ...around, source, parse })
+    ? await readWithFoundKeys({ ...context, source, parse })
     : { inputs: parse(source, undefined), log: ci }
   for (const warning of inputs.warnings) ci.warning(warning)
-  const run = newRun({ ...around, ci: log, inputs, environment: detectPlace('command-line', env), startedAt })
+  const run = newRun({
+    ...context,
+    ci: log,
+    inputs,
+    environment: detectEnvironment('command-line', env),
+    startedAt,
+  })
   return runUsersEtcdctl(run, call, process)
 }

@@ -1,11 +1,11 @@
 /**
- * Finds on this machine what a cluster of etcd-clusters.yml needs and neither the run nor the file gives:
- * keys, host keys, and the way to the hosts.
+ * Looks up what the inputs omit for a cluster in etcd-clusters.yml: SSH keys, host keys, jump hosts,
+ * certificates and passwords. They come from the files of `init`, ~/.ssh and the SSH agent.
  */
 import { basename, dirname, join } from 'node:path'
 import { bareHost, type SshTarget, urlHostname } from '../cluster/member.js'
 import { isHealthCheck, isOperationName, operationAndMode, OPERATIONS } from '../cluster/operations.js'
-import { KEY_FILE_NAMES, type KeyNote, keyNotesFolder } from '../init/key-notes.js'
+import { KEY_FILE_NAMES, type KeyRecord, keyRecordsDirectory } from '../init/key-records.js'
 import { parseList } from '../inputs/list.js'
 import { parseHostLine } from '../inputs/parse-host.js'
 import { parseEndpoint } from '../inputs/parse.js'
@@ -18,70 +18,81 @@ import { expandTilde } from '../inputs/tilde.js'
 import type { Keyring } from '../ssh/keyring.js'
 import { formatTarget, parseKnownHosts } from '../ssh/known-hosts.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
-import { askPassphraseOf, identityFinder, type KeyFinder, textIfThere } from './identities.js'
+import { askPassphraseOf, makeIdentityFinder, type KeyFinderOptions, readFileIfExists } from './identities.js'
 import {
   isKeyOf,
   isPlainFile,
-  type KeptFile,
-  type KeptInput,
-  notesOfCluster,
-  pathsOfKept,
-  readKept,
-} from './kept-keys.js'
+  type SavedFile,
+  type SavedInput,
+  findKeyRecords,
+  savedPathsOf,
+  readSaved,
+} from './saved-keys.js'
 import { DEFAULT_KEY_FILES, SSH_CONFIG, withTilde } from './ssh-config.js'
-import { findRoute, hostKeyLines, type Route, type Stop } from './ssh-route.js'
+import { findRoute, hostKeyLines, type Route, type Hop } from './ssh-route.js'
 
 export interface FoundKeys {
-  /** The inputs with all that was found. */
+  /** The inputs, completed with everything that was found. */
   readonly source: Source
-  /** The SSH keys for each host; undefined if the run logs in nowhere. */
+  /** The SSH keys for each host; undefined if the run does not use SSH. */
   readonly keyring: Keyring | undefined
-  /** One line on what was found where; empty if nothing was. */
-  readonly line: string
-  /** A clause on where the CA's key was looked for in vain; undefined if it was not. */
-  readonly caKeyLack: string | undefined
+  /** A log line that lists what was found and where; empty if nothing was found. */
+  readonly logLine: string
+  /** Lists the paths that were searched for the CA key. Undefined unless the key is needed and missing. */
+  readonly missingCaKeyHint: string | undefined
 }
 
-interface Search extends Omit<KeyFinder, 'passphrase'> {
-  /** Reads an input as the run or the file sets it. Empty if neither does. */
-  readonly said: ReadInput
-  /** True also for an input that is set to nothing, which is then not looked for. */
-  readonly isSaid: (name: InputName) => boolean
-  readonly notes: readonly KeyNote[]
-  /** The first member's address, which names the usual folder of keys. */
+interface Search extends Omit<KeyFinderOptions, 'passphrase'> {
+  /** Reads an input without its default: empty unless the invocation or the cluster file sets it. */
+  readonly readInput: ReadInput
+  /** Also true for an input that is set to the empty string, which disables the search for it. */
+  readonly isSet: (name: InputName) => boolean
+  readonly records: readonly KeyRecord[]
+  /** The first member's address, which is the name of the default key directory. */
   readonly address: string
-  readonly texts: Partial<Record<InputName, string>>
+  /** The values that were found. */
+  readonly values: Partial<Record<InputName, string>>
+  /** Where each value was found or searched for, for error messages. */
   readonly from: Partial<Record<InputName, string>>
-  /** The parts of the line. */
-  readonly sources: string[]
+  readonly logLineParts: string[]
   readonly warnings: string[]
 }
 
-const newSearch = (known: Omit<Search, 'texts' | 'from' | 'sources'>): Search => ({
+const newSearch = (known: Omit<Search, 'values' | 'from' | 'logLineParts'>): Search => ({
   ...known,
-  texts: {},
+  values: {},
   from: {},
-  sources: [],
+  logLineParts: [],
 })
 
 /**
- * Completes the inputs of a cluster from the file. May ask for a passphrase. Throws Failure if ~/.ssh/config
- * cannot be followed, or a file that `init` has left cannot be read.
+ * Completes the inputs of a cluster in etcd-clusters.yml. May prompt for a passphrase. Throws Failure if
+ * ~/.ssh/config cannot be applied, or if a file that `init` saved cannot be read.
  */
-export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphrase'>): Promise<FoundKeys> => {
-  const isSaid = (name: InputName): boolean => source.given.includes(name) || name in source.origins
-  const said: ReadInput = (name) => (isSaid(name) ? source.read(name) : '')
+export const findKeys = async (
+  source: Source,
+  context: Omit<KeyFinderOptions, 'passphrase'>,
+): Promise<FoundKeys> => {
+  const isSet = (name: InputName): boolean => source.given.includes(name) || name in source.origins
+  const readInput: ReadInput = (name) => (isSet(name) ? source.read(name) : '')
   const addresses = [
-    ...parseList(said('hosts'), parseHostLine).values.map(({ address }) => address),
-    ...parseList(said('endpoints'), parseEndpoint).values.map((url) => bareHost(urlHostname(url))),
+    ...parseList(readInput('hosts'), parseHostLine).values.map(({ address }) => address),
+    ...parseList(readInput('endpoints'), parseEndpoint).values.map((url) => bareHost(urlHostname(url))),
   ]
-  const { notes, damaged } = notesOfCluster(addresses, said('ca-cert'), around.env)
+  const { records, damaged } = findKeyRecords(addresses, readInput('ca-cert'), context.env)
   const warnings = damaged.map((path) => `${path} is not a note that init has written, and is ignored`)
-  const search = newSearch({ ...around, said, isSaid, notes, address: addresses[0] ?? 'ADDRESS', warnings })
+  const search = newSearch({
+    ...context,
+    readInput,
+    isSet,
+    records,
+    address: addresses[0] ?? 'ADDRESS',
+    warnings,
+  })
   const { keyring } = await findLogins(search)
-  const caKeyLack = findCertificates(search, source)
-  const read: ReadInput = (name) => search.texts[name]?.trim() ?? source.read(name)
-  secretTexts(read).forEach(around.keepSecret)
+  const missingCaKeyHint = findCertificates(search, source)
+  const read: ReadInput = (name) => search.values[name]?.trim() ?? source.read(name)
+  secretTexts(read).forEach(context.keepSecret)
   return {
     source: {
       ...source,
@@ -90,8 +101,8 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
       warnings: [...source.warnings, ...warnings],
     },
     keyring,
-    line: search.sources.length > 0 ? `Using ${search.sources.join('; ')}.` : '',
-    caKeyLack,
+    logLine: search.logLineParts.length > 0 ? `Using ${search.logLineParts.join('; ')}.` : '',
+    missingCaKeyHint,
   }
 }
 
@@ -99,62 +110,62 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
 export const findLoginForInit = async (
   read: ReadInput,
   keyFile: string | undefined,
-  finder: Omit<KeyFinder, 'passphrase'>,
+  finder: Omit<KeyFinderOptions, 'passphrase'>,
 ) => {
   const files = keyFile === undefined ? {} : { 'ssh-private-key': keyFile }
-  const notes = [{ hosts: [], folder: keyNotesFolder(finder.env), files }]
-  const isSaid = (name: InputName): boolean => read(name) !== ''
-  const search = newSearch({ ...finder, said: read, isSaid, notes, address: '', warnings: [] })
-  return { ...(await findLogins(search)), texts: search.texts, warnings: search.warnings }
+  const records = [{ hosts: [], folder: keyRecordsDirectory(finder.env), files }]
+  const isSet = (name: InputName): boolean => read(name) !== ''
+  const search = newSearch({ ...finder, readInput: read, isSet, records, address: '', warnings: [] })
+  return { ...(await findLogins(search)), texts: search.values, warnings: search.warnings }
 }
 
 /**
- * Finds the CA, the client's pair and the passwords. The CA's key is read only if the operation signs.
- * Returns where that key was looked for, if in vain. `plan` checks only whether its file exists.
+ * Finds the CA, the client certificate and key, and the passwords. Reads the CA key only if the operation
+ * signs certificates; `plan` only checks that its file exists. Returns a hint if the CA key is missing.
  */
 const findCertificates = (search: Search, source: Source): string | undefined => {
-  const { said, isSaid, notes, texts, env } = search
-  const taken: string[] = []
-  const take = (input: KeptInput, file: KeptFile | undefined): void => {
+  const { readInput, isSet, records, values, env } = search
+  const defaultNamedPaths: string[] = []
+  const useFile = (input: SavedInput, file: SavedFile | undefined): void => {
     if (file === undefined) return
-    texts[input] = file.text
+    values[input] = file.text
     search.from[input] = withTilde(file.path, env)
-    // A file with a name of the user's choice does not show what it contains.
-    if (basename(file.path) === KEY_FILE_NAMES[input]) taken.push(file.path)
-    else search.sources.push(`${input} from ${withTilde(file.path, env)}`)
+    // A file name that the user chose does not show which input the file contains.
+    if (basename(file.path) === KEY_FILE_NAMES[input]) defaultNamedPaths.push(file.path)
+    else search.logLineParts.push(`${input} from ${withTilde(file.path, env)}`)
   }
-  const candidates = (input: KeptInput) => (isSaid(input) ? [] : readKept(notes, input))
-  const known = (input: InputName): string => texts[input] ?? said(input)
+  const candidates = (input: SavedInput) => (isSet(input) ? [] : readSaved(records, input))
+  const valueOf = (input: InputName): string => values[input] ?? readInput(input)
   const authorities = candidates('ca-cert')
-  if (new Set(authorities.map(({ text }) => text.trim())).size <= 1) take('ca-cert', authorities[0])
+  if (new Set(authorities.map(({ text }) => text.trim())).size <= 1) useFile('ca-cert', authorities[0])
   else {
     const paths = authorities.map(({ path }) => withTilde(path, env)).join(', ')
     search.warnings.push(`init has left several CAs for these hosts, so none is used: ${paths}; set ca-cert`)
   }
-  const lacksSigner = !isSaid('ca-key') && said('ca-sign-command') === ''
+  const lacksSigner = !isSet('ca-key') && readInput('ca-sign-command') === ''
   const wantsCaKey = lacksSigner && signsCertificates(source)
-  if (wantsCaKey && known('ca-cert') !== '')
-    take(
+  if (wantsCaKey && valueOf('ca-cert') !== '')
+    useFile(
       'ca-key',
-      candidates('ca-key').find(({ text }) => isKeyOf(known('ca-cert'), text)),
+      candidates('ca-key').find(({ text }) => isKeyOf(valueOf('ca-cert'), text)),
     )
   const [clientKeys, clientCerts] = [candidates('client-key'), candidates('client-cert')]
   const keyFor = (certificate: string) => clientKeys.find(({ text }) => isKeyOf(certificate, text))
-  take(
+  useFile(
     'client-cert',
-    clientCerts.find(({ text }) => keyFor(text) ?? isKeyOf(text, said('client-key'))),
+    clientCerts.find(({ text }) => keyFor(text) ?? isKeyOf(text, readInput('client-key'))),
   )
-  if (known('client-cert') !== '') take('client-key', keyFor(known('client-cert')))
-  if (said('hosts') !== '') take('sudo-password', candidates('sudo-password')[0])
-  if (said('etcd-user') !== '') take('etcd-password', candidates('etcd-password')[0])
-  if (said('users') !== '') take('user-passwords', candidates('user-passwords')[0])
-  for (const folder of new Set(taken.map(dirname))) {
-    const names = taken.filter((path) => dirname(path) === folder).map((path) => basename(path))
-    search.sources.push(`${names.join(', ')} in ${withTilde(folder, env)}`)
+  if (valueOf('client-cert') !== '') useFile('client-key', keyFor(valueOf('client-cert')))
+  if (readInput('hosts') !== '') useFile('sudo-password', candidates('sudo-password')[0])
+  if (readInput('etcd-user') !== '') useFile('etcd-password', candidates('etcd-password')[0])
+  if (readInput('users') !== '') useFile('user-passwords', candidates('user-passwords')[0])
+  for (const folder of new Set(defaultNamedPaths.map(dirname))) {
+    const names = defaultNamedPaths.filter((path) => dirname(path) === folder).map((path) => basename(path))
+    search.logLineParts.push(`${names.join(', ')} in ${withTilde(folder, env)}`)
   }
-  const usual = { hosts: [], folder: join(keyNotesFolder(env), search.address), files: {} }
-  const lookedIn = (input: KeptInput): string =>
-    pathsOfKept(notes.length > 0 ? notes : [usual], input)
+  const defaultRecord = { hosts: [], folder: join(keyRecordsDirectory(env), search.address), files: {} }
+  const searchedPaths = (input: SavedInput): string =>
+    savedPathsOf(records.length > 0 ? records : [defaultRecord], input)
       .map((path) => withTilde(path, env))
       .join(', ')
   for (const input of [
@@ -165,19 +176,19 @@ const findCertificates = (search: Search, source: Source): string | undefined =>
     'etcd-password',
     'user-passwords',
   ] as const)
-    if (!isSaid(input)) search.from[input] ??= `looked for in ${lookedIn(input)}`
+    if (!isSet(input)) search.from[input] ??= `looked for in ${searchedPaths(input)}`
   const isKeyMissing =
     source.read('operation') === 'plan'
-      ? lacksSigner && !pathsOfKept(notes, 'ca-key').some(isPlainFile)
-      : wantsCaKey && texts['ca-key'] === undefined
-  return isKeyMissing ? `the key of ca-cert is not in ${lookedIn('ca-key')}` : undefined
+      ? lacksSigner && !savedPathsOf(records, 'ca-key').some(isPlainFile)
+      : wantsCaKey && values['ca-key'] === undefined
+  return isKeyMissing ? `the key of ca-cert is not in ${searchedPaths('ca-key')}` : undefined
 }
 
 /** A plan never issues certificates. */
 const signsCertificates = ({ read, given }: Source): boolean => {
-  const word = read('operation')
-  if (!isOperationName(word)) return false
-  const { operation, mode } = operationAndMode(word, read('restore-keys') !== '')
+  const subcommand = read('operation')
+  if (!isOperationName(subcommand)) return false
+  const { operation, mode } = operationAndMode(subcommand, read('restore-keys') !== '')
   const hasClients = isHealthCheck(operation) && given.includes('client-certificates')
   return mode === 'do' && (OPERATIONS[operation].configuresMembers || hasClients)
 }
@@ -185,114 +196,123 @@ const signsCertificates = ({ read, given }: Source): boolean => {
 /** Finds the route, the host keys and the SSH keys. There is no keyring if the run has no `hosts`. */
 const findLogins = async (
   search: Search,
-): Promise<{ keyring: Keyring | undefined; stops: readonly Stop[] }> => {
-  const { said, notes, env } = search
-  // init writes no user into the file if it is the default. It is still the one that its key is for.
-  const user = said('ssh-user') || (notes[0]?.user === defaultOf('ssh-user') ? notes[0].user : '')
-  const route = await findRoute((name) => (name === 'ssh-user' ? user : said(name)), env)
-  // The inputs are refused then, and a key that was not looked for is not among their problems.
-  if (route === undefined) return { keyring: said('hosts') === '' ? undefined : () => undefined, stops: [] }
-  Object.assign(search.texts, route.texts)
-  if (route.texts['ssh-proxy-command']) search.from['ssh-proxy-command'] = `the ProxyCommand of ${SSH_CONFIG}`
-  const keyring = await findSshKeys(search, route.stops)
-  findHostKeys(search, route.stops)
-  tellRoute(search, route)
-  return { keyring, stops: route.stops }
+): Promise<{ keyring: Keyring | undefined; hops: readonly Hop[] }> => {
+  const { readInput, records, env } = search
+  // `init` omits the default user from the cluster file, but the saved key still belongs to that user.
+  const user = readInput('ssh-user') || (records[0]?.user === defaultOf('ssh-user') ? records[0].user : '')
+  const route = await findRoute((name) => (name === 'ssh-user' ? user : readInput(name)), env)
+  // No route means no hosts or malformed inputs. In the second case, do not also report a missing key.
+  if (route === undefined)
+    return { keyring: readInput('hosts') === '' ? undefined : () => undefined, hops: [] }
+  Object.assign(search.values, route.overrides)
+  if (route.overrides['ssh-proxy-command'])
+    search.from['ssh-proxy-command'] = `the ProxyCommand of ${SSH_CONFIG}`
+  const keyring = await findSshKeys(search, route.hops)
+  findHostKeys(search, route.hops)
+  logRoute(search, route)
+  return { keyring, hops: route.hops }
 }
 
-const tellRoute = ({ sources }: Search, { stops, texts }: Route): void => {
+const logRoute = ({ logLineParts }: Search, { hops, overrides }: Route): void => {
   const changed = [
-    ...(texts.hosts ? ['logins'] : []),
-    ...(texts['ssh-jump'] ? [`jump host ${texts['ssh-jump'].replaceAll('\n', ', ')}`] : []),
-    ...(texts['ssh-proxy-command'] ? ['ProxyCommand'] : []),
+    ...(overrides.hosts ? ['logins'] : []),
+    ...(overrides['ssh-jump'] ? [`jump host ${overrides['ssh-jump'].replaceAll('\n', ', ')}`] : []),
+    ...(overrides['ssh-proxy-command'] ? ['ProxyCommand'] : []),
   ]
-  if (changed.length > 0) sources.push(`${changed.join(' and ')} of ${SSH_CONFIG}`)
-  const ignored = [...new Set(stops.flatMap((stop) => stop.ignored))]
-  if (ignored.length > 0) sources.push(`ignoring in ${SSH_CONFIG}: ${ignored.join(', ')}`)
+  if (changed.length > 0) logLineParts.push(`${changed.join(' and ')} of ${SSH_CONFIG}`)
+  const ignored = [...new Set(hops.flatMap((hop) => hop.ignored))]
+  if (ignored.length > 0) logLineParts.push(`ignoring in ${SSH_CONFIG}: ${ignored.join(', ')}`)
 }
 
 /**
- * Finds the keys for each stop. A stop without any is still tried, because it may need none. A given
- * `ssh-private-key` is the only one for every stop that the inputs name.
+ * Finds the keys for each hop. A hop without keys is still tried, because it may need none. If
+ * `ssh-private-key` is set, it is the only key for the hosts and jump hosts in the inputs.
  */
-const findSshKeys = async (search: Search, stops: readonly Stop[]): Promise<Keyring> => {
-  const { said, notes, env } = search
-  await askForGivenKey(search)
-  const find = identityFinder({ ...search, passphrase: said('ssh-passphrase') })
-  const kept = pathsOfKept(notes, 'ssh-private-key').filter(isPlainFile)
+const findSshKeys = async (search: Search, hops: readonly Hop[]): Promise<Keyring> => {
+  const { readInput, records, env } = search
+  await askPassphraseOfKeyInput(search)
+  const find = makeIdentityFinder({ ...search, passphrase: readInput('ssh-passphrase') })
+  const savedPaths = savedPathsOf(records, 'ssh-private-key').filter(isPlainFile)
   const certificates = [
-    cleanSshCertificate(said('ssh-certificate')),
-    ...readKept(notes, 'ssh-certificate').map(({ text }) => text),
+    cleanSshCertificate(readInput('ssh-certificate')),
+    ...readSaved(records, 'ssh-certificate').map(({ text }) => text),
   ]
-  const open = stops.filter(({ isOwnJump }) => isOwnJump || said('ssh-private-key') === '')
-  const noted = (target: SshTarget) =>
-    notes.flatMap((note) => note.identityFiles?.[formatTarget(target)] ?? [])
+  const hopsToSearch = hops.filter(
+    ({ isJumpFromConfig }) => isJumpFromConfig || readInput('ssh-private-key') === '',
+  )
+  const recordedPaths = (target: SshTarget) =>
+    records.flatMap((note) => note.identityFiles?.[formatTarget(target)] ?? [])
   const found = await Promise.all(
-    open.map(({ target, identityFiles, identitiesOnly, agentSocket, certificateFiles, isOwnJump }) =>
-      find({
-        named: [...new Set(isOwnJump ? identityFiles : [...kept, ...identityFiles, ...noted(target)])],
-        usual: [
-          ...(identityFiles.length > 0 ? [] : DEFAULT_KEY_FILES.map((path) => expandTilde(path, env))),
-          ...(isOwnJump ? kept : []),
-        ],
-        agentSocket,
-        filesOnly: identitiesOnly,
-        certificates: [...certificates, ...certificateFiles.map((path) => textIfThere(path) ?? '')],
-      }),
+    hopsToSearch.map(
+      ({ target, identityFiles, identitiesOnly, agentSocket, certificateFiles, isJumpFromConfig }) =>
+        find({
+          configuredFiles: [
+            ...new Set(
+              isJumpFromConfig ? identityFiles : [...savedPaths, ...identityFiles, ...recordedPaths(target)],
+            ),
+          ],
+          defaultFiles: [
+            ...(identityFiles.length > 0 ? [] : DEFAULT_KEY_FILES.map((path) => expandTilde(path, env))),
+            ...(isJumpFromConfig ? savedPaths : []),
+          ],
+          agentSocket,
+          identitiesOnly,
+          certificates: [...certificates, ...certificateFiles.map((path) => readFileIfExists(path) ?? '')],
+        }),
     ),
   )
-  const places = [...new Set(found.flatMap((one) => one.places))]
-  if (places.length > 0) search.sources.push(`SSH keys from ${places.join(', ')}`)
+  const places = [...new Set(found.flatMap((one) => one.locations))]
+  if (places.length > 0) search.logLineParts.push(`SSH keys from ${places.join(', ')}`)
   search.warnings.push(...new Set(found.flatMap(({ unusable }) => unusable)))
-  const ofInit =
-    kept.length > 0
+  const noSavedKey =
+    savedPaths.length > 0
       ? []
-      : [`init has left no key in ${withTilde(notes[0]?.folder ?? keyNotesFolder(env), env)}`]
-  const byLogin = new Map(open.map(({ target }, at) => [formatTarget(target), found[at]!]))
+      : [`init has left no key in ${withTilde(records[0]?.folder ?? keyRecordsDirectory(env), env)}`]
+  const byLogin = new Map(hopsToSearch.map(({ target }, at) => [formatTarget(target), found[at]!]))
   return (target) => {
     const keys = byLogin.get(formatTarget(target))
-    if (keys?.places.length !== 0) return keys?.current()
-    const lacks = [...ofInit, ...keys.lacks].join('; ')
-    return { identities: [], account: `ssh-private-key is not set, and no key was found: ${lacks}` }
+    if (keys?.locations.length !== 0) return keys?.current()
+    const reasons = [...noSavedKey, ...keys.missingReasons].join('; ')
+    return { identities: [], account: `ssh-private-key is not set, and no key was found: ${reasons}` }
   }
 }
 
-const askForGivenKey = async ({ said, prompt, texts }: Search): Promise<void> => {
-  const text = cleanPem(said('ssh-private-key'))
-  if (prompt === undefined || text === '' || said('ssh-passphrase') !== '') return
+const askPassphraseOfKeyInput = async ({ readInput, prompt, values }: Search): Promise<void> => {
+  const text = cleanPem(readInput('ssh-private-key'))
+  if (prompt === undefined || text === '' || readInput('ssh-passphrase') !== '') return
   const check = checkPrivateKey(text)
   if (check.ok || check.kind !== 'needs-passphrase') return
-  texts['ssh-passphrase'] = (await askPassphraseOf(prompt, 'ssh-private-key', text))?.passphrase ?? ''
+  values['ssh-passphrase'] = (await askPassphraseOf(prompt, 'ssh-private-key', text))?.passphrase ?? ''
 }
 
 /**
- * Finds the host keys of each stop, in the files of `init` and of ssh. A given `ssh-known-hosts` is the only
- * source for every stop that the inputs name, also if ~/.ssh/config has another `HostName` for it.
+ * Finds the host keys of each hop in the known_hosts files of `init` and of ssh. If `ssh-known-hosts` is set,
+ * it is the only source for the hops in the inputs, even if ~/.ssh/config gives them another `HostName`.
  */
-const findHostKeys = (search: Search, stops: readonly Stop[]): void => {
-  const { said, isSaid, notes, env } = search
-  const given = cleanKnownHosts(said('ssh-known-hosts'))
-  const [lines, looked, used] = [new Set<string>(), new Set<string>(), new Set<string>()]
-  for (const stop of stops) {
-    const listed = hostKeyLines(stop, given, true)
-    if (stop.alias !== stop.target.host) lines.add(listed)
-    if (listed !== '' || (isSaid('ssh-known-hosts') && !stop.isOwnJump)) continue
-    const ofInit = pathsOfKept(notes, 'ssh-known-hosts')
-    for (const path of [...ofInit, ...stop.knownHostsFiles]) {
-      const text = isPlainFile(path) ? (textIfThere(path) ?? '') : ''
-      const own = hostKeyLines(stop, text, ofInit.includes(path))
-      if (text !== '' || !path.startsWith('/etc/')) looked.add(withTilde(path, env))
-      if (own !== '' && !lines.has(own)) used.add(withTilde(path, env))
-      for (const line of [own, ...revocationsIn(text)]) lines.add(line)
+const findHostKeys = (search: Search, hops: readonly Hop[]): void => {
+  const { readInput, isSet, records, env } = search
+  const given = cleanKnownHosts(readInput('ssh-known-hosts'))
+  const [lines, searched, used] = [new Set<string>(), new Set<string>(), new Set<string>()]
+  for (const hop of hops) {
+    const listed = hostKeyLines(hop, given, true)
+    if (hop.alias !== hop.target.host) lines.add(listed)
+    if (listed !== '' || (isSet('ssh-known-hosts') && !hop.isJumpFromConfig)) continue
+    const savedPaths = savedPathsOf(records, 'ssh-known-hosts')
+    for (const path of [...savedPaths, ...hop.knownHostsFiles]) {
+      const text = isPlainFile(path) ? (readFileIfExists(path) ?? '') : ''
+      const matching = hostKeyLines(hop, text, savedPaths.includes(path))
+      if (text !== '' || !path.startsWith('/etc/')) searched.add(withTilde(path, env))
+      if (matching !== '' && !lines.has(matching)) used.add(withTilde(path, env))
+      for (const line of [matching, ...revocationsIn(text)]) lines.add(line)
     }
   }
-  search.texts['ssh-known-hosts'] = [given, ...lines].filter((text) => text !== '').join('\n')
-  if (looked.size > 0 && !isSaid('ssh-known-hosts'))
-    search.from['ssh-known-hosts'] = `looked for in ${[...looked].join(', ')}`
-  if (used.size > 0) search.sources.push(`host keys of ${[...used].join(', ')}`)
+  search.values['ssh-known-hosts'] = [given, ...lines].filter((text) => text !== '').join('\n')
+  if (searched.size > 0 && !isSet('ssh-known-hosts'))
+    search.from['ssh-known-hosts'] = `looked for in ${[...searched].join(', ')}`
+  if (used.size > 0) search.logLineParts.push(`host keys of ${[...used].join(', ')}`)
 }
 
-/** The `@revoked` lines of one known_hosts file count against the keys of all files. */
+/** The `@revoked` lines of one known_hosts file apply to the keys in all files. */
 const revocationsIn = (text: string): readonly string[] =>
   text
     .split('\n')

@@ -6,9 +6,9 @@ import type { Keyring } from '../ssh/keyring.js'
 import { untilAborted } from '../time/abort.js'
 import { findDefaultKeys } from './default-keys.js'
 import { findKeys } from './find-keys.js'
-import { type Prompt, promptOfProcess } from './question.js'
+import { type Prompt, processPrompt } from './question.js'
 
-export interface KeyReading {
+export interface KeySearchOptions {
   readonly ci: Ci
   readonly source: Source
   readonly signal: AbortSignal
@@ -18,30 +18,30 @@ export interface KeyReading {
 }
 
 /**
- * Finds the keys, says where, and returns the inputs with them. The run has to use `log`, because it may ask
- * for a passphrase. Throws Failure.
+ * Finds the keys, logs where they are, and returns the completed inputs. The run must use the returned `log`,
+ * because it may prompt for a passphrase later. Throws Failure.
  */
-export const readWithFoundKeys = async ({ ci, source, signal, keepSecret, parse }: KeyReading) => {
-  const { log, promptForKey } = promptingAmidWork(ci, promptOfProcess())
+export const readWithFoundKeys = async ({ ci, source, signal, keepSecret, parse }: KeySearchOptions) => {
+  const { log, promptForKey } = makeMidRunPrompt(ci, processPrompt())
   const find = source.cluster ? findKeys : findDefaultKeys
-  const finding = find(source, { env: process.env, prompt: promptForKey, keepSecret })
-  const { line, caKeyLack, ...found } = await untilAborted(finding, signal)
+  const search = find(source, { env: process.env, prompt: promptForKey, keepSecret })
+  const { logLine, missingCaKeyHint, ...found } = await untilAborted(search, signal)
   // A mistyped argument has nothing to do with the keys.
-  if (line !== '' && source.problems.length === 0) (ci.aside ?? ci.info)(line)
+  if (logLine !== '' && source.problems.length === 0) (ci.aside ?? ci.info)(logLine)
   const inputs = parse(found.source, found.keyring)
-  if (caKeyLack && source.read('operation') === 'plan') {
-    const missingKeyWarning = `deploy will fail on this machine without ca-key or ca-sign-command: ${caKeyLack}`
+  if (missingCaKeyHint && source.read('operation') === 'plan') {
+    const missingKeyWarning = `deploy will fail on this machine without ca-key or ca-sign-command: ${missingCaKeyHint}`
     return { log, inputs: { ...inputs, missingKeyWarning } }
   }
-  const missingKey = inputs.missingKey && caKeyLack && `${inputs.missingKey}; ${caKeyLack}`
+  const missingKey = inputs.missingKey && missingCaKeyHint && `${inputs.missingKey}; ${missingCaKeyHint}`
   return { log, inputs: missingKey ? { ...inputs, missingKey } : inputs }
 }
 
 /**
- * Returns a prompt that can be used while the run works, and a log whose progress line keeps off that
- * question. Ctrl-C there cancels the run, as it does anywhere else.
+ * Returns a prompt that can be used in the middle of a run, and a log that hides its progress line while the
+ * prompt is open. Ctrl-C at the prompt cancels the run.
  */
-const promptingAmidWork = (ci: Ci, prompt: Prompt | undefined) => {
+const makeMidRunPrompt = (ci: Ci, prompt: Prompt | undefined) => {
   let isAsking = false
   const log: Ci = { ...ci, progress: (line, ms) => void (isAsking || ci.progress(line, ms)) }
   if (prompt === undefined) return { log, promptForKey: undefined }
@@ -50,7 +50,7 @@ const promptingAmidWork = (ci: Ci, prompt: Prompt | undefined) => {
     ci.progress('', 0)
     return new Promise((resolve) => {
       prompt(question, kind)
-        // A terminal that reads a line sends no signal by itself. The cancel ends the wait for this answer.
+        // Ctrl-C at a prompt raises no signal, so emit one. Canceling the run ends the wait for the answer.
         .then(resolve, () => process.emit('SIGINT', 'SIGINT'))
         .finally(() => (isAsking = false))
     })

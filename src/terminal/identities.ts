@@ -1,4 +1,4 @@
-/** The SSH keys of this machine: in files and in the agent. An encrypted one is unlocked when needed. */
+/** Finds SSH keys in local files and in the agent. An encrypted key is unlocked only when it is needed. */
 import { shell } from '../advised-command.js'
 import { memoize } from '../cluster/memoize.js'
 import { Failure, errorSentence } from '../failure.js'
@@ -18,7 +18,7 @@ import type { Prompt } from './question.js'
 import { withTilde } from './ssh-config.js'
 
 /** Returns the text of a file, or undefined if there is none. Throws Failure if it cannot be read. */
-export const textIfThere = (path: string): string | undefined => {
+export const readFileIfExists = (path: string): string | undefined => {
   try {
     return readTextFile(path)
   } catch (error) {
@@ -28,11 +28,11 @@ export const textIfThere = (path: string): string | undefined => {
   }
 }
 
-const TRIES = 3
+const PASSPHRASE_TRIES = 3
 
-/** Asks for a key's passphrase until it fits. Undefined after an empty answer, or three wrong ones. */
+/** Prompts for a key's passphrase. Returns undefined after an empty answer or three wrong answers. */
 export const askPassphraseOf = async (prompt: Prompt, name: string, text: string) => {
-  for (let tries = 0; tries < TRIES; tries++) {
+  for (let tries = 0; tries < PASSPHRASE_TRIES; tries++) {
     const passphrase = await prompt(`${tries > 0 ? 'That was wrong. ' : ''}Passphrase of ${name}: `, 'secret')
     if (passphrase === '') break
     const check = checkPrivateKey(text, passphrase)
@@ -41,7 +41,7 @@ export const askPassphraseOf = async (prompt: Prompt, name: string, text: string
   return undefined
 }
 
-/** A file with a key, as far as it could be read. */
+/** A private key file. The optional fields depend on how much of it could be read. */
 interface KeyFile {
   readonly path: string
   /** The path as messages show it. */
@@ -54,13 +54,13 @@ interface KeyFile {
   problem?: string | undefined
 }
 
-/** The types that can be signed with. ssh2 has no hardware tokens. */
+/** The key types that ssh2 can sign with. It does not support hardware tokens. */
 const USABLE_TYPE = /^(?:ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp\d{3})$/
 
 const OPENSSH_MAGIC = 'openssh-key-v1\0'
 
-/** Returns the public key of a `.pub` file, or that which OpenSSH's format has in clear (PROTOCOL.key). */
-const publicKeyIn = (text = ''): Buffer | undefined => {
+/** Reads the public key from a `.pub` file, or from the unencrypted part of an OpenSSH key (PROTOCOL.key). */
+const parsePublicKey = (text = ''): Buffer | undefined => {
   const [type, encoded = ''] = text.trim().split(' ')
   const listed = Buffer.from(encoded, 'base64')
   if (type !== '' && keyTypeOf(listed) === type) return listed
@@ -68,7 +68,7 @@ const publicKeyIn = (text = ''): Buffer | undefined => {
   if (bytes.toString('latin1', 0, OPENSSH_MAGIC.length) !== OPENSSH_MAGIC) return undefined
   try {
     const fields = fieldReader(bytes.subarray(OPENSSH_MAGIC.length))
-    // The cipher, the function that derives its key, that function's options, and the number of keys.
+    // Skip the cipher name, the KDF name, the KDF options and the number of keys.
     for (const skip of [fields.string, fields.string, fields.string, fields.uint32]) skip()
     return fields.string()
   } catch {
@@ -106,71 +106,84 @@ const readAgent = async (socket: string | undefined): Promise<AgentKeys> => {
 const isValid = (certificate: SshCertificate | undefined): boolean =>
   certificate === undefined || whySshCertificateUnusable(certificate, new Date()) === undefined
 
-/** Where the keys for one login are looked for. Paths are absolute. */
-export interface KeyPlaces {
-  /** The files that `init` or ~/.ssh/config name for this host, the likeliest first. */
-  readonly named: readonly string[]
-  /** ssh's default files. */
-  readonly usual: readonly string[]
+/** Where to search for the keys of one login. Paths are absolute. */
+export interface KeyLocations {
+  /** The files that `init` or ~/.ssh/config specify for this host, the most likely first. */
+  readonly configuredFiles: readonly string[]
+  readonly defaultFiles: readonly string[]
   readonly agentSocket: string | undefined
-  /** True if the agent only signs for the keys of these files. */
-  readonly filesOnly: boolean
-  /** The texts of certificates, besides those next to the keys. */
+  /** `IdentitiesOnly`: the agent is used only for the keys of these files. */
+  readonly identitiesOnly: boolean
+  /** Certificate texts, in addition to the `-cert.pub` files next to the keys. */
   readonly certificates: readonly string[]
 }
 
 /** The keys that were found for one login. */
 export interface FoundIdentities {
-  /** Returns what is offered now. That changes when a key is unlocked or given up. */
+  /** Returns the keys to offer now. The result changes when a key is unlocked, or unlocking it fails. */
   readonly current: () => HostIdentities
-  /** The places that have a key, as messages show them. */
-  readonly places: readonly string[]
-  /** A clause for each place that has none. */
-  readonly lacks: readonly string[]
-  /** A sentence for each named file that is there, but gives no key. */
+  /** The files and agents that have a key, as messages show them. */
+  readonly locations: readonly string[]
+  /** A clause for each location without a usable key. */
+  readonly missingReasons: readonly string[]
+  /** A sentence for each configured file that exists but has no usable key. */
   readonly unusable: readonly string[]
 }
 
-export interface KeyFinder {
+export interface KeyFinderOptions {
   readonly env: NodeJS.ProcessEnv
   readonly prompt: Prompt | undefined
-  /** The input `ssh-passphrase`, which is tried before anybody is asked. */
+  /** The input `ssh-passphrase`, which is tried before prompting. */
   readonly passphrase: string
   readonly keepSecret: (secret: string) => void
 }
 
-/** Returns a function that finds the keys for a login. Each file and agent is read, and asked about, once. */
-export const identityFinder = (finder: KeyFinder): ((places: KeyPlaces) => Promise<FoundIdentities>) => {
+/** Returns a function that finds the keys for a login. It reads and unlocks each file and agent only once. */
+export const makeIdentityFinder = (
+  options: KeyFinderOptions,
+): ((locations: KeyLocations) => Promise<FoundIdentities>) => {
   let lastQuestion = Promise.resolve()
-  const inTurn = (ask: () => Promise<void>): Promise<void> => (lastQuestion = lastQuestion.then(ask))
-  const fileAt = memoize((path: string) => readKeyFile(path, finder, inTurn))
+  const queuePrompt = (ask: () => Promise<void>): Promise<void> => (lastQuestion = lastQuestion.then(ask))
+  const fileAt = memoize((path: string) => readKeyFile(path, options, queuePrompt))
   const agentAt = memoize(readAgent)
-  return async (places) => {
-    const agent = await agentAt(places.agentSocket)
-    const [named, usual] = [places.named.map(fileAt), places.usual.map(fileAt)]
-    // An encrypted PEM file hides its public key too, so no host can be asked whether it is needed.
-    const hasOthers = agent.identities.length > 0 || [...named, ...usual].some(({ publicKey }) => publicKey)
-    for (const file of hasOthers ? named : [...named, ...usual]) if (!file.publicKey) await file.unlock?.()
+  return async (locations) => {
+    const agent = await agentAt(locations.agentSocket)
+    const [configuredFiles, defaultFiles] = [
+      locations.configuredFiles.map(fileAt),
+      locations.defaultFiles.map(fileAt),
+    ]
+    // An encrypted PEM file also hides its public key, so it must be unlocked before it can be offered.
+    const hasOthers =
+      agent.identities.length > 0 || [...configuredFiles, ...defaultFiles].some(({ publicKey }) => publicKey)
+    for (const file of hasOthers ? configuredFiles : [...configuredFiles, ...defaultFiles])
+      if (!file.publicKey) await file.unlock?.()
     const certificates = [
-      ...places.certificates,
-      ...[...named, ...usual].map(({ path }) => textIfThere(`${path}-cert.pub`) ?? ''),
+      ...locations.certificates,
+      ...[...configuredFiles, ...defaultFiles].map(({ path }) => readFileIfExists(`${path}-cert.pub`) ?? ''),
     ].flatMap((text) => readSshCertificate(text) ?? [])
-    const offer = () => arrangeKeys({ named, usual, agent, certificates, filesOnly: places.filesOnly })
+    const offer = () =>
+      arrangeKeys({
+        configuredFiles,
+        defaultFiles,
+        agent,
+        certificates,
+        identitiesOnly: locations.identitiesOnly,
+      })
     return { ...offer(), current: () => offer().forHost }
   }
 }
 
-/** Reads a key file. `inTurn` keeps two questions from being asked at once. */
+/** Reads a key file. `queuePrompt` prevents two prompts from being open at once. */
 const readKeyFile = (
   path: string,
-  { env, prompt, passphrase, keepSecret }: KeyFinder,
-  inTurn: (ask: () => Promise<void>) => Promise<void>,
+  { env, prompt, passphrase, keepSecret }: KeyFinderOptions,
+  queuePrompt: (ask: () => Promise<void>) => Promise<void>,
 ): KeyFile => {
   const file: KeyFile = { path, name: withTilde(path, env) }
   let text: string | undefined
   try {
-    text = textIfThere(path)
-    file.publicKey = publicKeyIn(text) ?? publicKeyIn(textIfThere(`${path}.pub`))
+    text = readFileIfExists(path)
+    file.publicKey = parsePublicKey(text) ?? parsePublicKey(readFileIfExists(`${path}.pub`))
   } catch (error) {
     return { ...file, problem: `cannot be read (${(error as Failure).facts.why})` }
   }
@@ -185,7 +198,7 @@ const readKeyFile = (
   const encrypted = text
   let asking: Promise<void> | undefined
   file.unlock = () =>
-    (asking ??= inTurn(async () => {
+    (asking ??= queuePrompt(async () => {
       const opened = await askPassphraseOf(prompt, file.name, encrypted)
       file.unlock = undefined
       if (opened === undefined) return
@@ -196,41 +209,47 @@ const readKeyFile = (
   return file
 }
 
-interface KeysAtHand {
-  readonly named: readonly KeyFile[]
-  readonly usual: readonly KeyFile[]
+interface AvailableKeys {
+  readonly configuredFiles: readonly KeyFile[]
+  readonly defaultFiles: readonly KeyFile[]
   readonly agent: AgentKeys
   readonly certificates: readonly SshCertificate[]
-  readonly filesOnly: boolean
+  readonly identitiesOnly: boolean
 }
 
 /**
- * Puts the keys for a login in order: the named files, the agent, the default files. Among files, those that
- * need no question come first. Each key is offered once, after its certificates.
+ * Orders the keys for a login: configured files, the agent, then default files. Files that need no passphrase
+ * prompt come before the others. Each key is offered once, after its certificates.
  */
-const arrangeKeys = ({ named, usual, agent, certificates, filesOnly }: KeysAtHand) => {
-  const heldFor = ({ publicKey }: KeyFile) =>
-    agent.identities.filter((held) => publicKey?.equals(held.publicKey))
+const arrangeKeys = ({
+  configuredFiles,
+  defaultFiles,
+  agent,
+  certificates,
+  identitiesOnly,
+}: AvailableKeys) => {
+  const agentKeysFor = ({ publicKey }: KeyFile) =>
+    agent.identities.filter((inAgent) => publicKey?.equals(inAgent.publicKey))
   const identitiesOf = (file: KeyFile): readonly Identity[] => {
     const { publicKey, key, unlock } = file
-    const held = heldFor(file)
+    const inAgent = agentKeysFor(file)
     if (publicKey && key)
       return [
-        ...held.filter(({ certificate }) => certificate),
+        ...inAgent.filter(({ certificate }) => certificate),
         { publicKey, sign: (data) => signWithKey(key.key, data) },
       ]
-    if (held.length > 0 || !publicKey || !unlock || !USABLE_TYPE.test(keyTypeOf(publicKey))) return held
+    if (inAgent.length > 0 || !publicKey || !unlock || !USABLE_TYPE.test(keyTypeOf(publicKey))) return inAgent
     return [{ publicKey, sign: () => Promise.reject(new KeyLocked(unlock)) }]
   }
-  const needsQuestion = (file: KeyFile): number => Number(!file.key && heldFor(file).length === 0)
+  const needsPrompt = (file: KeyFile): number => Number(!file.key && agentKeysFor(file).length === 0)
   const offersOf = (files: readonly KeyFile[]) =>
     files
-      .toSorted((a, b) => needsQuestion(a) - needsQuestion(b))
+      .toSorted((a, b) => needsPrompt(a) - needsPrompt(b))
       .flatMap((file) => identitiesOf(file).map((identity) => ({ identity, place: file.name })))
   const offers = [
-    ...offersOf(named),
-    ...(filesOnly ? [] : agent.identities.map((identity) => ({ identity, place: 'the agent' }))),
-    ...offersOf(usual),
+    ...offersOf(configuredFiles),
+    ...(identitiesOnly ? [] : agent.identities.map((identity) => ({ identity, place: 'the agent' }))),
+    ...offersOf(defaultFiles),
   ]
   const blobOf = ({ publicKey, certificate }: Identity): Buffer => certificate?.blob ?? publicKey
   const distinct = offers
@@ -244,8 +263,8 @@ const arrangeKeys = ({ named, usual, agent, certificates, filesOnly }: KeysAtHan
       ({ identity }, at, all) => all.findIndex((one) => blobOf(one.identity).equals(blobOf(identity))) === at,
     )
   const identities = distinct.map(({ identity }) => identity)
-  const places = [...new Set(distinct.map(({ place }) => place))]
-  const unused = [...named, ...usual].filter((file) => identitiesOf(file).length === 0)
+  const locations = [...new Set(distinct.map(({ place }) => place))]
+  const unused = [...configuredFiles, ...defaultFiles].filter((file) => identitiesOf(file).length === 0)
   const missing = unused.filter(({ problem }) => problem === undefined).map(({ name }) => name)
   const problems = [
     ...unused.flatMap(({ name, problem }) => (problem === undefined ? [] : `${name} ${problem}`)),
@@ -254,13 +273,13 @@ const arrangeKeys = ({ named, usual, agent, certificates, filesOnly }: KeysAtHan
     ),
     ...(agent.problem === undefined ? [] : [agent.problem]),
   ]
-  const lacks = [...problems, ...(missing.length > 0 ? [`there is no ${missing.join(', ')}`] : [])]
+  const missingReasons = [...problems, ...(missing.length > 0 ? [`there is no ${missing.join(', ')}`] : [])]
   const tried =
-    places.length > 0 ? `the server rejected the keys from ${places.join(', ')}` : 'no key is left'
-  const likely = identities[0]?.certificate ? undefined : named.find(({ key }) => key)?.key
-  const forHost: HostIdentities = { identities, likely, account: [tried, ...lacks].join('; ') }
+    locations.length > 0 ? `the server rejected the keys from ${locations.join(', ')}` : 'no key is left'
+  const likely = identities[0]?.certificate ? undefined : configuredFiles.find(({ key }) => key)?.key
+  const forHost: HostIdentities = { identities, likely, account: [tried, ...missingReasons].join('; ') }
   const unusable = unused.flatMap((file) =>
-    named.includes(file) && file.problem ? `${file.name} ${file.problem}` : [],
+    configuredFiles.includes(file) && file.problem ? `${file.name} ${file.problem}` : [],
   )
-  return { forHost, places, lacks, unusable }
+  return { forHost, locations, missingReasons, unusable }
 }

@@ -1,15 +1,15 @@
-/** Builds a command to paste from the user's own command line and an advised run. */
+/** Builds the command that an error suggests, from the user's command line and the advised run. */
 import { shell } from '../advised-command.js'
 import { isOperationName, operationAndMode, type OperationName } from '../cluster/operations.js'
 import { inputsUsedBy } from '../command-line/inputs-used.js'
 import { INPUT_FLAGS, SWITCHES } from '../command-line/arguments.js'
 import { isSecretVariable, redactWords } from '../etcd/settings/hidden.js'
-import { RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
+import { COMMAND_INPUTS } from '../inputs/clusters-file.js'
 import { looksSecret } from '../inputs/looks-secret.js'
 import type { Source } from '../inputs/source.js'
-import { isInputName, specOf, type GivenFlags, HIDDEN_INPUTS, PLANS_FOR } from '../inputs/table.js'
+import { isInputName, specOf, type GivenFlags, MASKED_INPUTS, PLANS_FOR } from '../inputs/table.js'
 import type { CommandFor } from '../report/next-run.js'
-import { inert } from '../text.js'
+import { escapeForLog } from '../text.js'
 
 export interface Invocation {
   readonly flags: GivenFlags['flags']
@@ -18,7 +18,7 @@ export interface Invocation {
   readonly redact: (text: string) => string
 }
 
-/** The commands never have `--yes`, so a pasted command does not skip the confirmation. */
+/** The commands never include `--yes`, so a pasted command does not skip the confirmation. */
 export const commandBuilder =
   ({ flags, source, env, redact }: Invocation): CommandFor =>
   ({ set = {}, asBefore, onlyHosts }) => {
@@ -39,16 +39,17 @@ export const commandBuilder =
     // The key belongs to the login that the advice replaces.
     if ('ssh-user' in changes && source.read('ssh-private-key') !== '')
       options.set('ssh-private-key', ['@FILE'])
-    const words = [...options].flatMap(([name, values]) =>
-      values.flatMap((value) => optionWords(name, canShowValue(name, value, redact) ? value : '@FILE')),
+    const args = [...options].flatMap(([name, values]) =>
+      values.flatMap((value) => optionArguments(name, canShowValue(name, value, redact) ? value : '@FILE')),
     )
     const cluster = source.cluster ? [source.cluster.name] : []
-    return shell`etcd-deploy ${[operation, ...cluster, ...words]}`
+    return shell`etcd-deploy ${[operation, ...cluster, ...args]}`
   }
 
 /**
- * Consent is given to one operation. For `health`, `version` selects etcdctl; a deploy would upgrade.
- * A timeout that suits a quick check would make a deploy roll back a member that is still starting.
+ * These options do not carry over to another operation. Consent applies to one operation only. `version`
+ * selects etcdctl in `health`, but would upgrade the cluster in `deploy`. A timeout that suits a quick check
+ * would make a deploy roll back a member that is still starting.
  */
 const FOR_ONE_OPERATION = /^(?:allow-.*|confirm|version|gone-members|cancel-restore|health-timeout)$/
 
@@ -62,11 +63,11 @@ const carriesOver = (name: string, from: OperationName, to: OperationName): bool
 }
 
 /** Hooks are shell commands, which often contain tokens. */
-const NEVER_SHOWN: readonly string[] = [...HIDDEN_INPUTS, ...RUN_BESIDE_SECRETS, 'cluster-token']
+const NEVER_SHOWN: readonly string[] = [...MASKED_INPUTS, ...COMMAND_INPUTS, 'cluster-token']
 const MAX_VALUE_LENGTH = 1000
 
 const canShowValue = (name: string, value: string, redact: Invocation['redact']): boolean => {
-  if (value.length > MAX_VALUE_LENGTH || inert(redactWords(redact(value))) !== value) return false
+  if (value.length > MAX_VALUE_LENGTH || escapeForLog(redactWords(redact(value))) !== value) return false
   // The pipe of `@<(command)` no longer exists.
   if (value.startsWith('@')) return !/^@\/(?:dev|proc)\/|\n/.test(value)
   if (name === 'etcd-args' && isSecretVariable(value.toUpperCase())) return false
@@ -74,8 +75,8 @@ const canShowValue = (name: string, value: string, redact: Invocation['redact'])
   return !NEVER_SHOWN.includes(name) && !value.includes('\n@') && (isDigest || !looksSecret(value))
 }
 
-/** An option that is repeated gives one line each, which keeps the command on one line. */
-const optionWords = (name: string, value: string): readonly string[] => {
+/** Repeats the option for each line of a multi-line value, which keeps the command on one line. */
+const optionArguments = (name: string, value: string): readonly string[] => {
   if (SWITCHES.has(name) && value === 'true') return [`--${name}`]
   if (SWITCHES.has(name) && value === 'false') return [`--no-${name}`]
   return value

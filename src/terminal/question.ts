@@ -1,4 +1,3 @@
-/** Questions to the person at the terminal. */
 import { openSync } from 'node:fs'
 import { WriteStream } from 'node:tty'
 import { isInCi } from '../ci/port.js'
@@ -10,11 +9,11 @@ import { wrapperFor } from '../wrap.js'
 export type Prompt = NonNullable<Dialog['prompt']>
 
 /**
- * Returns a prompt on this process's terminal. Undefined in CI, and if nobody could see a question or answer
- * it. Questions go to standard error, or to standard output, whichever is the terminal. If both are
- * redirected, as with `2>&1 | tee log`, they go to /dev/tty like those of ssh and sudo.
+ * Returns a prompt on this process's terminal, or undefined in CI and without a terminal. Questions go to
+ * standard error or standard output, whichever is the terminal. If both are redirected, as with
+ * `2>&1 | tee log`, they go to /dev/tty, as the prompts of ssh and sudo do.
  */
-export const promptOfProcess = (): Prompt | undefined => {
+export const processPrompt = (): Prompt | undefined => {
   const { stdin, stdout, stderr, env } = process
   if (isInCi(env) || !stdin.isTTY) return undefined
   const screen = [stderr, stdout].find(({ isTTY }) => isTTY) ?? openControllingTerminal()
@@ -33,7 +32,7 @@ const openControllingTerminal = (): WriteStream | undefined => {
   try {
     return new WriteStream(openSync('/dev/tty', 'w'))
   } catch {
-    // The process has none, as under setsid.
+    // The process has no controlling terminal, as under setsid.
     return undefined
   }
 }

@@ -1,4 +1,4 @@
-/** What ~/.ssh/config says about a host. OpenSSH itself reads it, with patterns, `Match` and `Include`. */
+/** Reads a host's settings from ~/.ssh/config with `ssh -G`, which evaluates `Match` and `Include`. */
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
@@ -12,12 +12,12 @@ import { visibleLine } from '../text.js'
 
 export const SSH_CONFIG = '~/.ssh/config'
 
-/** A login to look up. One behind a jump host has no way of its own, as with `ssh -J`. */
-export type LoginAsked = PartialTarget & { readonly isBehindJump?: boolean }
+/** A login to look up. As with `ssh -J`, a host behind a jump host ignores its own `ProxyJump`. */
+export type LoginQuery = PartialTarget & { readonly isBehindJump?: boolean }
 
 /** The settings of one login. Paths are absolute. */
 export interface SshSettings {
-  /** The host as it was asked for, which may be an alias. */
+  /** The host name that was looked up, which may be an alias. */
   readonly alias: string
   readonly target: SshTarget
   /** The files of `IdentityFile`; empty if there is none, and ssh would try its default files. */
@@ -30,15 +30,15 @@ export interface SshSettings {
   /** The jump hosts as they are written. */
   readonly proxyJump: readonly string[]
   readonly proxyCommand: string
-  /** The options that are set and matter to a login, but have no effect here. */
+  /** The options that are set and affect a login in ssh, but that etcd-deploy does not support. */
   readonly ignored: readonly string[]
 }
 
-/** The key files that ssh tries if no `IdentityFile` is set, without those of kinds that cannot be used. */
+/** The key files that ssh tries if no `IdentityFile` is set, except those of unsupported key types. */
 export const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa']
 
-/** Options without effect here, each with the values for which that makes no difference. */
-const IGNORED: Readonly<Record<string, readonly string[]>> = {
+/** The unsupported options, each with the values that are safe to ignore. */
+const UNSUPPORTED_OPTIONS: Readonly<Record<string, readonly string[]>> = {
   BindAddress: [],
   BindInterface: [],
   KnownHostsCommand: ['none'],
@@ -55,16 +55,16 @@ const TIMEOUT_MS = 10_000
 type Options = ReadonlyMap<string, readonly string[]>
 
 /** Runs a command line that ends in `ssh -G`. Undefined if ssh is not installed. Throws Failure. */
-const askOpenSsh = (
-  [program, ...words]: readonly [string, ...string[]],
+const queryOpenSsh = (
+  [program, ...queryArgs]: readonly [string, ...string[]],
   env: NodeJS.ProcessEnv,
 ): Promise<Options | undefined> =>
   new Promise((resolve, reject) => {
-    execFile(program, words, { env, timeout: TIMEOUT_MS }, (error, stdout, stderr) => {
+    execFile(program, queryArgs, { env, timeout: TIMEOUT_MS }, (error, stdout, stderr) => {
       if (error?.code === 'ENOENT') return resolve(undefined)
       if (error) {
         const why = error.killed ? `ssh -G took more than ${TIMEOUT_MS / 1000} s` : visibleLine(stderr)
-        const next = `correct it, until "${shell`ssh -G ${words.slice(-1)}`}" works`
+        const next = `correct it, until "${shell`ssh -G ${queryArgs.slice(-1)}`}" works`
         return reject(new Failure({ what: `ssh cannot read ${SSH_CONFIG}`, why, next }))
       }
       const options = new Map<string, string[]>()
@@ -76,12 +76,12 @@ const askOpenSsh = (
     })
   })
 
-/** Returns the name, number and home of this process's account. ssh takes them from there, not from $HOME. */
+/** Returns the account of this process. ssh takes the home directory from the account, not from $HOME. */
 const localAccount = (): { username: string; uid: number; homedir: string } | undefined => {
   try {
     return userInfo()
   } catch {
-    // A container may run with a number that has no account. ssh then refuses to start.
+    // A container may run with a UID that has no account. ssh then refuses to start.
     return undefined
   }
 }
@@ -89,32 +89,32 @@ const localAccount = (): { username: string; uid: number; homedir: string } | un
 const NO_USER = 'etcd-deploy-no-user'
 
 /**
- * Checks whether the file sets a `User` for a host. `ssh -G` prints the local user if it does not, so it is
- * asked with another name as the last resort.
+ * Checks whether the file sets a `User` for a host. Without one, `ssh -G` prints the local user, so this
+ * appends a placeholder `User` and checks whether ssh falls back to it.
  */
 const setsUser = async (
   config: string,
-  words: readonly string[],
+  queryArgs: readonly string[],
   env: NodeJS.ProcessEnv,
 ): Promise<boolean> => {
   const script = `config=$1; shift; printf 'Include "%s"\\nUser ${NO_USER}\\n' "$config" | ssh -F /dev/stdin "$@"`
-  const options = await askOpenSsh(['sh', '-c', script, 'sh', config, ...words], env)
+  const options = await queryOpenSsh(['sh', '-c', script, 'sh', config, ...queryArgs], env)
   return options?.get('user')?.[0] !== NO_USER
 }
 
 /**
- * Returns the settings for a login. Its own user and port win over the file's. `usualUser` counts if neither
- * has a user; without it, the local user does, as in ssh. Throws Failure if ssh rejects the file.
+ * Returns the settings for a login, whose user and port take precedence over ~/.ssh/config. If neither sets a
+ * user, the user is `defaultUser`, or else the local user, as in ssh. Throws Failure if ssh rejects the file.
  */
 export const sshSettingsFor = async (
-  { user, host, port, isBehindJump }: LoginAsked,
+  { user, host, port, isBehindJump }: LoginQuery,
   env: NodeJS.ProcessEnv,
-  usualUser?: string,
+  defaultUser?: string,
 ): Promise<SshSettings> => {
   const account = localAccount()
   const [home, config] = [expandTilde('~', env), expandTilde(SSH_CONFIG, env)]
   const hasConfig = existsSync(config)
-  const words = [
+  const queryArgs = [
     '-G',
     '-T',
     ...(isBehindJump ? ['-o', 'ProxyJump=none'] : []),
@@ -123,22 +123,25 @@ export const sshSettingsFor = async (
     '--',
     host,
   ]
-  const file = home === account?.homedir ? [] : ['-F', hasConfig ? config : '/dev/null']
-  const options = account && (await askOpenSsh(['ssh', ...file, ...words], env))
-  const all = (name: string) => options?.get(name.toLowerCase()) ?? []
-  const one = (name: string) => all(name).find((value) => value !== 'none')
+  const configArgs = home === account?.homedir ? [] : ['-F', hasConfig ? config : '/dev/null']
+  const options = account && (await queryOpenSsh(['ssh', ...configArgs, ...queryArgs], env))
+  const allValues = (name: string) => options?.get(name.toLowerCase()) ?? []
+  const firstValue = (name: string) => allValues(name).find((value) => value !== 'none')
   const isUserUnset =
     user === undefined &&
-    usualUser !== undefined &&
-    (!options || (one('User') === account.username && !(hasConfig && (await setsUser(config, words, env)))))
+    defaultUser !== undefined &&
+    (!options ||
+      (firstValue('User') === account.username && !(hasConfig && (await setsUser(config, queryArgs, env)))))
   const target = {
-    user: isUserUnset ? usualUser : (user ?? one('User') ?? ''),
-    host: one('HostName') ?? host,
-    port: port ?? Number(one('Port') ?? 22),
+    user: isUserUnset ? defaultUser : (user ?? firstValue('User') ?? ''),
+    host: firstValue('HostName') ?? host,
+    port: port ?? Number(firstValue('Port') ?? 22),
   }
-  const hostKeyAlias = one('HostKeyAlias')
-  const usesHash = [...all('IdentityFile'), ...all('CertificateFile')].some((path) => path.includes('%C'))
-  const hash = usesHash && (await connectionHash([...file, '-l', target.user, ...words], env))
+  const hostKeyAlias = firstValue('HostKeyAlias')
+  const usesHash = [...allValues('IdentityFile'), ...allValues('CertificateFile')].some((path) =>
+    path.includes('%C'),
+  )
+  const hash = usesHash && (await connectionHash([...configArgs, '-l', target.user, ...queryArgs], env))
   const tokens = {
     ...pathTokens(target),
     ...(hash && { C: hash }),
@@ -146,39 +149,41 @@ export const sshSettingsFor = async (
     k: hostKeyAlias ?? host,
     n: host,
   }
-  const pathOf = (written: string): string =>
+  const expandPath = (written: string): string =>
     expandTilde(written, env).replace(
       /%(.)|\$\{(\w{1,99})\}/g,
       (whole, token: string | undefined, variable: string) =>
         (token === undefined ? env[variable] : (tokens as Record<string, string>)[token]) ?? whole,
     )
-  // ssh prints these in one line, with the account's home for `~`, and a path may have blanks.
+  // ssh prints these paths on one line, with `~` expanded to the account's home. A path may contain spaces.
   const knownHostsFiles = (options ? ['UserKnownHostsFile', 'GlobalKnownHostsFile'] : [])
-    .flatMap((name) => one(name)?.split(/ (?=[/~])/) ?? [])
-    .map((path) => pathOf(path.replace(`${account?.homedir}/.ssh/`, '~/.ssh/')))
-  const identityFiles = all('IdentityFile').filter((path) => path !== 'none')
+    .flatMap((name) => firstValue(name)?.split(/ (?=[/~])/) ?? [])
+    .map((path) => expandPath(path.replace(`${account?.homedir}/.ssh/`, '~/.ssh/')))
+  const identityFiles = allValues('IdentityFile').filter((path) => path !== 'none')
   const areDefaults = [...DEFAULT_KEY_FILES, '~/.ssh/id_ed25519_sk'].every((path) =>
     identityFiles.includes(path),
   )
   return {
     alias: host,
     target,
-    identityFiles: areDefaults ? [] : identityFiles.map(pathOf),
-    identitiesOnly: one('IdentitiesOnly') === 'yes',
-    certificateFiles: all('CertificateFile').map(pathOf),
-    agentSocket: agentSocketOf(all('IdentityAgent')[0], env),
-    knownHostsFiles: options ? knownHostsFiles : [pathOf('~/.ssh/known_hosts')],
+    identityFiles: areDefaults ? [] : identityFiles.map(expandPath),
+    identitiesOnly: firstValue('IdentitiesOnly') === 'yes',
+    certificateFiles: allValues('CertificateFile').map(expandPath),
+    agentSocket: agentSocketOf(allValues('IdentityAgent')[0], env),
+    knownHostsFiles: options ? knownHostsFiles : [expandPath('~/.ssh/known_hosts')],
     hostKeyAlias,
     // ssh prints an IPv4 address in brackets too.
     proxyJump:
-      one('ProxyJump')
+      firstValue('ProxyJump')
         ?.replace(/\[([\d.]{7,15})\]/g, '$1')
         .split(',') ?? [],
-    proxyCommand: one('ProxyCommand') ?? '',
+    proxyCommand: firstValue('ProxyCommand') ?? '',
     ignored:
       hasConfig && !options
         ? ['all of it, because ssh cannot be started']
-        : Object.keys(IGNORED).filter((name) => all(name).some((value) => !IGNORED[name]!.includes(value))),
+        : Object.keys(UNSUPPORTED_OPTIONS).filter((name) =>
+            allValues(name).some((value) => !UNSUPPORTED_OPTIONS[name]!.includes(value)),
+          ),
   }
 }
 
@@ -190,7 +195,7 @@ const connectionHash = async (
   args: readonly string[],
   env: NodeJS.ProcessEnv,
 ): Promise<string | undefined> => {
-  const options = await askOpenSsh(['ssh', '-o', 'ControlPath=%C', ...args], env)
+  const options = await queryOpenSsh(['ssh', '-o', 'ControlPath=%C', ...args], env)
   return options?.get('controlpath')?.find((path) => path !== '%C')
 }
 
@@ -207,7 +212,7 @@ const pathTokens = ({ user, host, port }: SshTarget): Readonly<Record<string, st
   u: localAccount()?.username ?? '',
 })
 
-/** Returns the socket that `IdentityAgent` names: a path, a variable, or none. */
+/** Resolves `IdentityAgent`, which is a path, a variable or `none`, to a socket path. */
 const agentSocketOf = (option = 'SSH_AUTH_SOCK', env: NodeJS.ProcessEnv): string | undefined => {
   if (option === 'none') return undefined
   const variable = option === 'SSH_AUTH_SOCK' ? option : option.startsWith('$') ? option.slice(1) : undefined

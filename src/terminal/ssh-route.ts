@@ -1,4 +1,4 @@
-/** The way to a cluster's hosts: what the inputs say, completed by ~/.ssh/config. */
+/** The SSH route to a cluster's hosts, from the inputs and ~/.ssh/config. */
 import type { SshTarget } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 import { knownHostsFor } from '../init/log-in.js'
@@ -8,28 +8,28 @@ import { portParser } from '../inputs/parse.js'
 import type { ReadInput } from '../inputs/source.js'
 import { defaultOf, good, type InputName, type Parsed } from '../inputs/table.js'
 import { formatTarget, knownHostsName } from '../ssh/known-hosts.js'
-import { type LoginAsked, SSH_CONFIG, type SshSettings, sshSettingsFor } from './ssh-config.js'
+import { type LoginQuery, SSH_CONFIG, type SshSettings, sshSettingsFor } from './ssh-config.js'
 
-/** One login on the way, or at its end. */
-export interface Stop extends SshSettings {
-  /** True for a jump host that only ~/.ssh/config names. */
-  readonly isOwnJump?: true
+/** A jump host or a member's host. */
+export interface Hop extends SshSettings {
+  /** True for a jump host that comes from ~/.ssh/config, and not from `ssh-jump`. */
+  readonly isJumpFromConfig?: true
 }
 
 export interface Route {
   /** The jump hosts in order, then the members' hosts. */
-  readonly stops: readonly Stop[]
-  /** The inputs that ~/.ssh/config changes, with their new texts. */
-  readonly texts: Partial<Record<InputName, string>>
+  readonly hops: readonly Hop[]
+  /** The inputs that ~/.ssh/config changes, with their new values. */
+  readonly overrides: Partial<Record<InputName, string>>
 }
 
-/** How the first connection to a host is made. */
-interface Approach {
-  readonly jumps: readonly Stop[]
+/** The `ProxyJump` hosts and the `ProxyCommand` through which a host is reached. */
+interface ProxyChain {
+  readonly jumps: readonly Hop[]
   readonly command: string
 }
 
-/** ssh would follow jump hosts that name each other for ever. */
+/** Limits a loop of jump hosts, which ssh would follow forever. */
 const MAX_JUMPS = 8
 
 const parseAndKeepHostLine = (text: string) => {
@@ -38,19 +38,19 @@ const parseAndKeepHostLine = (text: string) => {
 }
 
 /**
- * Returns the route to the hosts. `read` gives only what the run or the file sets, which always wins.
- * Undefined without hosts, or if an input is malformed, which its own reader reports. Throws Failure if
- * ~/.ssh/config cannot be followed.
+ * Returns the route to the hosts. `read` must not return defaults, because inputs take precedence over
+ * ~/.ssh/config. Returns undefined if there are no hosts or an input is malformed, which input validation
+ * reports later. Throws Failure if ~/.ssh/config cannot be applied.
  */
 export const findRoute = async (read: ReadInput, env: NodeJS.ProcessEnv): Promise<Route | undefined> => {
   const lines = parseList(read('hosts'), parseAndKeepHostLine)
   const givenJumps = parseList(read('ssh-jump'), parseSshTarget)
   const user = read('ssh-user') === '' ? good(undefined) : parseLoginName(read('ssh-user'))
   const port = read('ssh-port') === '' ? good(undefined) : portParser('22')(read('ssh-port'))
-  if (lines.count === 0 || lines.faults.length + givenJumps.faults.length > 0 || !user.ok || !port.ok)
+  if (lines.count === 0 || lines.errors.length + givenJumps.errors.length > 0 || !user.ok || !port.ok)
     return undefined
-  const lookUp = (login: PartialTarget): Promise<Stop> =>
-    stopAt(
+  const lookUp = (login: PartialTarget): Promise<Hop> =>
+    resolveHop(
       { ...login, user: login.user ?? user.value, port: login.port ?? port.value },
       env,
       defaultOf('ssh-user'),
@@ -58,22 +58,22 @@ export const findRoute = async (read: ReadInput, env: NodeJS.ProcessEnv): Promis
   const logins = lines.values.map(
     ({ ssh, address }) => ssh ?? { user: undefined, host: address, port: undefined },
   )
-  const [hosts, named] = await Promise.all([
+  const [hosts, inputJumps] = await Promise.all([
     Promise.all(logins.map(lookUp)),
     Promise.all(givenJumps.values.map(lookUp)),
   ])
-  const approach =
+  const proxies =
     read('ssh-proxy-command') === ''
-      ? await commonApproach(named.length > 0 ? named.slice(0, 1) : hosts, env)
+      ? await commonProxyChain(inputJumps.length > 0 ? inputJumps.slice(0, 1) : hosts, env)
       : { jumps: [], command: '' }
-  const jumps = [...approach.jumps, ...named]
-  const isAsWritten = (login: PartialTarget, { target }: Stop): boolean =>
+  const jumps = [...proxies.jumps, ...inputJumps]
+  const isAsWritten = (login: PartialTarget, { target }: Hop): boolean =>
     target.host === login.host &&
     target.user === (login.user ?? user.value ?? defaultOf('ssh-user')) &&
     target.port === (login.port ?? port.value ?? Number(defaultOf('ssh-port')))
-  const areAsWritten = (written: readonly PartialTarget[], stops: readonly Stop[]): boolean =>
-    written.length === stops.length && written.every((login, at) => isAsWritten(login, stops[at]!))
-  const texts = {
+  const areAsWritten = (written: readonly PartialTarget[], hops: readonly Hop[]): boolean =>
+    written.length === hops.length && written.every((login, at) => isAsWritten(login, hops[at]!))
+  const overrides = {
     ...(!areAsWritten(logins, hosts) && {
       hosts: replaceItems(
         read('hosts'),
@@ -83,12 +83,12 @@ export const findRoute = async (read: ReadInput, env: NodeJS.ProcessEnv): Promis
     ...(!areAsWritten(givenJumps.values, jumps) && {
       'ssh-jump': jumps.map(({ target }) => formatTarget(target)).join('\n'),
     }),
-    ...(approach.command !== '' && { 'ssh-proxy-command': approach.command }),
+    ...(proxies.command !== '' && { 'ssh-proxy-command': proxies.command }),
   }
-  return { stops: [...jumps, ...hosts], texts }
+  return { hops: [...jumps, ...hosts], overrides }
 }
 
-/** Keeps the list's empty items in their places, so that they are still reported. */
+/** Keeps the list's empty items in their positions, so that they are still reported as errors. */
 const replaceItems = (list: string, replacements: readonly string[]): string => {
   let next = 0
   return itemsWithEmpty(list)
@@ -97,88 +97,92 @@ const replaceItems = (list: string, replacements: readonly string[]): string => 
 }
 
 const withLogin = (line: string, target: SshTarget): string => {
-  const [address, ...words] = line.split(/\s/).filter((word) => word !== '' && !/^ssh=/i.test(word))
-  return [address, `ssh=${formatTarget(target)}`, ...words].join(' ')
+  const [address, ...fields] = line.split(/\s/).filter((word) => word !== '' && !/^ssh=/i.test(word))
+  return [address, `ssh=${formatTarget(target)}`, ...fields].join(' ')
 }
 
-/** Returns the settings of a login, with its host in normal form. Throws Failure if that is not a host. */
-const stopAt = async (login: LoginAsked, env: NodeJS.ProcessEnv, usualUser?: string): Promise<Stop> => {
-  const settings = await sshSettingsFor(login, env, usualUser)
+/** Returns the settings of a login, with a normalized host. Throws Failure if the login is invalid. */
+const resolveHop = async (login: LoginQuery, env: NodeJS.ProcessEnv, defaultUser?: string): Promise<Hop> => {
+  const settings = await sshSettingsFor(login, env, defaultUser)
   const text = formatTarget(settings.target)
-  const { host } = usableLogin(parseSshTarget(text), `the login ${text} for ${login.host}`)
+  const { host } = requireValidLogin(parseSshTarget(text), `the login ${text} for ${login.host}`)
   return { ...settings, target: { ...settings.target, host } }
 }
 
-const usableLogin = (parsed: Parsed<PartialTarget>, what: string): PartialTarget => {
+const requireValidLogin = (parsed: Parsed<PartialTarget>, what: string): PartialTarget => {
   if (parsed.ok) return parsed.value
-  throw cannotFollow(`${what} ${parsed.faults[0]?.rule}`, 'correct it there')
+  throw sshConfigFailure(`${what} ${parsed.errors[0]?.rule}`, 'correct it there')
 }
 
-const cannotFollow = (why: string, next: string): Failure =>
+const sshConfigFailure = (why: string, next: string): Failure =>
   new Failure({ what: `cannot follow ${SSH_CONFIG}`, why, state: 'no host was contacted', next })
 
-const SAY_THE_WAY = 'set ssh-jump or ssh-proxy-command, which takes precedence'
+const SET_ROUTE_ADVICE = 'set ssh-jump or ssh-proxy-command, which takes precedence'
 
 /** A run has only one route, so this throws Failure if the hosts' routes differ. */
-const commonApproach = async (hosts: readonly Stop[], env: NodeJS.ProcessEnv): Promise<Approach> => {
-  const wayOf = ({ proxyJump, proxyCommand }: Stop): string =>
+const commonProxyChain = async (hosts: readonly Hop[], env: NodeJS.ProcessEnv): Promise<ProxyChain> => {
+  const describeRoute = ({ proxyJump, proxyCommand }: Hop): string =>
     proxyJump.length > 0
       ? `through ${proxyJump.join(',')}`
       : proxyCommand
         ? `by "${proxyCommand}"`
         : 'directly'
-  if (new Set(hosts.map(wayOf)).size > 1) {
-    const ways = hosts.map((host) => `${host.alias} ${wayOf(host)}`).join(', ')
-    throw cannotFollow(`all hosts must use the same route, but it reaches ${ways}`, SAY_THE_WAY)
+  if (new Set(hosts.map(describeRoute)).size > 1) {
+    const routes = hosts.map((host) => `${host.alias} ${describeRoute(host)}`).join(', ')
+    throw sshConfigFailure(`all hosts must use the same route, but it reaches ${routes}`, SET_ROUTE_ADVICE)
   }
-  return approachTo(hosts, env, 0)
+  return resolveProxyChain(hosts, env, 0)
 }
 
 /**
- * Returns the hosts' `ProxyCommand` without `%n` and `%k`, whose aliases only ~/.ssh/config knows. Throws
- * Failure if the hosts would need different commands.
+ * Returns the hosts' `ProxyCommand` with `%n` and `%k` resolved, because only ~/.ssh/config knows those
+ * aliases. Throws Failure if the hosts would need different commands.
  */
-const sharedProxyCommand = (hosts: readonly Stop[]): string =>
+const sharedProxyCommand = (hosts: readonly Hop[]): string =>
   hosts[0]!.proxyCommand.replace(/%./g, (token) => {
     if (token !== '%n' && token !== '%k') return token
     const names = hosts.map(({ alias, hostKeyAlias = alias }) => (token === '%k' ? hostKeyAlias : alias))
     if (hosts.every(({ target }, at) => target.host === names[at])) return '%h'
     if (new Set(names).size === 1 && /^\w[\w.-]*$/.test(names[0]!)) return names[0]!
     const options = token === '%k' ? 'HostName or HostKeyAlias' : 'HostName'
-    throw cannotFollow(
+    throw sshConfigFailure(
       `the ProxyCommand for ${hosts[0]!.alias} has ${token}, which is not supported with ${options}`,
-      SAY_THE_WAY,
+      SET_ROUTE_ADVICE,
     )
   })
 
-/** Follows `ProxyJump` back to the first connection. As in ssh, only the first jump host's own way counts. */
-const approachTo = async (
-  hosts: readonly Stop[],
+/** Follows `ProxyJump` back to the first connection. As in ssh, only the first jump host can have a proxy. */
+const resolveProxyChain = async (
+  hosts: readonly Hop[],
   env: NodeJS.ProcessEnv,
   depth: number,
-): Promise<Approach> => {
+): Promise<ProxyChain> => {
   const { proxyJump, alias } = hosts[0]!
   if (proxyJump.length === 0) return { jumps: [], command: sharedProxyCommand(hosts) }
-  if (depth === MAX_JUMPS) throw cannotFollow(`the ProxyJump for ${alias} forms a loop`, 'correct it there')
+  if (depth === MAX_JUMPS)
+    throw sshConfigFailure(`the ProxyJump for ${alias} forms a loop`, 'correct it there')
   const jumps = await Promise.all(
-    proxyJump.map(async (text, index): Promise<Stop> => {
-      const login = usableLogin(parseSshTarget(text), `the ProxyJump ${text}`)
-      // Patterns of Host tell capitals from small letters.
+    proxyJump.map(async (text, index): Promise<Hop> => {
+      const login = requireValidLogin(parseSshTarget(text), `the ProxyJump ${text}`)
+      // `Host` patterns are case-sensitive, so restore the original spelling.
       const at = text.toLowerCase().lastIndexOf(login.host)
       const host = at < 0 ? login.host : text.slice(at, at + login.host.length)
-      return { ...(await stopAt({ ...login, host, isBehindJump: index > 0 }, env)), isOwnJump: true }
+      return {
+        ...(await resolveHop({ ...login, host, isBehindJump: index > 0 }, env)),
+        isJumpFromConfig: true,
+      }
     }),
   )
-  const before = await approachTo(jumps.slice(0, 1), env, depth + 1)
+  const before = await resolveProxyChain(jumps.slice(0, 1), env, depth + 1)
   return { jumps: [...before.jumps, ...jumps], command: before.command }
 }
 
 /**
- * Returns the lines of known_hosts that vouch for a stop, under the name by which it is reached. With
- * `underAlias`, the text may also list it by the name that the inputs have for it.
+ * Returns the known_hosts lines for a hop, rewritten to the name that the connection uses. With `underAlias`,
+ * entries for the hop's name in the inputs also match.
  */
-export const hostKeyLines = (stop: Stop, knownHosts: string, underAlias = false): string => {
-  const { target, hostKeyAlias, alias } = stop
+export const hostKeyLines = (hop: Hop, knownHosts: string, underAlias = false): string => {
+  const { target, hostKeyAlias, alias } = hop
   const listedAs = underAlias
     ? [target, { ...target, host: alias }]
     : [hostKeyAlias === undefined ? target : { ...target, host: hostKeyAlias, port: 22 }]

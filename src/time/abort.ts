@@ -6,7 +6,7 @@ export const pause = async (ms: number, signal?: AbortSignal): Promise<void> => 
   try {
     await sleep(ms, undefined, signal ? { signal } : {})
   } catch (error) {
-    // Node's AbortError hides the reason, which is the sentence people need.
+    // Node's AbortError hides the reason, which has the message for the user.
     signal?.throwIfAborted()
     throw error
   }
@@ -25,7 +25,7 @@ export const untilAborted = <T>(work: Promise<T>, signal?: AbortSignal): Promise
     work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort))
   })
 
-/** The reason of an abort after which no runner kills the process, so that cleanup can take its time. */
+/** Marks an abort reason after which no CI runner kills the process, so that cleanup has no deadline. */
 export interface PatientReason {
   readonly isPatient: true
 }
@@ -34,7 +34,7 @@ export interface PatientReason {
 export const mustHurry = ({ aborted, reason }: AbortSignal): boolean =>
   aborted && (reason as Partial<PatientReason> | undefined)?.isPatient !== true
 
-/** The reason of an abort that the run has decided on, and that nobody asked for. */
+/** Marks an abort reason if the run stopped itself, as opposed to being cancelled. */
 export interface OwnReason {
   readonly isOwnDecision: true
 }

@@ -10,18 +10,18 @@ const formatMegabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} 
 export const fileTimestamp = (at: Date): string => at.toISOString().replace(/[-:]|\.\d+/g, '')
 
 /**
- * Adds up a sequence of numbers with units, such as `1h2.5s`, each multiplied by its unit's factor in
- * `worth`. Returns undefined for any other text.
+ * Adds up a sequence of numbers with units, such as `1h2.5s`, each multiplied by its unit's entry in
+ * `factors`. Returns undefined for any other text.
  */
-export const sumOfUnits = (text: string, worth: Readonly<Record<string, number>>): number | undefined => {
+export const sumOfUnits = (text: string, factors: Readonly<Record<string, number>>): number | undefined => {
   if (text === '') return undefined
   // The sticky flag makes each part begin where the previous one ended.
   const part = /(\d+(?:\.\d+)?)([a-z\u00b5\u03bc]{1,2})(?=\d|$)/y
   let total = 0
   while (part.lastIndex < text.length) {
     const [, number, unit = ''] = part.exec(text) ?? []
-    if (number === undefined || !Object.hasOwn(worth, unit)) return undefined
-    total += Number(number) * (worth[unit] ?? 0)
+    if (number === undefined || !Object.hasOwn(factors, unit)) return undefined
+    total += Number(number) * (factors[unit] ?? 0)
   }
   return total
 }

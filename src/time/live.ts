@@ -3,12 +3,12 @@ import { formatByteProgress } from './format.js'
 const EVERY_MS = 1000
 
 /** The current activities of a run, reported repeatedly so that it never seems to hang. */
-export interface Live {
+export interface ActivityReporter {
   /** Sets the text of an activity. `key` distinguishes parallel ones. The clock starts at the first call. */
   set(text: string, key?: string): void
   clear(key?: string): void
   /** Returns all current activities as one text; empty if there is none. */
-  doing(): string
+  describe(): string
   /** Runs `work` and reports its activities every second, or `title` while it has set none. */
   during<T>(title: string, work: () => Promise<T>): Promise<T>
 }
@@ -19,17 +19,17 @@ interface Entry {
 }
 
 /**
- * Returns a tracker of what a run is doing. Within its `during`, `report` gets the activities, or else the
- * title, and their duration every `everyMs`. The end of `during` clears all activities.
+ * While `during` runs, calls `report` every `everyMs` with the current activities (or else the title) and
+ * their duration. When `during` ends, all activities are cleared.
  */
 export const makeActivityReporter = (
   report: (text: string, ms: number) => void,
   { now = () => performance.now(), everyMs = EVERY_MS } = {},
-): Live => {
+): ActivityReporter => {
   const entries = new Map<string, Entry>()
-  const doing = (): string => [...entries.values()].map(({ text }) => text).join('; ')
+  const describe = (): string => [...entries.values()].map(({ text }) => text).join('; ')
   return {
-    doing,
+    describe,
     set: (text, key = '') => {
       const known = entries.get(key)
       if (known) known.text = text
@@ -41,7 +41,7 @@ export const makeActivityReporter = (
       const timer = setInterval(() => {
         const since = Math.min(...[...entries.values()].map((entry) => entry.since), now())
         if (entries.size === 0) report(title, now() - began)
-        else report(doing(), now() - since)
+        else report(describe(), now() - since)
       }, everyMs)
       timer.unref()
       try {
@@ -64,7 +64,7 @@ export interface Phase {
   readonly ok: boolean
 }
 
-/** Times the parts of a run, also those that fail. */
+/** Times the parts of a run, including those that fail. */
 export class Phases {
   readonly #done: Phase[] = []
 

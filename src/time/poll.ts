@@ -30,18 +30,18 @@ export const pollUntil = async <T>(
 }
 
 /**
- * Waits until each item is done, and returns those that are not when the time is up. `isDone` is called for
- * all that are left at once, and never again for one that was done.
+ * Polls until every item is done, and returns the items that are not done at the timeout. Each round calls
+ * `isDone` in parallel for the remaining items only.
  */
 export const pollEach = <I>(
   items: readonly I[],
   isDone: (item: I) => Promise<boolean>,
   pollOptions: PollOptions<readonly I[]>,
 ): Promise<readonly I[]> => {
-  let left = items
+  let remaining = items
   const observe = async (): Promise<readonly I[]> => {
-    const done = await Promise.all(left.map(isDone))
-    return (left = left.filter((_, index) => !done[index]))
+    const done = await Promise.all(remaining.map(isDone))
+    return (remaining = remaining.filter((_, index) => !done[index]))
   }
   return pollUntil(observe, ({ length }) => length === 0, pollOptions)
 }

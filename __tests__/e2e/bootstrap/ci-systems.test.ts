@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
-import { HIDDEN_INPUTS, type InputName, variableOf } from '../../../src/inputs/table.js'
+import { MASKED_INPUTS, type InputName, variableOf } from '../../../src/inputs/table.js'
 import { OUTPUT_NAMES } from '../../../src/report/outputs.js'
 import { longUnless } from '../../long.js'
 import {
@@ -121,7 +121,7 @@ const SYSTEMS: Readonly<Record<string, System>> = {
         Object.entries(texts)
           .filter(([name]) => name !== 'ca-key')
           .map(async ([name, text]) =>
-            HIDDEN_INPUTS.has(name as InputName)
+            MASKED_INPUTS.has(name as InputName)
               ? `--${name}=@${await fileOf(name, text)}`
               : `--${name}=${text}`,
           ),

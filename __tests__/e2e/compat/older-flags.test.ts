@@ -49,6 +49,6 @@ test.each(RELEASED)(
     expect(problems).toEqual([])
     const subcommands = [...help.matchAll(/^ {2}(?:etcd-deploy |(?=\S+ {2}))([a-z][a-z-]*) /gm)]
     for (const [, word] of subcommands)
-      expect(parseProgramArguments([word!]).asksFor, word).not.toBe('unknown')
+      expect(parseProgramArguments([word!]).command, word).not.toBe('unknown')
   },
 )

@@ -7,7 +7,7 @@ import { judgeClusterHealth } from '../../../src/health/evaluate.js'
 import { ALARMS, askEndpoint, hashAt, HEALTH, MEMBERS, STATUS } from '../../../src/observe/ask.js'
 import { probeHealth } from '../../../src/observe/health/probe.js'
 import { tokenClient } from '../../../src/observe/token-client.js'
-import { runEtcdctlHere } from '../../../src/runner/etcdctl.js'
+import { runLocalEtcdctl } from '../../../src/runner/etcdctl.js'
 import { longUnless } from '../../long.js'
 import { LATEST, OLD, VERSION } from '../support/lab.js'
 import { loopbackEtcd } from '../support/loopback-etcd.js'
@@ -17,7 +17,7 @@ const noFallback: RunEtcdctl = () => Promise.reject(new Error('etcdctl was start
 
 const startEtcd = async (version: string, ...flags: readonly string[]) => {
   const { binaries, endpoint } = await loopbackEtcd(version, flags)
-  const run: RunEtcdctl = ([, ...words], ms) => runEtcdctlHere([join(binaries, 'etcdctl'), ...words], ms)
+  const run: RunEtcdctl = ([, ...words], ms) => runLocalEtcdctl([join(binaries, 'etcdctl'), ...words], ms)
   const etcdctl = (line: string) =>
     run(
       ['', `--endpoints=${endpoint}`, '--command-timeout=60s', '--dial-timeout=60s', ...line.split(' ')],

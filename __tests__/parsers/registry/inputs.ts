@@ -1,5 +1,5 @@
 import { parseProgramArguments } from '../../../src/command-line/arguments.js'
-import { openForm } from '../../../src/inputs/form.js'
+import { createForm } from '../../../src/inputs/form.js'
 import { itemsWithEmpty, listParser, parseList, listRows } from '../../../src/inputs/list.js'
 import { readMembers } from '../../../src/inputs/members.js'
 import { mirrorSecretsIn, parseBaseUrl } from '../../../src/inputs/mirror.js'
@@ -32,7 +32,7 @@ import {
 import { parseVersionInput } from '../../../src/inputs/parse-release.js'
 import { parsePrefixes } from '../../../src/inputs/prefixes.js'
 import { readEndpoints } from '../../../src/inputs/read.js'
-import { whyNoPem } from '../../../src/inputs/secret-text.js'
+import { whyNotPem } from '../../../src/inputs/secret-text.js'
 import { cleanKnownHosts } from '../../../src/inputs/ssh.js'
 import type { Parser as InputParser } from '../../../src/inputs/table.js'
 import { findTerraformMistake } from '../../../src/inputs/terraform-output.js'
@@ -59,7 +59,7 @@ const input = (
   ...more,
 })
 
-const form = (text: string) => openForm((name) => (name === 'allow-even-members' ? 'false' : text))
+const form = (text: string) => createForm((name) => (name === 'allow-even-members' ? 'false' : text))
 
 export const INPUTS: readonly Parser[] = [
   input({ parseAddress }, ['192.168.1.1', '[fd00::1]:2380', 'etcd-1.example.com', '0x7f.1']),
@@ -160,13 +160,13 @@ export const INPUTS: readonly Parser[] = [
     invariant: again(parseVersionInput),
   }),
   {
-    name: 'openForm',
+    name: 'createForm',
     read: (text) => {
-      const opened = openForm(() => text)
+      const opened = createForm(() => text)
       for (const value of [text, ...text.split('\n', 2000)]) {
-        opened.fault('hosts', { value, rule: 'is wrong', example: '' })
+        opened.reject('hosts', { value, rule: 'is wrong', example: '' })
       }
-      return [opened.ask('hosts', parseAddress), opened.problems]
+      return [opened.parse('hosts', parseAddress), opened.problems]
     },
     samples: ['https://user:pass@host', 'LS0tLS1CRUdJTi', 'a\nb\nc'],
     attacks: [
@@ -200,8 +200,8 @@ export const INPUTS: readonly Parser[] = [
     share: 0.5,
   },
   {
-    name: 'cleanKnownHosts, whyNoPem',
-    read: (text) => [cleanKnownHosts(text), whyNoPem(text)],
+    name: 'cleanKnownHosts, whyNotPem',
+    read: (text) => [cleanKnownHosts(text), whyNotPem(text)],
     samples: [
       '10.0.0.1 ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFOo 10.0.0.2 ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFOo',
       'PuTTY-User-Key-File-3: ssh-ed25519',

@@ -11,11 +11,11 @@ const read = (text: string): unknown => [isAnsibleInventory(text), convert(text)
 const invariant = (text: string): string | undefined => {
   const result = convert(text)
   // Only the lists of groups quote the inventory, and a mutation can turn any word into a group's name.
-  const messages = [...result.faults, ...result.warnings].filter(
+  const messages = [...result.errors, ...result.warnings].filter(
     ({ rule }) => !/no group etcd|cycle/.test(rule),
   )
   if (messages.some(({ rule }) => rule.includes('hunter2'))) return 'a message quotes the password'
-  if ((result.text === '') === (result.faults.length === 0)) return 'it must give either hosts or faults'
+  if ((result.text === '') === (result.errors.length === 0)) return 'it must give either hosts or faults'
   const { count, values } = parseList(result.text, parseHostLine)
   if (count > result.text.split('\n').length || values.some(({ leaves }) => leaves))
     return 'a value adds or removes a member'

@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto'
 import { commonNameOf } from '../../../src/cluster/auth/access.js'
-import { holdsPem, holdsPrivateKey, looksSecret } from '../../../src/inputs/looks-secret.js'
+import { containsPem, containsPrivateKey, looksSecret } from '../../../src/inputs/looks-secret.js'
 import { cleanPem, pemLayers } from '../../../src/inputs/secret-text.js'
 import { secretTexts } from '../../../src/inputs/secrets.js'
 import { checkAuthority } from '../../../src/pki/authority.js'
@@ -127,8 +127,8 @@ export const PKI: readonly Parser[] = [
     invariant: (text) => differs('cleaned twice', cleanPem(cleanPem(text)), cleanPem(text)),
   },
   {
-    name: 'holdsPem, holdsPrivateKey, looksSecret',
-    read: (text) => [holdsPem(text), holdsPrivateKey(text), looksSecret(text)],
+    name: 'containsPem, containsPrivateKey, looksSecret',
+    read: (text) => [containsPem(text), containsPrivateKey(text), looksSecret(text)],
     samples: [...PEM, 'https://user:pw@host', '%2d%2d', Buffer.from(KEY).toString('hex')],
     attacks: [...AGAINST_PEM, ['', '://', ''], ['', '%2', ''], ['', 'A=', ''], ['', 'aA1', '']],
     most: 128 * 1024,

@@ -1,8 +1,8 @@
 import { readClientCertificateRequests } from '../../../src/inputs/certificates.js'
-import { filesNamedBy } from '../../../src/inputs/chosen-cluster.js'
+import { referencedFiles } from '../../../src/inputs/chosen-cluster.js'
 import { parseClustersFile } from '../../../src/inputs/clusters-file.js'
 import { readEtcdInputs } from '../../../src/inputs/etcd.js'
-import { openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from '../../../src/inputs/form.js'
+import { createForm, rejectInvalidUtf8, rejectMisplacedSecrets } from '../../../src/inputs/form.js'
 import { listParser, parseList } from '../../../src/inputs/list.js'
 import { archiveDigestParser } from '../../../src/inputs/parse-release.js'
 import { parseSan } from '../../../src/inputs/parse.js'
@@ -26,7 +26,7 @@ const LOGIN = { user: 'root', host: '10.0.0.1', port: 22 }
 const KEY = 'AAAAC3NzaC1lZDI1NTE5AAAAIFOo'
 
 /** Sets every input that is not in `FIXED` to the text. */
-const form = (text: string) => openForm((name) => FIXED[name] ?? text)
+const form = (text: string) => createForm((name) => FIXED[name] ?? text)
 
 /** Parsers for complete inputs, including their lookups of other inputs. */
 export const WHOLE_INPUTS: readonly Parser[] = [
@@ -44,8 +44,8 @@ export const WHOLE_INPUTS: readonly Parser[] = [
     share: 0.5,
   },
   {
-    name: 'parseClustersFile, readYamlTree, filesNamedBy',
-    read: (text) => [parseClustersFile('f', text), filesNamedBy(text)],
+    name: 'parseClustersFile, readYamlTree, referencedFiles',
+    read: (text) => [parseClustersFile('f', text), referencedFiles(text)],
     samples: [
       "x-a: &a [--pre-vote]\ndefaults: &d { version: 3.6 }\nclusters:\n  a:\n    <<: *d\n    wave: 2\n    hosts:\n      - 10.0.0.1\n    etcd-args: [*a, '--a=b']\n    ca-cert: '@a/ca.pem'\n",
     ],
@@ -107,7 +107,7 @@ export const WHOLE_INPUTS: readonly Parser[] = [
       rejectMisplacedSecrets(opened)
       rejectInvalidUtf8(opened)
       return [
-        readClientCertificateRequests(opened, { asked: undefined, env: {} }),
+        readClientCertificateRequests(opened, { requested: undefined, env: {} }),
         readProxyCommand(opened, [], [LOGIN]),
         readSsh(opened, { user: 'root', port: 22 }, { needed: true, targets: [LOGIN], agent: undefined }),
         opened.problems,

@@ -19,7 +19,7 @@ export const planOf = (observed: Observed, desired = w.desired): Plan =>
 
 export const declared = (text: string): readonly DeclaredUser[] => {
   const parsed = parseUsers(text)
-  if (!parsed.ok) throw new Error(parsed.faults[0]?.rule)
+  if (!parsed.ok) throw new Error(parsed.errors[0]?.rule)
   return parsed.value
 }
 export const asking = (users: string, more: Partial<Desired> = {}): Desired => ({

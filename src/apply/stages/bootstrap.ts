@@ -1,7 +1,7 @@
 import { tlsFilePaths, unitPath } from '../../cluster/paths.js'
 import { BOOTSTRAPPED_ENTRY } from '../../cluster/roll/history.js'
 import { thenRunAgain } from '../../engine/rollout-failure.js'
-import { Failure, errorSentence, stepIn } from '../../failure.js'
+import { Failure, errorSentence, nextStepOf } from '../../failure.js'
 import { retireRemovedMember } from '../../host/data.js'
 import {
   putUnit,
@@ -123,7 +123,7 @@ export const requireWalOnceActive = async (
   } catch (error) {
     await Promise.allSettled(unitWrites)
     if (error === signal.reason || !(error instanceof Failure)) throw withState(error, `the ${STARTED}`)
-    const step = stepIn(error.facts)
+    const step = nextStepOf(error.facts)
     throw error.withState(`the other ${STARTED}`).withFacts(step ? thenRunAgain(step) : {})
   }
   await awaitAll(unitWrites, { signal }).catch((error: unknown) => {

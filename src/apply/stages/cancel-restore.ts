@@ -4,7 +4,7 @@
  */
 import { FINISH_COMMITTED_RESTORE, isRestoreUnfinished } from '../../cluster/data/restore-record.js'
 import { RESTORE_CANCELLED_ENTRY } from '../../cluster/roll/history.js'
-import { errorSentence, Failure, runOf, stepIn } from '../../failure.js'
+import { errorSentence, Failure, advisedRun, nextStepOf } from '../../failure.js'
 import { putOldDataBack, readRestoreTraces } from '../../host/restore.js'
 import { serviceState } from '../../host/service.js'
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
@@ -46,9 +46,9 @@ export const cancelRestore = async (
     if (!(error instanceof Failure)) throw error
     throw error.withFacts({
       state: 'the restore is not cancelled on all hosts yet, and nothing of it is committed',
-      ...(stepIn(error.facts) ?? {
+      ...(nextStepOf(error.facts) ?? {
         next: 'run deploy with cancel-restore: true again, which continues from here',
-        nextRun: runOf('deploy', { 'cancel-restore': 'true' }),
+        nextRun: advisedRun('deploy', { 'cancel-restore': 'true' }),
       }),
     })
   })

@@ -12,7 +12,7 @@ import {
 } from '../../etcd/api/etcdctl.js'
 import { toAnswer } from '../../etcd/api/replies.js'
 import { quotaFor } from '../../etcd/settings/quota.js'
-import { Failure, type FailureFacts, type NextStep, RESUME, runOf } from '../../failure.js'
+import { Failure, type FailureFacts, type NextStep, RESUME, advisedRun } from '../../failure.js'
 import { etcdctlOn, runEtcdctl } from '../../host/etcdctl.js'
 import { measureCommitLatency } from '../../observe/health/commit-probe.js'
 import type { StageItems } from '../../plan/stage.js'
@@ -114,7 +114,7 @@ export const disarmNoSpaceAlarm = async (
 
 const RUN_HEALTH: NextStep = {
   next: 'run the health operation, which explains that alarm',
-  nextRun: runOf('health'),
+  nextRun: advisedRun('health'),
 }
 
 const disarmFailure = (facts: Omit<FailureFacts, 'what' | 'state'>): Failure =>

@@ -15,7 +15,7 @@ import {
   parseWritten,
   putTransaction,
 } from '../../etcd/api/transactions.js'
-import { Failure, runOf } from '../../failure.js'
+import { Failure, advisedRun } from '../../failure.js'
 import type { KeyStores } from '../../observe/compare-keys.js'
 import { keysIn, type KeyStore } from '../../observe/keys.js'
 import type { KeysToWrite } from '../../plan/stages/keys.js'
@@ -81,7 +81,7 @@ const tryPutTransaction = async (
   const why = visibleLine(etcdctlError(result))
   const step = stepOnAuthenticationError(why) ?? {
     next: 'check the cluster with the health operation, then run again to write the rest',
-    nextRun: runOf('health'),
+    nextRun: advisedRun('health'),
   }
   throw new Failure({ what: 'cannot write the keys', where, why, ...step })
 }

@@ -1,6 +1,6 @@
 import { sameMembers } from '../../cluster/status/raft-members.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
-import { Failure, runOf } from '../../failure.js'
+import { Failure, advisedRun } from '../../failure.js'
 import { memberRowsOn } from '../../observe/raft-members.js'
 import type { StageItems } from '../../plan/stage.js'
 import { pollEach } from '../../time/poll.js'
@@ -46,7 +46,7 @@ export const completeStoredMemberLists = async (
       where: namesOfHosts(pending),
       state: 'no member was restarted',
       next: 'run the restart operation, then run this again',
-      nextRun: runOf('restart'),
+      nextRun: advisedRun('restart'),
     })
   }
   for (const host of incomplete) {

@@ -2,7 +2,7 @@
  * A unit's EnvironmentFile=, as systemd reads it (src/basic/env-file.c, parse_env_file_internal): lines of
  * `NAME=VALUE` with comments, quotes, escapes and continuations.
  */
-import { withoutTail } from '../../text.js'
+import { trimEndMatching } from '../../text.js'
 
 interface Assignment {
   readonly name: string
@@ -25,7 +25,7 @@ export const parseEnvironmentFile = (text: string, file: string): readonly Assig
       const value = parseValueAt(text, equals + 1)
       const source = `${file}, line ${lineAt(start)}`
       // systemd does not skip a byte order mark: it becomes part of the first name.
-      found.push({ name: withoutTail(text.slice(start, equals), SPACES), value: value.text, source })
+      found.push({ name: trimEndMatching(text.slice(start, equals), SPACES), value: value.text, source })
       at = value.end
     }
     at = offsetAfterMatch(BLANK, text, at)
@@ -84,7 +84,7 @@ const unescapeDoubleQuoted = (quoted: string): string =>
 const unescapeUnquoted = (text: string): string => {
   const parts = text.match(/\\[^]|[^\\]+/g) ?? []
   const last = parts.at(-1) ?? ''
-  const end = last.startsWith('\\') ? last : withoutTail(last, /[ \t]/)
+  const end = last.startsWith('\\') ? last : trimEndMatching(last, /[ \t]/)
   return [...parts.slice(0, -1), end]
     .map((part) => (part.startsWith('\\') ? part.slice(1).replace(/[\n\r]/, '') : part))
     .join('')

@@ -1,5 +1,5 @@
 /** The keys of a snapshot, and how they differ from those of a running cluster. */
-import { count, inert } from '../../text.js'
+import { count, escapeForLog } from '../../text.js'
 import type { Access } from '../auth/access.js'
 import type { MemberListed } from '../status/answers.js'
 
@@ -76,7 +76,7 @@ export const showKey = (key: Bytes): string => {
   const start = key.slice(0, MAX_SHOWN_BYTES)
   const text = Buffer.from(start, 'latin1').toString('utf8')
   const shown = /[\p{Cc}\uFFFD]/u.test(text) ? start.replace(/[^ -~]/g, escapedByte) : text
-  return inert(shown) + (start === key ? '' : '...')
+  return escapeForLog(shown) + (start === key ? '' : '...')
 }
 
 export const showPrefix = (prefix: string): string => showKey(prefixRange(prefix).from)

@@ -1,4 +1,4 @@
-import { type AdvisedRun, runOf } from '../../failure.js'
+import { type AdvisedRun, advisedRun } from '../../failure.js'
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 
@@ -77,7 +77,7 @@ export const rolloutEntry = (version: string, changes: readonly RolloutChange[] 
   `${ROLLOUT_ENTRY} ${version}${changes === undefined ? '' : ` changes=${changes.join() || 'none'}`}`
 
 /** The restart operation is the only way to accept a crash, and needs no login to the host. */
-export const ACCEPT_CRASH: AdvisedRun = { ...runOf('restart'), isFirst: true }
+export const ACCEPT_CRASH: AdvisedRun = { ...advisedRun('restart'), isFirst: true }
 
 export const ROLL_BACK_SETTINGS = 'giving the changed settings their previous values'
 

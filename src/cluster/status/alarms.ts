@@ -1,5 +1,5 @@
 import { shell } from '../../advised-command.js'
-import { type NextStep, runOf } from '../../failure.js'
+import { type NextStep, advisedRun } from '../../failure.js'
 import type { AlarmEntry } from './answers.js'
 import { DIVERGED_STEP } from './divergence.js'
 
@@ -24,7 +24,7 @@ const ALARM_TEXTS: Readonly<Record<string, AlarmTexts>> = {
       'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
       'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args',
     setsFlags: ['quota-backend-bytes'],
-    nextRun: runOf('defrag', { 'recover-space': 'true' }),
+    nextRun: advisedRun('defrag', { 'recover-space': 'true' }),
   },
   CORRUPT: {
     meaning: 'its data differs from that of the other members',

@@ -1,4 +1,4 @@
-import { type NextStep, runOf } from '../../failure.js'
+import { type NextStep, advisedRun } from '../../failure.js'
 import { minorOf } from '../version.js'
 import type { MemberListed } from './answers.js'
 
@@ -95,7 +95,7 @@ export const findRaftMismatch = (
 export const OUTDATED_LIST_ADVICE =
   'run deploy, which repairs it; until then, do not restart, add or remove any member'
 
-export const OUTDATED_LIST_STEP: NextStep = { next: OUTDATED_LIST_ADVICE, nextRun: runOf('deploy') }
+export const OUTDATED_LIST_STEP: NextStep = { next: OUTDATED_LIST_ADVICE, nextRun: advisedRun('deploy') }
 
 const describeRaftMismatch = (now: RaftMembers, listed: readonly MemberListed[]): string => {
   const joinNames = (rows: readonly MemberListed[]): string =>

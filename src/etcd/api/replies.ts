@@ -6,7 +6,7 @@ import type {
   StatusEntry,
   Answer,
 } from '../../cluster/status/answers.js'
-import { Failure, errorSentence, withoutStop } from '../../failure.js'
+import { Failure, errorSentence, withoutPeriod } from '../../failure.js'
 import { sumOfUnits } from '../../time/format.js'
 import type { EtcdctlResult } from './etcdctl.js'
 
@@ -307,7 +307,7 @@ export const toAnswer = <T>(result: EtcdctlResult, parse: (stdout: string) => T)
   try {
     return { ok: true, value: parse(result.stdout) }
   } catch (error) {
-    return { ok: false, reason: withoutStop(errorSentence(error)) }
+    return { ok: false, reason: withoutPeriod(errorSentence(error)) }
   }
 }
 

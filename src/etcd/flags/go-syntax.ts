@@ -1,5 +1,5 @@
 /** Parses values as Go's flag package does. Each parser returns undefined where Go returns an error. */
-import { withoutHead } from '../../text.js'
+import { trimStartMatching } from '../../text.js'
 import { isGoFalse } from './catalogue.js'
 
 export const MAX_INT64 = 2n ** 63n - 1n
@@ -14,7 +14,7 @@ export const parseGoBoolean = (text: string): boolean | undefined => {
 const MAX_DIGITS = 65
 
 const digitsToBigInt = (digits: string, basePrefix = ''): bigint =>
-  BigInt(`${basePrefix}0${withoutHead(digits, /0/).slice(0, MAX_DIGITS)}`)
+  BigInt(`${basePrefix}0${trimStartMatching(digits, /0/).slice(0, MAX_DIGITS)}`)
 
 /**
  * Follows strconv.ParseInt with base 0, which accepts `0x10`, `0b11`, `0o17`, `1_000`, and `017` as octal.

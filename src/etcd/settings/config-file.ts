@@ -1,5 +1,5 @@
 import type { Document, YAMLMap } from 'yaml'
-import { withoutEnds } from '../../text.js'
+import { trimMatching } from '../../text.js'
 import { yaml } from './yaml.js'
 
 /** One setting as it is written in a command line, an environment or a config file. */
@@ -41,7 +41,7 @@ export const configFile: SettingsFormat<string> = {
   read: (text, file) => {
     const whole = parseSettings(text)
     const settings =
-      whole ?? text.split('\n').flatMap((line) => parseSettings(withoutEnds(line, /[\s{},]/)) ?? [])
+      whole ?? text.split('\n').flatMap((line) => parseSettings(trimMatching(line, /[\s{},]/)) ?? [])
     return settings.map(([name, value]) => ({ name, value, source: file }))
   },
   nameOf: (flag) => {

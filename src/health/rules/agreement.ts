@@ -1,6 +1,6 @@
 import { groupBy } from '../../cluster/group-by.js'
 import type { EndpointAnswers } from '../../cluster/status/answers.js'
-import { runOf } from '../../failure.js'
+import { advisedRun } from '../../failure.js'
 import { adviceOnNoLeader, diagnoseSlowness } from '../advice.js'
 import { type HealthFinding, memberCause } from '../finding.js'
 import {
@@ -75,7 +75,7 @@ const strayMembers = (
 const blameOnStrays = (members: readonly string[], { from }: RuleInput): Partial<HealthFinding> => ({
   members,
   next: `if ${members.join(', ')} should be in another cluster, correct ${from === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
-  nextRun: runOf('plan'),
+  nextRun: advisedRun('plan'),
   explains: { kinds: ['members', 'peer-link'], members: [] },
 })
 

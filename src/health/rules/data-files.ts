@@ -1,6 +1,6 @@
 import { shell } from '../../advised-command.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
-import { type NextStep, runOf } from '../../failure.js'
+import { type NextStep, advisedRun } from '../../failure.js'
 import { memberCause } from '../finding.js'
 import { hostSignal, type LostFile } from '../host-signals.js'
 import { OUTAGE } from '../ranking.js'
@@ -69,7 +69,7 @@ const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): NextSte
   const next = service
     ? `run the backup operation, then ${shell`systemctl stop ${service}`} on ${name}, and then the deploy operation, which replaces the member`
     : `run the backup operation, and then replace ${name} with the tool that manages its container`
-  return { next, nextRun: runOf('backup') }
+  return { next, nextRun: advisedRun('backup') }
 }
 
 const adviceWithoutIntactQuorum = (serving: readonly CheckedMember[]): string => {

@@ -1,5 +1,5 @@
 import { MIN_DEFRAG_THRESHOLD, isNearQuota, shortSize } from '../../cluster/sizes.js'
-import { runOf } from '../../failure.js'
+import { advisedRun } from '../../failure.js'
 import { findingAmong } from '../metrics.js'
 import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
 import { expectedGap, knownSignal, type Signal } from '../signal.js'
@@ -64,7 +64,7 @@ export const ROOM_IN_DATABASE = memberRule({
         members: [name],
         cause: `the database of ${name} is at ${percent} % of its quota of ${(quota / MIB).toFixed(0)} MiB; when it is full, the cluster accepts no writes`,
         next: 'the diagnose operation shows what fills it, and what helps',
-        nextRun: runOf('diagnose'),
+        nextRun: advisedRun('diagnose'),
       }
     }),
 })
@@ -102,10 +102,13 @@ export const FEW_FREE_PAGES = memberRule({
           severity: 'warning' as const,
           cause: `free pages fill the database of ${names}: etcd never makes its file smaller`,
           ...(hasSpaceAlarm(input)
-            ? { next: RECOVER, nextRun: runOf('defrag', { 'recover-space': 'true' }) }
+            ? { next: RECOVER, nextRun: advisedRun('defrag', { 'recover-space': 'true' }) }
             : {
                 next: `run the defrag operation${meetsDefault ? '' : ` with defrag-threshold: ${MIN_DEFRAG_THRESHOLD}`}`,
-                nextRun: runOf('defrag', meetsDefault ? {} : { 'defrag-threshold': MIN_DEFRAG_THRESHOLD }),
+                nextRun: advisedRun(
+                  'defrag',
+                  meetsDefault ? {} : { 'defrag-threshold': MIN_DEFRAG_THRESHOLD },
+                ),
               }),
         }
       },

@@ -1,7 +1,7 @@
 import { shell } from '../../advised-command.js'
 import { isWithin } from '../../cluster/paths.js'
 import { shortSize } from '../../cluster/sizes.js'
-import { type NextStep, runOf } from '../../failure.js'
+import { type NextStep, advisedRun } from '../../failure.js'
 import { count } from '../../text.js'
 import { type DiskSignals, hostSignal } from '../host-signals.js'
 import { OUTAGE } from '../ranking.js'
@@ -91,7 +91,7 @@ const lackOfBytes = (
     condition: 'is nearly full',
     evidence: `${shortSize(freeBytes)} are free in ${path}${need}`,
     next: `free up space on ${name} (the snapshots operation lists snapshots and old data)`,
-    nextRun: runOf('snapshots'),
+    nextRun: advisedRun('snapshots'),
     isFatal,
   }
 }

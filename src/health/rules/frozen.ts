@@ -1,5 +1,5 @@
 import { shell } from '../../advised-command.js'
-import { runOf } from '../../failure.js'
+import { advisedRun } from '../../failure.js'
 import { hostSignal, type ProcessSignals } from '../host-signals.js'
 import { OUTAGE } from '../ranking.js'
 import { memberRule } from '../rule.js'
@@ -25,7 +25,7 @@ export const NOT_FROZEN = memberRule({
         next: signal.serviceName
           ? `run the restart operation, or resume the process with ${byHand}`
           : `unpause or restart its container, or resume the process with ${byHand}`,
-        nextRun: signal.serviceName ? runOf('restart') : undefined,
+        nextRun: signal.serviceName ? advisedRun('restart') : undefined,
         explains: OUTAGE,
       }
     }),

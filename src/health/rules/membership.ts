@@ -2,7 +2,7 @@ import { hasPeerUrl } from '../../cluster/member.js'
 import type { ClusterAnswers, Expectations, MemberListed } from '../../cluster/status/answers.js'
 import { OUTDATED_LIST_STEP } from '../../cluster/status/raft-members.js'
 import { compareMinors, parseVersion } from '../../cluster/version.js'
-import { runOf } from '../../failure.js'
+import { advisedRun } from '../../failure.js'
 import { type FindingCause, type HealthFinding, memberCause } from '../finding.js'
 import type { MetricsAnswers } from '../metrics-port.js'
 import {
@@ -35,7 +35,7 @@ export const MEMBERSHIP = clusterRule({
       answers ? membershipProblems(answers, expected.members) : reportedMemberProblems(ports),
       {
         next: 'if hosts lists the right members, the plan operation shows how a deploy repairs the member list',
-        nextRun: runOf('plan'),
+        nextRun: advisedRun('plan'),
       },
     )
     return learners.length === 0
@@ -80,7 +80,7 @@ export const RAFT_MEMBERS = clusterRule({
       if (works === 'no') return { ...finding, severity: 'error', ...OUTDATED_LIST_STEP }
       const next = 'to prevent that, run deploy before you restart it'
       return works === 'until-restart'
-        ? { ...finding, severity: 'warning', next, nextRun: runOf('deploy') }
+        ? { ...finding, severity: 'warning', next, nextRun: advisedRun('deploy') }
         : []
     }),
   gaps: (_, { raftUnknown = [] }) =>

@@ -1,6 +1,6 @@
 /** The rules on a member's systemd service. */
 import { shell } from '../../advised-command.js'
-import { type NextStep, runOf, stepIn } from '../../failure.js'
+import { type NextStep, advisedRun, nextStepOf } from '../../failure.js'
 import { count } from '../../text.js'
 import { hostSignal, RECENT_RESTART_MINUTES, type ServiceSignals, type BootSignals } from '../host-signals.js'
 import { OUTAGE } from '../ranking.js'
@@ -23,7 +23,7 @@ export const SERVICE_RUNNING = memberRule({
         severity: 'error',
         members: [name],
         cause: stoppedCause(name, service),
-        ...(stepIn(input.unfinishedRestore ?? {}) ?? stoppedAdvice(name, service, input)),
+        ...(nextStepOf(input.unfinishedRestore ?? {}) ?? stoppedAdvice(name, service, input)),
         explains: OUTAGE,
       })),
 })
@@ -61,7 +61,7 @@ const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleI
   // Started by hand, the etcd of a host that is not a member would only exit.
   const isUnlisted = state.members.length > 0 && !state.members.some((row) => row.name === member)
   if (loadState === 'not-found' || isUnlisted)
-    return { next: 'the plan operation shows what a deploy would do', nextRun: runOf('plan') }
+    return { next: 'the plan operation shows what a deploy would do', nextRun: advisedRun('plan') }
   if (loadState === 'masked')
     return {
       next: `run ${shell`systemctl unmask ${name}`} and ${shell`systemctl start ${name}`} on ${member}`,
@@ -71,12 +71,12 @@ const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleI
   if (service.activeState === 'activating' && !isDownAfterCrash(service))
     return {
       next: `${shell`journalctl -u ${name}`} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; the plan operation shows what a deploy would repair`,
-      nextRun: runOf('plan'),
+      nextRun: advisedRun('plan'),
     }
   if (!isDownAfterCrash(service)) return { next: `run ${shell`systemctl start ${name}`} on ${member}` }
   return {
     next: `fix the cause that ${shell`journalctl -u ${name}`} shows on ${member}, and run ${shell`systemctl reset-failed ${name}`} and ${shell`systemctl restart ${name}`} there; if its data is lost, the plan operation shows how to recover`,
-    nextRun: runOf('plan'),
+    nextRun: advisedRun('plan'),
   }
 }
 
@@ -97,14 +97,14 @@ export const NO_RECENT_RESTARTS = memberRule({
           cause: `systemd has restarted etcd on ${name} ${count(recent, 'time')} in the last ${RECENT_RESTART_MINUTES} minutes`,
           ...(lastExit.ended !== '' && { evidence: `the last process ${exitClause(lastExit)}` }),
           next: `check ${journals} on ${name}; this warning ends after ${RECENT_RESTART_MINUTES} minutes without a crash, or after the restart operation`,
-          nextRun: runOf('restart'),
+          nextRun: advisedRun('restart'),
           // A crash loop can be read between a start and the next crash.
           ...(health.down &&
             !hasCrashed(service) &&
             health.memberId === '' && {
               explains: OUTAGE,
               next: `check ${journals} on ${name}; if its data is lost, the plan operation shows how to recover`,
-              nextRun: runOf('plan'),
+              nextRun: advisedRun('plan'),
             }),
         }
       }),

@@ -45,7 +45,7 @@ export const addHostEntry = (
   group: Group,
   { pattern, line, variables }: HostEntry,
 ): void => {
-  const refuse = (rule: string): void => void inventory.faults.push({ line, rule })
+  const refuse = (rule: string): void => void inventory.errors.push({ line, rule })
   const { nameLength, entries } = INVENTORY_LIMITS
   if (pattern.length > nameLength) return refuse(`has a host name of more than ${nameLength} characters`)
   const [hostPattern, port] = splitPatternPort(pattern)
@@ -59,12 +59,12 @@ export const addHostEntry = (
   let names = ['']
   for (const { size, at } of segments)
     names = names.flatMap((start) => Array.from({ length: size }, (_, index) => start + at(index)))
-  const ofPort: Variables[] = port
+  const portVariables: Variables[] = port
     ? [new Map([['ansible_port', { name: 'ansible_port', text: port, line }]])]
     : []
   for (const name of names) {
     // Ansible uses a port after the name only in a host's first entry (inventory/data.py, add_host).
-    const host = inventory.hosts.get(name) ?? { name, line, entries: [...ofPort] }
+    const host = inventory.hosts.get(name) ?? { name, line, entries: [...portVariables] }
     inventory.hosts.set(name, host)
     if (variables.size > 0) host.entries.push(variables)
     group.hosts.add(host)

@@ -1,7 +1,7 @@
 /** Warnings about settings that Ansible would apply to the members, but etcd-deploy does not. */
 import { readdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import type { LineFault } from '../yaml-tree.js'
+import type { LineError } from '../yaml-tree.js'
 import {
   BIND_VARIABLES,
   describeComputedValue,
@@ -64,7 +64,7 @@ const withoutReplacement = (given: GivenInput): readonly IgnoredSetting[] =>
 export const ignoredVariableWarnings = (
   hosts: readonly EtcdHost[],
   given: GivenInput,
-): readonly LineFault[] =>
+): readonly LineError[] =>
   withoutReplacement(given).flatMap(({ variables, when, advice }) => {
     const found = hosts
       .flatMap((host) => variables.map(host.variable))
@@ -75,7 +75,7 @@ export const ignoredVariableWarnings = (
 export const overriddenInputWarnings = (
   hosts: readonly EtcdHost[],
   given: GivenInput,
-): readonly LineFault[] =>
+): readonly LineError[] =>
   [SETTINGS.user, SETTINGS.port].flatMap(({ variables, input }) => {
     const found = hosts.map((host) => findHostVariable(host, variables))
     const isUnused = found.every(
@@ -102,7 +102,7 @@ export const variableFileWarnings = (
   hosts: readonly EtcdHost[],
   given: GivenInput,
   { path, readFile }: InventoryFile,
-): readonly LineFault[] => {
+): readonly LineError[] => {
   const settings: readonly Pick<IgnoredSetting, 'variables' | 'when'>[] = [
     ...Object.values<Setting>(SETTINGS).filter(({ input }) => input === undefined || given(input) === ''),
     ...withoutReplacement(given),

@@ -38,16 +38,16 @@ export const parseIniInventory = (text: string): Inventory => {
         }
       }
     } else if (isBrokenSection(content)) {
-      inventory.faults.push({ line, rule: 'is not [GROUP], [GROUP:vars] or [GROUP:children]' })
+      inventory.errors.push({ line, rule: 'is not [GROUP], [GROUP:vars] or [GROUP:children]' })
       addLine = undefined
     } else {
       const rule = addLine?.(inventory, group, content, line)
-      if (rule !== undefined) inventory.faults.push({ line, rule })
+      if (rule !== undefined) inventory.errors.push({ line, rule })
     }
     if (isOverLimit(inventory)) return inventory
   }
   for (const { line } of [...inventory.groups.values()].filter((used) => !defined.has(used)))
-    inventory.faults.push({ line, rule: 'refers to a group that has no [GROUP] or [GROUP:children] section' })
+    inventory.errors.push({ line, rule: 'refers to a group that has no [GROUP] or [GROUP:children] section' })
   return inventory
 }
 

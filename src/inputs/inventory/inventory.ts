@@ -1,7 +1,7 @@
 /** Recognizes an Ansible inventory, and converts its group `etcd` to lines of `hosts`. */
 import { hasTooManyItems, parseList, withoutComment } from '../list.js'
 import { parseHostLine } from '../parse-host.js'
-import type { LineFault } from '../yaml-tree.js'
+import type { LineError } from '../yaml-tree.js'
 import {
   ignoredVariableWarnings,
   type InventoryFile,
@@ -26,7 +26,7 @@ const SIGNS: readonly RegExp[] = [
 
 /** A valid list is never an inventory: `[etcd]` on its own is a YAML list with one host. */
 export const isAnsibleInventory = (text: string): boolean =>
-  hasInventorySign(text) && (hasTooManyItems(text) || parseList(text, parseHostLine).faults.length > 0)
+  hasInventorySign(text) && (hasTooManyItems(text) || parseList(text, parseHostLine).errors.length > 0)
 
 const hasInventorySign = (text: string): boolean => {
   if (text.startsWith('#!/')) return true
@@ -43,7 +43,7 @@ const hasInventorySign = (text: string): boolean => {
 }
 
 export const parseInventory = (given: string): Inventory => {
-  const refuse = (rule: string): Inventory => ({ ...emptyInventory(), faults: [{ line: 0, rule }] })
+  const refuse = (rule: string): Inventory => ({ ...emptyInventory(), errors: [{ line: 0, rule }] })
   if (Buffer.byteLength(given) > INVENTORY_LIMITS.bytes)
     return refuse('is larger than 1 MiB, the limit for an inventory')
   // As in a list, the fences of a pasted Markdown block are ignored.
@@ -56,7 +56,7 @@ export const parseInventory = (given: string): Inventory => {
   if (first.startsWith('$ANSIBLE_VAULT;')) return refuse(`is encrypted with Ansible Vault; ${EXPORT_ADVICE}`)
   const isYaml = /^(?:---|%YAML|\{|[^\s:=]+ *:(?:\s|$))/.test(first)
   const inventory = isYaml ? parseYamlInventory(text) : parseIniInventory(text)
-  return text.startsWith('#!/') && inventory.faults.length > 0
+  return text.startsWith('#!/') && inventory.errors.length > 0
     ? refuse(`is a script, which etcd-deploy does not run; ${EXPORT_ADVICE}`)
     : inventory
 }
@@ -64,8 +64,8 @@ export const parseInventory = (given: string): Inventory => {
 export interface ConvertedInventory {
   /** One line of `hosts` for each member. Empty if there are errors. */
   readonly text: string
-  readonly faults: readonly LineFault[]
-  readonly warnings: readonly LineFault[]
+  readonly errors: readonly LineError[]
+  readonly warnings: readonly LineError[]
 }
 
 export const convertInventory = (
@@ -74,9 +74,9 @@ export const convertInventory = (
   file?: InventoryFile,
 ): ConvertedInventory => {
   const inventory = parseInventory(text)
-  const hosts = inventory.faults.length === 0 ? resolveEtcdHosts(inventory) : []
+  const hosts = inventory.errors.length === 0 ? resolveEtcdHosts(inventory) : []
   const members = hosts.map((host) => inventoryMemberLine(host, given))
-  const faults = [...inventory.faults, ...members.flatMap((member) => member.faults)]
+  const errors = [...inventory.errors, ...members.flatMap((member) => member.errors)]
   const warnings = [
     ...structureWarnings(inventory, hosts, given),
     ...members.flatMap((member) => member.warnings),
@@ -85,9 +85,9 @@ export const convertInventory = (
     ...(file ? variableFileWarnings(hosts, given, file) : []),
   ]
   return {
-    text: faults.length > 0 ? '' : members.map((member) => member.text).join('\n'),
-    faults: firstDistinctFaults(faults),
-    warnings: firstDistinctFaults(warnings),
+    text: errors.length > 0 ? '' : members.map((member) => member.text).join('\n'),
+    errors: firstDistinctErrors(errors),
+    warnings: firstDistinctErrors(warnings),
   }
 }
 
@@ -95,7 +95,7 @@ const structureWarnings = (
   inventory: Inventory,
   hosts: readonly EtcdHost[],
   given: GivenInput,
-): readonly LineFault[] => {
+): readonly LineError[] => {
   const warnings = [...new Set(hosts.flatMap(({ groups }) => groups))].flatMap(({ skippedLine: line }) =>
     line
       ? { line, rule: 'is ignored, because a group has only hosts, children and vars; check its indentation' }
@@ -124,16 +124,16 @@ const isGroupListedAsHost = (inventory: Inventory, host: EtcdHost): boolean => {
   )
 }
 
-const MAX_FAULTS = 20
+const MAX_ERRORS = 20
 
 /** A group variable or a range causes the same error for each of its hosts. */
-const firstDistinctFaults = (faults: readonly LineFault[]): readonly LineFault[] => {
-  const distinct = new Map<string, LineFault>()
-  for (const fault of faults) {
-    const key = `${fault.line} ${fault.rule}`
-    if (distinct.size === MAX_FAULTS && !distinct.has(key))
-      return [...distinct.values(), { line: 0, rule: `has more problems than these ${MAX_FAULTS}` }]
-    distinct.set(key, fault)
+const firstDistinctErrors = (errors: readonly LineError[]): readonly LineError[] => {
+  const distinct = new Map<string, LineError>()
+  for (const error of errors) {
+    const key = `${error.line} ${error.rule}`
+    if (distinct.size === MAX_ERRORS && !distinct.has(key))
+      return [...distinct.values(), { line: 0, rule: `has more problems than these ${MAX_ERRORS}` }]
+    distinct.set(key, error)
   }
   return [...distinct.values()]
 }

@@ -5,11 +5,11 @@ import { BETWEEN_ITEMS } from '../list.js'
 import { isLogin, parseMemberAddress } from '../parse-host.js'
 import { hostForUrl, parseAddress, parseMemberName, portParser } from '../parse.js'
 import type { Parsed } from '../table.js'
-import type { LineFault } from '../yaml-tree.js'
+import type { LineError } from '../yaml-tree.js'
 import type { Variable } from './model.js'
 import type { EtcdHost } from './resolve.js'
 
-/** Returns another input as the run or the cluster file sets it, without its default. */
+/** Reads another input without its default: empty unless the invocation or the cluster file sets it. */
 export type GivenInput = (name: string) => string
 
 export interface Setting {
@@ -99,10 +99,10 @@ export const inventoryMemberLine = (
   given: GivenInput,
 ): {
   readonly text: string
-  readonly faults: readonly LineFault[]
-  readonly warnings: readonly LineFault[]
+  readonly errors: readonly LineError[]
+  readonly warnings: readonly LineError[]
 } => {
-  const faults: LineFault[] = []
+  const errors: LineError[] = []
   const read = ({ variables, expected, normalize, input }: Setting): string | undefined => {
     const variable = findHostVariable(host, variables)
     if (variable === undefined) return undefined
@@ -113,17 +113,17 @@ export const inventoryMemberLine = (
     const problem = computed
       ? `${computed}; write the plain value${input ? `, or set ${input}` : ''}`
       : describeInvalidValue(text, expected)
-    if (value === undefined && !faults.some((fault) => fault.rule.startsWith(`sets ${name} `)))
-      faults.push({ line, rule: `sets ${name} to ${problem}` })
+    if (value === undefined && !errors.some((error) => error.rule.startsWith(`sets ${name} `)))
+      errors.push({ line, rule: `sets ${name} to ${problem}` })
     return value
   }
 
   const ownName = SETTINGS.sshHost.normalize(host.name)
   const sshHost = read(SETTINGS.sshHost) ?? ownName ?? ''
-  if (sshHost === '' && faults.length === 0) {
+  if (sshHost === '' && errors.length === 0) {
     const problem = describeComputedValue(host.name) ?? 'not an IP address or a DNS name'
     const rule = `has a host whose name is ${problem}; correct it, or set ansible_host`
-    faults.push({ line: host.line, rule })
+    errors.push({ line: host.line, rule })
   }
   const isIpv6 = read(SETTINGS.hasIpv4) === 'false'
   // kubeasz advertises the inventory name, which is an IP address, even if SSH connects elsewhere.
@@ -134,7 +134,7 @@ export const inventoryMemberLine = (
   // kubespray's second cluster has the same hosts (roles/etcd/templates/etcd-events.env.j2).
   const isEvents = given('service-name') === 'etcd-events' && host.variable('etcd_member_name')?.text === name
   const login = `${user ? `${user}@` : ''}${port ? `${hostForUrl(sshHost)}:${port}` : sshHost}`
-  const words = [
+  const fields = [
     address,
     // Without name=, an existing member keeps its name. That is safer than guessing kubespray's etcd1.
     name && `name=${name}${isEvents ? '-events' : ''}`,
@@ -142,8 +142,8 @@ export const inventoryMemberLine = (
     listen !== address && `listen=${listen}`,
   ]
   return {
-    text: words.filter(Boolean).join(' '),
-    faults,
+    text: fields.filter(Boolean).join(' '),
+    errors,
     warnings: addressWarnings(host, advertised, address, listen),
   }
 }
@@ -157,7 +157,7 @@ const addressWarnings = (
   advertised: Setting,
   address: string,
   listen: string,
-): LineFault[] => {
+): LineError[] => {
   const source = findHostVariable(host, advertised.variables)
   const bind = findHostVariable(host, BIND_VARIABLES)
   if (bind && !source && bind.text !== address)

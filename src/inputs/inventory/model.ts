@@ -1,5 +1,5 @@
 /** The groups, hosts and variables of an Ansible inventory, independent of its format. */
-import type { LineFault } from '../yaml-tree.js'
+import type { LineError } from '../yaml-tree.js'
 
 export interface Variable {
   readonly name: string
@@ -32,7 +32,7 @@ export interface Inventory {
   readonly groups: Map<string, Group>
   readonly hosts: Map<string, InventoryHost>
   /** Any line may hold a password, so an error never quotes a line. Line 0 means the whole inventory. */
-  readonly faults: LineFault[]
+  readonly errors: LineError[]
   /** The number of host entries so far, with ranges expanded. */
   entryCount: number
 }
@@ -51,7 +51,7 @@ export const UNQUOTED_TEMPLATE = 'has a template without quotes; write the plain
 export const IMPLICIT_GROUPS: readonly string[] = ['all', 'ungrouped']
 
 export const emptyInventory = (): Inventory => {
-  const inventory: Inventory = { groups: new Map(), hosts: new Map(), faults: [], entryCount: 0 }
+  const inventory: Inventory = { groups: new Map(), hosts: new Map(), errors: [], entryCount: 0 }
   for (const name of IMPLICIT_GROUPS) ensureGroup(inventory, name, 0)
   return inventory
 }
@@ -76,7 +76,7 @@ export const ensureGroup = (inventory: Inventory, name: string, line: number): G
   }
   inventory.groups.set(name, group)
   if (hasTooManyGroups(inventory))
-    inventory.faults.push({ line, rule: `exceeds the limit of ${INVENTORY_LIMITS.groups} groups` })
+    inventory.errors.push({ line, rule: `exceeds the limit of ${INVENTORY_LIMITS.groups} groups` })
   return group
 }
 

@@ -20,7 +20,7 @@ export interface EtcdHost {
 /** Returns the hosts in Ansible's order. Returns none after recording an error in the inventory. */
 export const resolveEtcdHosts = (inventory: Inventory): readonly EtcdHost[] => {
   const refuse = (line: number, rule: string): readonly EtcdHost[] => {
-    inventory.faults.push({ line, rule })
+    inventory.errors.push({ line, rule })
     return []
   }
   const groups = [...inventory.groups.values()]

@@ -1,7 +1,7 @@
 /** Ansible's YAML format (ansible/plugins/inventory/yaml.py). */
 import { shell } from '../../advised-command.js'
 import { yaml } from '../../etcd/settings/yaml.js'
-import { type LineFault, readYamlTree, type TreeEntry } from '../yaml-tree.js'
+import { type LineError, readYamlTree, type TreeEntry } from '../yaml-tree.js'
 import { addHostEntry } from './host-pattern.js'
 import {
   addChildGroup,
@@ -19,21 +19,21 @@ export const EXPORT_ADVICE = `use the output of: ${shell`ansible-inventory -i FI
 export const parseYamlInventory = (text: string): Inventory => {
   const inventory = emptyInventory()
   const line = findRunawayNesting(text)
-  if (line) return { ...inventory, faults: [{ line, rule: `is nested more than ${MAX_NESTING} deep` }] }
-  const { tree, faults } = readYamlTree(text, { isLenient: true })
-  if (tree === undefined || faults.length > 0)
-    return { ...inventory, faults: explainTemplates(text, faults).toSorted((a, b) => a.line - b.line) }
+  if (line) return { ...inventory, errors: [{ line, rule: `is nested more than ${MAX_NESTING} deep` }] }
+  const { tree, errors } = readYamlTree(text, { isLenient: true })
+  if (tree === undefined || errors.length > 0)
+    return { ...inventory, errors: explainTemplates(text, errors).toSorted((a, b) => a.line - b.line) }
   const groups = mappingEntries(inventory, { key: '', line: tree.line, value: tree })
   if (groups.some(({ key, value }) => key === '_meta' || (key === 'plugin' && value.kind === 'text')))
-    return { ...inventory, faults: [{ line: 0, rule: `is a dynamic inventory; ${EXPORT_ADVICE}` }] }
+    return { ...inventory, errors: [{ line: 0, rule: `is a dynamic inventory; ${EXPORT_ADVICE}` }] }
   for (const entry of groups) addYamlGroup(inventory, entry)
   return inventory
 }
 
 /** YAML reads `{{ name }}` as a mapping whose key is a mapping, which its errors do not make clear. */
-const explainTemplates = (text: string, faults: readonly LineFault[]): readonly LineFault[] => {
+const explainTemplates = (text: string, errors: readonly LineError[]): readonly LineError[] => {
   const hasTemplate = text.split('\n').map((line) => /^ *(?:- |[\w.-]+ *: +)\{\{/.test(line))
-  return faults.map(({ line, rule }) => ({ line, rule: hasTemplate[line - 1] ? UNQUOTED_TEMPLATE : rule }))
+  return errors.map(({ line, rule }) => ({ line, rule: hasTemplate[line - 1] ? UNQUOTED_TEMPLATE : rule }))
 }
 
 const MAX_NESTING = 100
@@ -59,7 +59,7 @@ const findRunawayNesting = (text: string): number | undefined => {
 const mappingEntries = (inventory: Inventory, { line, value }: TreeEntry): readonly TreeEntry[] => {
   if (value.kind === 'mapping') return value.entries
   if (value.kind !== 'nothing')
-    inventory.faults.push({ line, rule: 'must be a mapping, with "NAME:" on each line below it' })
+    inventory.errors.push({ line, rule: 'must be a mapping, with "NAME:" on each line below it' })
   return []
 }
 

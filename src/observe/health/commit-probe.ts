@@ -13,7 +13,7 @@ import {
   USUAL_REQUEST_MS,
 } from '../../etcd/api/etcdctl.js'
 import { toAnswer, parseLeaseGrant } from '../../etcd/api/replies.js'
-import { Failure, errorSentence, withoutStop } from '../../failure.js'
+import { Failure, errorSentence, withoutPeriod } from '../../failure.js'
 import { describeEndpoint } from '../../health/verdict.js'
 import { untilAborted } from '../../time/abort.js'
 import { gatewayErrorMessage, gatewayWriter, type GatewayWriter, type LeasedWriter } from '../gateway.js'
@@ -192,7 +192,7 @@ const writeFailure = (probe: CommitProbe, cause: unknown): Failure =>
   new Failure({
     what: 'cannot write a key',
     where: describeEndpoint(probe),
-    why: withoutStop(errorSentence(cause)),
+    why: withoutPeriod(errorSentence(cause)),
     state: 'the keys written so far expire with their lease',
     // The gateway of 3.6 leaves out the prefix "etcdserver:".
     next: /(?:^|etcdserver: )permission denied/.test(errorSentence(cause))

@@ -6,7 +6,7 @@ import { listensOnlyPlain } from '../../etcd/settings/tls.js'
 import { type CertificateFacts, certificatesIn, latestReissue } from '../../pki/certificate.js'
 import { formatName } from '../../pki/der.js'
 import { chainExpiry } from '../../pki/expiry.js'
-import { bundleHolds } from '../../pki/trust.js'
+import { bundleContains } from '../../pki/trust.js'
 import { formatTimestamp } from '../../time/format.js'
 import { blockedIfAny } from '../blocked.js'
 import { type HostFinding, when } from '../findings.js'
@@ -38,7 +38,7 @@ const casInUse = (host: HostObserved): readonly CaInUse[] => {
     if (!certificate || (isAdopted(host) && listensOnlyPlain(startFlagsOf(host), port))) return []
     const ca = chainExpiry(certificate.text, caPem)?.ca
     if (ca === undefined) return []
-    if (bundleHolds(caPem, ca.pem)) return { ca, path: caPath, isInCaFile: true }
+    if (bundleContains(caPem, ca.pem)) return { ca, path: caPath, isInCaFile: true }
     // The forecast of a renewed certificate still has the old text.
     return when(!('names' in certificate), { ca, path: certificate.path, isInCaFile: false })
   })

@@ -8,7 +8,7 @@ import { formatName } from '../../pki/der.js'
 import { chainExpiry } from '../../pki/expiry.js'
 import {
   sameCaBundle,
-  bundleHolds,
+  bundleContains,
   caNames,
   casMissingFrom,
   isTrustedBy,
@@ -47,7 +47,7 @@ export const judgeTrust = (desired: TargetState, all: readonly HostObserved[], n
   const changes = wanted !== '' && !ours.every(({ files }) => sameCaBundle(files.ca?.text ?? '', wanted))
   const issuer = certificates.issuerPem ?? wanted
   const mayRenew = hosts.every(
-    ({ files, process }) => bundleHolds(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true,
+    ({ files, process }) => bundleContains(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true,
   )
   const refused = hosts.filter(({ files }) => {
     const leaf = files.peerCertificate?.text ?? ''

@@ -5,7 +5,7 @@ import { bareHost } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { type CertificateFacts, readCertificate } from '../../pki/certificate.js'
 import { checkSubject, splitSansByKind } from '../../pki/der.js'
-import { saysShared } from '../../pki/issue.js'
+import { isMarkedShared } from '../../pki/issue.js'
 import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
 import { inputChooser, type Present } from '../state/present-members.js'
 
@@ -48,7 +48,7 @@ export const keptCertificates = (
     return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : []
   })
   const isShared =
-    2 * leaves.filter(saysShared).length >= Math.max(leaves.length, 1) ||
+    2 * leaves.filter(isMarkedShared).length >= Math.max(leaves.length, 1) ||
     fitting.some((one) => fitting.some(({ pem, address }) => pem === one.pem && address !== one.address))
   const subjects = leaves
     .map(({ subject }) => subject)

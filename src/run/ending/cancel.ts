@@ -5,7 +5,7 @@ import {
   failureHead,
   RUN_AGAIN,
   RESUME,
-  stepIn,
+  nextStepOf,
   NOTHING_CHANGED,
 } from '../../failure.js'
 import type { PatientReason } from '../../time/abort.js'
@@ -171,7 +171,7 @@ export const abortedRunFailure = (
     where: abort.where,
     why: at,
     state: knownState ?? unchangedState,
-    ...(stepIn(facts && isRestore ? facts : abort) ?? RESUME),
+    ...(nextStepOf(facts && isRestore ? facts : abort) ?? RESUME),
     each,
     kinds: facts?.kinds,
     advice: facts?.advice,

@@ -3,7 +3,7 @@ import { readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Ci } from '../../ci/port.js'
 import { RUN_AGAIN } from '../../failure.js'
-import { PARTIALS, removeUnfinishedCacheFiles } from '../../runner/archive.js'
+import { PARTIAL_PREFIX, removeUnfinishedCacheFiles } from '../../runner/archive.js'
 import type { RunEnvironment } from '../run.js'
 
 /** The name prefix of temporary directories for certificates. They hold no secrets. */
@@ -61,7 +61,7 @@ export const removeStaleRunnerFiles = async (
   now: Date,
 ): Promise<void> => {
   const kinds = [
-    { folder: cacheDir, prefix: PARTIALS },
+    { folder: cacheDir, prefix: PARTIAL_PREFIX },
     { folder: tempDir, prefix: PUBLIC_DIR_PREFIX },
   ]
   for (const { folder, prefix } of kinds) {

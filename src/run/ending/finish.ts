@@ -49,7 +49,7 @@ export const publishOutcome = async (
     await writeOrWarn(ci, 'the summary page', () => ci.summary(renderSummary({ ...outcome, reportPath })))
   await writeOrWarn(ci, 'the JUnit report', () => ci.testReport(renderJunit(outcome)))
   for (const pieces of [...statusLines(outcome), ...diagnosisLines(outcome)]) {
-    if (ci.toned) ci.toned(pieces)
+    if (ci.styled) ci.styled(pieces)
     else ci.info(pieces.map(({ text }) => text).join(''))
   }
   if (errorText !== undefined) ci.fail(errorText)

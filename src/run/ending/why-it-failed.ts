@@ -7,7 +7,7 @@ import { logDirectory, unitName } from '../../cluster/paths.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import { exitReasonInJournal, type ExitReason } from '../../etcd/exit-reason.js'
 import { redactWords } from '../../etcd/settings/hidden.js'
-import { Failure, type FailureFacts, type NextStep, runOf } from '../../failure.js'
+import { Failure, type FailureFacts, type NextStep, advisedRun } from '../../failure.js'
 import { raisedAlarms } from '../../health/advice.js'
 import { describeServiceDown, isStoppedCleanly } from '../../health/service-state.js'
 import type { HealthVerdict } from '../../health/verdict.js'
@@ -185,7 +185,7 @@ const adviceForDown = (
   if (down.some(({ kind }) => kind === 'refused')) {
     return {
       next: 'mount the disk and start the service there; if the disk is permanently lost, the plan operation shows what to do for each host',
-      nextRun: runOf('plan'),
+      nextRun: advisedRun('plan'),
     }
   }
   const allStopped = down.length > 0 && down.every(({ kind }) => kind === 'stopped')
@@ -199,7 +199,7 @@ const adviceForDown = (
   if (verdict.members.length > 0 && !down.every(isListed) && wouldDeployStart(down, verdict))
     return {
       next: 'the deploy operation adds the hosts that are not voters yet, and starts the members that are stopped',
-      nextRun: runOf('deploy'),
+      nextRun: advisedRun('deploy'),
     }
   const start = systemctlOn(
     'start',
@@ -208,7 +208,7 @@ const adviceForDown = (
   return wouldDeployStart(down, verdict)
     ? {
         next: `the deploy operation starts ${down.length === 1 ? 'it' : 'them'} (or ${start})`,
-        nextRun: runOf('deploy'),
+        nextRun: advisedRun('deploy'),
       }
     : { next: `run ${start}: deploy starts no member while an alarm is raised or the members' data differs` }
 }

@@ -1,7 +1,7 @@
 /** The operation `diagnose`: why a cluster is full or slow. For why a run failed, see why-it-failed.ts. */
 import { parseAlarms } from '../../cluster/status/alarms.js'
 import type { Examination, MemberExamined } from '../../cluster/status/diagnosis.js'
-import { Failure, runOf, listOfProblems } from '../../failure.js'
+import { Failure, advisedRun, listOfProblems } from '../../failure.js'
 import { allFindings, findCauses } from '../../health/causes.js'
 import type { HealthSignals } from '../../health/signals.js'
 import { type HealthVerdict, uncheckedItems } from '../../health/verdict.js'
@@ -174,7 +174,7 @@ export const diagnose = (initialRun: Run): Promise<void> =>
         what: 'there is nothing to diagnose',
         why: 'no member answers, and no database could be read',
         next: 'check hosts, and run the health operation, which shows how to recover the members',
-        nextRun: runOf('health'),
+        nextRun: advisedRun('health'),
         each: [...each, ...unchecked],
         problems,
         kinds: ['no-member-answers'],

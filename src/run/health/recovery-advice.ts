@@ -1,4 +1,4 @@
-import { type FailureFacts, kindsOf, runOf } from '../../failure.js'
+import { type FailureFacts, kindsOf, advisedRun } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import { observe } from '../../observe/observe.js'
 import { describeFinding, findingsAsProblems } from '../../plan/blocked.js'
@@ -18,7 +18,7 @@ export const lostQuorumAdvice = async (
   if (started.length > 0) {
     return {
       next: `the deploy operation starts ${started.join(', ')} with the data that is there`,
-      nextRun: runOf('deploy'),
+      nextRun: advisedRun('deploy'),
     }
   }
   const options = recoveryOptions(desired, observed)

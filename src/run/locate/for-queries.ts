@@ -10,7 +10,7 @@ import { type Discovery, UNIT_DIR, overridePaths, DEFAULT_PEER_PORT } from '../.
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { memberList } from '../../etcd/api/etcdctl.js'
 import { parseMemberList, toAnswer } from '../../etcd/api/replies.js'
-import { runOf, listOfProblems } from '../../failure.js'
+import { advisedRun, listOfProblems } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import type { MissingFiles } from '../../host/files.js'
@@ -199,7 +199,7 @@ const requireMemberList = async (
   throw failureBeforeAnyChange({
     what: 'no member returned the member list',
     next: 'run the health operation, which shows the state of each member',
-    nextRun: runOf('health'),
+    nextRun: advisedRun('health'),
     ...listOfProblems(
       answers.flatMap((answer, index) =>
         answer.ok ? [] : { where: sites[index]!.member, what: answer.reason },

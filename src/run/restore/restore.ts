@@ -18,7 +18,7 @@ import {
 } from '../../cluster/data/restore-record.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { authenticationInDatabase } from '../../etcd/storage/database.js'
-import { Failure, stepIn, NOTHING_CHANGED, type StateFacts } from '../../failure.js'
+import { Failure, nextStepOf, NOTHING_CHANGED, type StateFacts } from '../../failure.js'
 import { readMemberRows } from '../../host/data.js'
 import { sinceRestore } from '../../host/history.js'
 import { readRestoreTraces } from '../../host/restore.js'
@@ -321,6 +321,6 @@ const withStateAfterCommit = (error: unknown, { progress }: Run): unknown =>
         state: progress.verdict?.healthy
           ? 'the cluster is restored and serves clients'
           : 'the restore is unfinished: any member that runs has the new data, and the old data is kept in a renamed directory',
-        ...(stepIn(error.facts) ?? { next: FINISH_RESTORE }),
+        ...(nextStepOf(error.facts) ?? { next: FINISH_RESTORE }),
       })
     : error

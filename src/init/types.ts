@@ -14,22 +14,22 @@ export interface SshHop {
 
 export interface SshLogin {
   /** The jump hosts in order, then the members' hosts. */
-  readonly stops: readonly SshHop[]
+  readonly hops: readonly SshHop[]
   readonly keyring: Keyring | undefined
 }
 
-/** Everything that the person has decided, by flags, variables and answers. Paths are absolute. */
+/** The settings of `init`, from flags, variables and answers. Paths are absolute. */
 export interface InitRequest {
   readonly given: InputTexts
   /** The files that inputs were read from. */
   readonly inputFiles: InputTexts
   readonly login?: SshLogin | undefined
   readonly cluster: string
-  /** The inputs that it gets from `defaults` in the file. */
+  /** The inputs that the new cluster inherits from `defaults` in the cluster file. */
   readonly inherited: InputTexts
   readonly cwd: string
   readonly home: string
-  /** The root of the repository, or outside of one the current folder. */
+  /** The root of the repository, or the current directory if there is no repository. */
   readonly root: string
   /** The branches whose pushes deploy. */
   readonly branches: readonly string[]

@@ -1,6 +1,6 @@
 /**
- * Runs this program once for each of several clusters. Each run is a process of its own, so that none can
- * stall the timers or measurements of another, and each ends as it would alone.
+ * Runs this program once per cluster, in parallel. Each run is a separate process, so that it cannot stall
+ * the timers or measurements of another, and ends exactly as it would alone.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -9,23 +9,23 @@ import { text as wholeText } from 'node:stream/consumers'
 import type { Log } from '../ci/port.js'
 import { errorSentence } from '../failure.js'
 
-export interface Call {
-  /** The heading of its part of the log. */
+export interface ChildRun {
+  /** The heading of its log group. */
   readonly title: string
-  /** The arguments of Node: the program and its words. */
-  readonly words: readonly string[]
+  /** The arguments of Node.js: the program, followed by its own arguments. */
+  readonly args: readonly string[]
 }
 
-export interface Ended {
+export interface ChildResult {
   /** The exit status or the signal, as a clause: "ended with status 1". Undefined for status 0. */
-  readonly fault: string | undefined
+  readonly exitProblem: string | undefined
   readonly stdout: string
   /** The lines of its standard error that were not shown. */
   readonly log: readonly string[]
 }
 
 export interface Concurrency {
-  /** The most runs at one time. */
+  /** The maximum number of concurrent runs. */
   readonly limit: number
   /** True if no further run starts once one has failed. */
   readonly stopsAtFailure: boolean
@@ -34,9 +34,9 @@ export interface Concurrency {
 }
 
 export interface Launcher {
-  /** Runs the calls, and returns the end of each in their order; undefined if it was not started. */
-  run(calls: readonly Call[], concurrency: Concurrency): Promise<readonly (Ended | undefined)[]>
-  /** True once a signal has come. No run starts after that. */
+  /** Returns the result of each run in the given order, or undefined for a run that was not started. */
+  run(runs: readonly ChildRun[], concurrency: Concurrency): Promise<readonly (ChildResult | undefined)[]>
+  /** True after a signal was received. No run starts after that. */
   isCancelled(): boolean
   /** Restores the default handling of signals. */
   close(): void
@@ -44,7 +44,7 @@ export interface Launcher {
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
-/** Returns a launcher whose runs get `env`, and each signal that this process gets. */
+/** Returns a launcher that starts runs with `env`, and forwards this process's signals to them. */
 export const openLauncher = (log: Log, env: NodeJS.ProcessEnv): Launcher => {
   const running = new Set<ChildProcess>()
   let isCancelled = false
@@ -57,48 +57,51 @@ export const openLauncher = (log: Log, env: NodeJS.ProcessEnv): Launcher => {
   }
   for (const signal of SIGNALS) process.on(signal, forward)
 
-  const start = async ({ words }: Call, onLine: (line: string) => void): Promise<Omit<Ended, 'log'>> => {
+  const start = async (
+    { args }: ChildRun,
+    onLine: (line: string) => void,
+  ): Promise<Omit<ChildResult, 'log'>> => {
     let child: ChildProcess | undefined
     try {
-      // In our process group, a run would get Ctrl-C twice: from the terminal and from us.
-      child = spawn(process.execPath, words, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true })
+      // Detach the child, or it would get Ctrl-C twice: from the terminal and from `forward`.
+      child = spawn(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true })
       running.add(child)
       await once(child, 'spawn')
       createInterface({ input: child.stderr! }).on('line', onLine)
       const [stdout] = await Promise.all([wholeText(child.stdout!), once(child, 'close')])
       const { exitCode, signalCode } = child
-      const fault = signalCode ? `was ended by ${signalCode}` : `ended with status ${exitCode}`
-      return { stdout, fault: exitCode === 0 ? undefined : fault }
+      const exitProblem = signalCode ? `was ended by ${signalCode}` : `ended with status ${exitCode}`
+      return { stdout, exitProblem: exitCode === 0 ? undefined : exitProblem }
     } catch (error) {
-      return { stdout: '', fault: `could not be started: ${errorSentence(error)}` }
+      return { stdout: '', exitProblem: `could not be started: ${errorSentence(error)}` }
     } finally {
       if (child) running.delete(child)
     }
   }
 
-  const run: Launcher['run'] = async (calls, { limit, stopsAtFailure, isQuiet }) => {
-    const slots = calls.map((call) => ({
+  const run: Launcher['run'] = async (runs, { limit, stopsAtFailure, isQuiet }) => {
+    const slots = runs.map((call) => ({
       call,
       log: [] as string[],
-      started: promised<Started | undefined>(),
+      started: withResolvers<Started | undefined>(),
     }))
     const waiting = slots.values()
     let shown: (typeof slots)[number] | undefined
     let [finished, hasFailed] = [0, false]
-    const work = async (): Promise<void> => {
+    const runWorker = async (): Promise<void> => {
       for (const slot of waiting) {
         const mayStart = !isCancelled && !(stopsAtFailure && hasFailed)
         const onLine = (line: string): void => void (shown === slot ? log.info(line) : slot.log.push(line))
         const started = mayStart ? { end: start(slot.call, onLine) } : undefined
         slot.started.resolve(started)
-        if ((await started?.end)?.fault !== undefined) hasFailed = true
-        if (isQuiet && ++finished < calls.length)
-          log.progress(`${finished} of ${calls.length} clusters are done`)
+        if ((await started?.end)?.exitProblem !== undefined) hasFailed = true
+        if (isQuiet && ++finished < runs.length)
+          log.progress(`${finished} of ${runs.length} clusters are done`)
       }
     }
-    const workers = Promise.all(Array.from({ length: limit }, work))
-    // The first run that has not ended is shown as it goes. The lines of the others wait for their turn.
-    const ends: (Ended | undefined)[] = []
+    const workers = Promise.all(Array.from({ length: limit }, runWorker))
+    // Stream the log of the first unfinished run. The other runs' lines are buffered until their turn.
+    const results: (ChildResult | undefined)[] = []
     for (const slot of slots) {
       const started = await slot.started.promise
       if (started && !isQuiet) {
@@ -108,10 +111,10 @@ export const openLauncher = (log: Log, env: NodeJS.ProcessEnv): Launcher => {
           return started.end
         })
       }
-      ends.push(started && { ...(await started.end), log: slot.log })
+      results.push(started && { ...(await started.end), log: slot.log })
     }
     await workers
-    return ends
+    return results
   }
 
   return {
@@ -122,11 +125,11 @@ export const openLauncher = (log: Log, env: NodeJS.ProcessEnv): Launcher => {
 }
 
 interface Started {
-  readonly end: Promise<Omit<Ended, 'log'>>
+  readonly end: Promise<Omit<ChildResult, 'log'>>
 }
 
 /** `Promise.withResolvers`, which Node 20 lacks. */
-const promised = <T>() => {
+const withResolvers = <T>() => {
   let resolve: (value: T) => void = () => {}
   const promise = new Promise<T>((given) => (resolve = given))
   return { promise, resolve }

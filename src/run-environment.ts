@@ -1,39 +1,39 @@
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { holdsResults } from './ci/files.js'
+import { containsResults } from './ci/files.js'
 import { isInCi, isStartedAtTerminal, type System } from './ci/port.js'
 import { githubRunUrl } from './ci/run-url.js'
 import { expandTilde } from './inputs/tilde.js'
 import type { RunEnvironment } from './run/run.js'
 
-/** The environment of a run, and the location of its results. */
+/** The environment of a run, and the directory for its results. */
 export interface Place extends RunEnvironment {
   /**
-   * The folder for the report and any result files. Undefined at a terminal, unless one was requested or the
-   * working directory has earlier results, which would otherwise go stale.
+   * The directory for the report and the result files. Undefined at a terminal, unless one was requested or
+   * the working directory has earlier results, which would otherwise go stale.
    */
   readonly resultsDir: string | undefined
 }
 
 /**
- * Derives the run's URL, user, SSH agent socket and folders (cache, temporary, results) from the environment.
- * On GitHub, results go to the temporary folder, and the last two arguments are ignored.
+ * Derives the run's URL, user, SSH agent socket and directories from the environment variables. On GitHub,
+ * results go to the temporary directory, and the last two arguments are ignored.
  */
-export const detectPlace = (
+export const detectEnvironment = (
   system: System,
   env: NodeJS.ProcessEnv,
   resultsDir = '',
-  startedIn = process.cwd(),
+  cwd = process.cwd(),
 ): Place => {
   const agentSocket = env['SSH_AUTH_SOCK']
   if (system === 'github') {
-    // The runner's own folder for the job, which it empties.
+    // The runner empties this directory after the job.
     const tempDir = env['RUNNER_TEMP'] || join(tmpdir(), 'etcd-deploy')
     const cacheDir = join(env['RUNNER_TOOL_CACHE'] || tempDir, 'etcd-deploy')
     const actor = env['GITHUB_ACTOR'] ?? ''
     return { runUrl: githubRunUrl(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir }
   }
-  // The cache is in the user's home, because another user could create a predictable folder in /tmp first.
+  // The cache is in the user's home, because another user could create a predictable path in /tmp first.
   const cacheDir = join(env['XDG_CACHE_HOME'] || expandTilde('~/.cache', env), 'etcd-deploy')
   return {
     runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
@@ -50,7 +50,7 @@ export const detectPlace = (
     ...(isStartedAtTerminal(env) && { isAtTerminal: true }),
     resultsDir:
       expandTilde(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
-      (system !== 'command-line' || isInCi(env) || holdsResults(startedIn) ? startedIn : undefined),
+      (system !== 'command-line' || isInCi(env) || containsResults(cwd) ? cwd : undefined),
   }
 }
 

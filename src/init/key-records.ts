@@ -1,6 +1,6 @@
 /**
- * The notes in which `init` keeps the places of a cluster's keys, so that later commands on this machine need
- * no flag for them. A note has addresses and paths, and no secret.
+ * `init` writes a key record: a JSON file with the paths of a cluster's keys, so that later commands on this
+ * machine find them without flags. A record contains addresses and paths, but no secrets.
  */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -10,7 +10,7 @@ import { expandTilde } from '../inputs/tilde.js'
 import type { InputName } from '../inputs/table.js'
 import { isTaken } from './files.js'
 
-/** The names of the files in a folder of keys, as docs/manual-setup.md has them. */
+/** The file names in a key directory, as in docs/manual-setup.md. */
 export const KEY_FILE_NAMES = {
   'ssh-private-key': 'etcd-deploy',
   'ssh-certificate': 'etcd-deploy-cert.pub',
@@ -24,8 +24,8 @@ export const KEY_FILE_NAMES = {
   'user-passwords': 'user-passwords',
 } as const
 
-/** The inputs whose files a note names, if `init` was given them as files. */
-export const NOTED_INPUTS = [
+/** The inputs whose paths are recorded if they were passed to `init` as files. */
+export const RECORDED_INPUTS = [
   'ssh-private-key',
   'ssh-certificate',
   'sudo-password',
@@ -35,18 +35,18 @@ export const NOTED_INPUTS = [
   'etcd-password',
 ] as const satisfies readonly InputName[]
 
-export type NotedInput = (typeof NOTED_INPUTS)[number]
+export type RecordedInput = (typeof RECORDED_INPUTS)[number]
 
-/** The content of a note. Paths are absolute. */
-export interface KeyNote {
+/** The JSON in a key record. Paths are absolute. */
+export interface KeyRecord {
   /** The addresses of the members at the time of `init`. */
   readonly hosts: readonly string[]
   /** The `ssh-user` that `init` logged in as. */
   readonly user?: string | undefined
-  /** The folder that `init` wrote keys to. */
+  /** The directory that `init` wrote keys to. */
   readonly folder: string
-  /** The person's own files, which `init` read and did not copy. */
-  readonly files: Readonly<Partial<Record<NotedInput, string>>>
+  /** The user's own files, which `init` read but did not copy. */
+  readonly files: Readonly<Partial<Record<RecordedInput, string>>>
   /**
    * The `IdentityFile` of each `USER@HOST:PORT`. The cluster file has addresses instead of aliases, so
    * ~/.ssh/config no longer leads to these keys.
@@ -54,32 +54,32 @@ export interface KeyNote {
   readonly identityFiles?: Readonly<Record<string, readonly string[]>>
 }
 
-/** Returns the folder of the notes, which also has the folders of keys unless `--keys-dir` named others. */
-export const keyNotesFolder = (env: NodeJS.ProcessEnv): string =>
+/** Returns the directory of the key records. It also has the key directories, unless `--keys-dir` was set. */
+export const keyRecordsDirectory = (env: NodeJS.ProcessEnv): string =>
   resolve(expandTilde(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy')
 
 /**
- * Writes a note as `FIRST-ADDRESS.json`, with a number if that name is taken. Only warns if it cannot,
- * because workflows do not need it.
+ * Writes a key record as `FIRST-ADDRESS.json`, with a number if that name is taken. A failure is only a
+ * warning, because workflows do not need the record.
  */
-export const writeKeyNote = (
-  { hosts, user, folder, files, identityFiles }: KeyNote,
+export const writeKeyRecord = (
+  { hosts, user, folder, files, identityFiles }: KeyRecord,
   env: NodeJS.ProcessEnv,
   print: (line: string) => void,
 ): void => {
-  const notes = keyNotesFolder(env)
-  let path = join(notes, `${hosts[0]}.json`)
-  for (let number = 2; isTaken(path); number++) path = join(notes, `${hosts[0]}-${number}.json`)
-  const note = {
+  const directory = keyRecordsDirectory(env)
+  let path = join(directory, `${hosts[0]}.json`)
+  for (let number = 2; isTaken(path); number++) path = join(directory, `${hosts[0]}-${number}.json`)
+  const record = {
     hosts,
     user,
     folder,
-    files: Object.fromEntries(NOTED_INPUTS.map((name) => [name, files[name]])),
+    files: Object.fromEntries(RECORDED_INPUTS.map((name) => [name, files[name]])),
     identityFiles,
   }
   try {
-    mkdirSync(notes, { recursive: true, mode: 0o700 })
-    writeFileSync(path, `${JSON.stringify(note, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 })
+    mkdirSync(directory, { recursive: true, mode: 0o700 })
+    writeFileSync(path, `${JSON.stringify(record, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 })
     syncFile(path)
   } catch (error) {
     print(
