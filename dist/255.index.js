@@ -1075,13 +1075,13 @@ const whyUnhealthy = async ({ driver }, member, reason, seen) => {
 	catch (error) {
 		driver.say((0,src_failure/* errorSentence */.O8)(error));
 	}
-	const { ended, said, lastWarning: logged = said } = exitReason;
+	const { ended, fatalMessage, lastWarning: logged = fatalMessage } = exitReason;
 	const state = seen && findMember(seen, member)?.activeState;
 	// The journal explains nothing if etcd is running, or if no observation has followed the restart.
 	if (state === undefined || state === '' || state === 'active')
 		return reason;
 	if (ended !== '')
-		return `etcd ${ended}${said === '' ? '' : ` (${said})`}`;
+		return `etcd ${ended}${fatalMessage === '' ? '' : ` (${fatalMessage})`}`;
 	return logged === '' ? reason : `${reason}, and etcd logged: ${logged}`;
 };
 
@@ -2386,8 +2386,8 @@ const withDependentUnitChecks = (context, engine) => (task, policy, driver, ...r
 };
 const resumeDependentsAfterStages = async (stages, context) => {
 	const hostsOf = (members) => hostsWithDependentUnits(context).filter(({ site }) => members.includes(site.member));
-	await Promise.all(hostsOf((0,dependents/* stoppedForGood */.wd)(stages)).map(({ site }) => forgetDependents(site)));
-	const hosts = hostsOf((0,dependents/* startedIn */.dW)(stages));
+	await Promise.all(hostsOf((0,dependents/* membersLeftStopped */.qH)(stages)).map(({ site }) => forgetDependents(site)));
+	const hosts = hostsOf((0,dependents/* membersStartedIn */.qd)(stages));
 	if (hosts.length === 0)
 		return;
 	await context.group('Check the units that depend on etcd', async () => {
@@ -2474,7 +2474,7 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 			name: member.name,
 			votes: isVoter(observed, member),
 			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
-			mendsLinks: (0,links/* linksMendedBy */.cQ)(desired, observed, member),
+			mendsLinks: (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member),
 			version: versionAfter({ desired, observed, plan }, member),
 			quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
 			roll: rolling.includes(member.name),
@@ -2482,15 +2482,15 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 			...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
 			...outdatedListField(observed, member.name),
 			...(rolling.includes(member.name)
-				? { changes: (0,staged_settings/* rolledChanges */.cr)(plan, observed, member.name) }
+				? { changes: (0,staged_settings/* changesToRecord */._L)(plan, observed, member.name) }
 				: changedEarlier.includes(member.name) && processField(observed, member.name)),
 		})),
-		stagesSettings: (0,staged_settings/* stagesSettings */.rI)(plan, observed),
+		stagesSettings: (0,staged_settings/* hasStagedSettings */.C8)(plan, observed),
 		upgradesFrom,
 		// A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
 		...(plan.rollout && { leftOut: otherListedIds(desired.members, observed) }),
 		clusterId: cluster?.clusterId ?? '',
-		full: (0,risks/* fullDatabases */.MA)(observed),
+		full: (0,risks/* membersNearQuota */.oq)(observed),
 		minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
 	};
 };
@@ -2525,7 +2525,7 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
 	act: 'renew',
 	leftOut: otherListedIds(members, observed),
 	clusterId: observed.cluster?.clusterId ?? '',
-	full: (0,risks/* fullDatabases */.MA)(observed),
+	full: (0,risks/* membersNearQuota */.oq)(observed),
 	minorUpgrade: false,
 });
 const defragmentTask = ({ desired: { members }, observed }, items) => ({
@@ -2538,7 +2538,7 @@ const defragmentTask = ({ desired: { members }, observed }, items) => ({
 	})),
 	act: 'defragment',
 	clusterId: observed.cluster?.clusterId ?? '',
-	full: (0,risks/* fullDatabases */.MA)(observed),
+	full: (0,risks/* membersNearQuota */.oq)(observed),
 	minorUpgrade: false,
 });
 const memberTask = ({ desired, observed }, act, { staying, moving }) => {
@@ -2568,7 +2568,7 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 		],
 		act,
 		clusterId: observed.cluster?.clusterId ?? '',
-		full: (0,risks/* fullDatabases */.MA)(observed),
+		full: (0,risks/* membersNearQuota */.oq)(observed),
 		minorUpgrade: false,
 	};
 };
@@ -2577,7 +2577,7 @@ const processField = (observed, name) => {
 	return { processAtPlan: { pid, restarts } };
 };
 const outdatedListField = (observed, name) => (0,outdated_list/* membersWithOutdatedList */.Y)(observed).some(({ member }) => member === name) ? { isOld: true } : {};
-const isVoter = ({ cluster }, { peerUrl }) => (cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl))?.isLearner !== true;
+const isVoter = ({ cluster }, { peerUrl }) => (cluster && (0,member_list/* findListedMember */.TB)(cluster, peerUrl))?.isLearner !== true;
 const hasUnconfirmedChangeOn = ({ hosts }, name) => hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true);
 
 ;// CONCATENATED MODULE: ./src/apply/stages/finish-turns.ts
@@ -2612,7 +2612,7 @@ var stored_snapshots = __webpack_require__(219);
 // EXTERNAL MODULE: ./src/host/temporary.ts
 var temporary = __webpack_require__(69097);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
-var planners = __webpack_require__(87452);
+var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/apply/context.ts
 var apply_context = __webpack_require__(98655);
 ;// CONCATENATED MODULE: ./src/host/loaded.ts
@@ -4785,7 +4785,7 @@ const lowerStorageVersion = async (items, context) => {
 };
 const withDowngradeState = (error, { plan, observed }) => {
 	const isOurs = (0,cluster_observed/* hasDowngradeMarker */.x)(observed.hosts) || (0,downgrade/* downgradeTarget */.fJ)(observed.cluster) === undefined;
-	const isUnderWay = (0,downgrade/* goesBackAMinor */.Mp)(plan.upgrade) && (0,stage/* membersIn */.Jp)(plan.stages, 'end-downgrade').length > 0;
+	const isUnderWay = (0,downgrade/* isMinorDowngrade */.ps)(plan.upgrade) && (0,stage/* membersIn */.Jp)(plan.stages, 'end-downgrade').length > 0;
 	if (!(error instanceof src_failure/* Failure */.HR) || !isOurs || !isUnderWay)
 		return error;
 	const versions = (plan.upgrade?.from ?? []).map(({ version }) => version);
@@ -5599,7 +5599,7 @@ const rangeRequestLine = ({ from, to, limit, withValues, isByValue, revision, is
 const pageTransaction = (requests) => transactionInput([], requests.map(rangeRequestLine));
 const isTransactionTooLarge = (stderr) => /too many operations|request is too large|larger than max/.test(stderr);
 const putTransaction = (puts) => transactionInput(puts.map(({ key, ifRevision }) => `mod(${goStringLiteral(key)}) = "${ifRevision}"`), puts.map(({ key, value, lease }) => `put --lease=${lease || '0'} -- ${goStringLiteral(key)} ${goStringLiteral(value)}`));
-const trialTransaction = ({ reads, deletes }) => [
+const permissionTestTransaction = ({ reads, deletes, }) => [
 	'',
 	...reads.map((key) => `get -- ${goStringLiteral(key)}`),
 	'',
@@ -6640,7 +6640,7 @@ const retireMemberOnHost = async (context, host, id) => {
 	const { desired, observed, startedAt, say } = context;
 	const seen = (0,state_hosts/* hostOf */.w4)(observed, host.member);
 	// A leaving member stays in its old layout when the others move to a new one.
-	const layout = !seen.adopted && (0,current_member/* holdsDataOfUnit */.g8)(seen) ? (0,evidence/* layoutInUnit */.CR)(desired, seen) : host.site.layout;
+	const layout = !seen.adopted && (0,current_member/* ourMemberHoldsData */.fm)(seen) ? (0,evidence/* layoutInUnit */.CR)(desired, seen) : host.site.layout;
 	const paths = await (0,data/* retireRemovedMember */.aM)({ ...host.site, layout }, { id, at: startedAt });
 	for (const path of paths)
 		say(`${host.member.name}: the data of member ${id} is kept in ${path}`);
@@ -6652,7 +6652,9 @@ const membersBeforeJoin = (context) => {
 	const later = plan.stages.flatMap((stage) => (stage.kind === 'remove' ? stage.items : []));
 	return [...desired.members.filter(({ name }) => !joining.includes(name)), ...leavingMembers(context, later)];
 };
-const otherListedMembers = ({ desired, observed: { cluster } }, items) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !items.some(({ member }) => member === name) && cluster !== undefined && (0,member_list/* listedAt */.PL)(cluster, peerUrl));
+const otherListedMembers = ({ desired, observed: { cluster } }, items) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !items.some(({ member }) => member === name) &&
+	cluster !== undefined &&
+	(0,member_list/* findListedMember */.TB)(cluster, peerUrl));
 const leavingMembers = ({ desired, observed }, items) => items.map(({ member, id }) => {
 	const row = observed.cluster?.members.find((each) => each.id === id);
 	if (!row)
@@ -7321,7 +7323,7 @@ const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
 	const { desired, observed } = await context.observeAgain();
 	const facts = (0,restart_turns/* bootFactsOf */.Js)(observed, member);
 	if (ifNeeded && facts.need?.answer === 'unknown')
-		context.warn((0,restart_turns/* unknownNeedWarning */.Xu)(facts));
+		context.warn((0,restart_turns/* unknownRebootNeedWarning */.QF)(facts));
 	else if (ifNeeded)
 		context.say(`${member}: needs ${facts.need?.answer === 'yes' ? 'a' : 'no'} reboot: ${facts.need?.reason}`);
 	if (ifNeeded && facts.need?.answer !== 'yes')
@@ -7414,7 +7416,7 @@ var remarks = __webpack_require__(58070);
 // EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
 var bootstrap = __webpack_require__(84688);
 // EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
-var checks = __webpack_require__(80575);
+var checks = __webpack_require__(24869);
 // EXTERNAL MODULE: ./src/plan/checks/environment.ts
 var environment = __webpack_require__(42204);
 // EXTERNAL MODULE: ./src/plan/checks/old-data-advice.ts
@@ -7517,7 +7519,7 @@ const certificateFindings = ({ certificates, mode }, hosts) => {
 const unchangeableFindings = ({ desired, observed, }) => observed.hosts.flatMap((host) => {
 	const { member, runBy, adopted } = host;
 	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member), [
-		...(0,remarks/* rootInOpenDataFindings */.Se)(host),
+		...(0,remarks/* unsafeDataDirectoryFindings */.oD)(host),
 		...(0,plan_findings/* when */.z)(runBy !== undefined, {
 			kind: 'not-ours-to-change',
 			problem: `is run by ${runBy}, which this action cannot stop and start`,
@@ -7539,7 +7541,7 @@ const ownershipFindings = ({ desired, observed }) => (0,cluster_desired/* stayin
 	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), (0,other_services/* otherServiceFindings */.Q)((0,cluster_desired/* desiredFor */.ER)(desired, member), member, host));
 });
 const keptUnitFindings = ({ desired, observed }, { member, host, unit }) => unit === host.service.unit?.text
-	? environment/* settingsCheck */.O0.find({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, works: new Set(['start']) })
+	? environment/* settingsCheck */.O0.find({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, tasks: new Set(['start']) })
 	: [];
 const restoreHostFindings = (situation, snapshot, now) => {
 	const { desired, observed } = situation;
@@ -7551,7 +7553,7 @@ const restoreHostFindings = (situation, snapshot, now) => {
 			desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
 			observed,
 			host: (0,state_hosts/* hostOf */.w4)(observed, member),
-			works: new Set(['restore']),
+			tasks: new Set(['restore']),
 		}),
 		...restoreSpaceFindings(situation, member, snapshot),
 	];
@@ -7619,7 +7621,7 @@ const ownLayoutRestoreFindings = (situation, member, now) => {
 	];
 	if (findings.length > 0 || hasMemberData || expectsFiles)
 		return findings;
-	const other = (0,evidence/* stoppedEtcdEvidence */.fh)(desired, observed, member, other_etcds/* othersBeforeBootstrap */.b7) ??
+	const other = (0,evidence/* stoppedEtcdEvidence */.fh)(desired, observed, member, other_etcds/* otherEtcdsBeforeBootstrap */.bk) ??
 		(0,evidence/* classifyHost */.R)(desired, observed, member);
 	return (0,plan_findings/* when */.z)(other.kind === 'foreign', {
 		kind: 'other-etcd',
@@ -7640,7 +7642,7 @@ const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
 	}
 	const [installed, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version];
 	return [
-		...(0,checks/* checkHost */.RC)({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, works: new Set(['start']) }),
+		...(0,checks/* checkHost */.RC)({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, tasks: new Set(['start']) }),
 		...(0,plan_findings/* when */.z)(hasExpiredCertificate(host, now), {
 			kind: 'certificate-expired',
 			problem: 'its certificate has expired, so the restored members could not connect',
@@ -8316,7 +8318,7 @@ const tryLogins = async (at, credentials, caPem) => {
 const tryOverGrpc = async ({ member, site }, users) => {
 	const calls = users.flatMap(({ user, password, pair, trials }) => trials.map(({ keys }) => ({
 		words: keys ? ['txn'] : ['user', 'list'],
-		input: keys ? trialTransaction(keys) : '',
+		input: keys ? permissionTestTransaction(keys) : '',
 		...(password ? { login: { user: user.name, password } } : { pair }),
 		harmless: '',
 	})));
@@ -8416,10 +8418,10 @@ const callsForUserChange = (change, password) => {
 	};
 	return [
 		...(addsRole ? [{ words: ['role', 'add', '--', role], harmless: 'already exists' }] : []),
-		...grants.map((grant) => ({ words: (0,api_users/* grantWords */.AI)(role, grant) })),
+		...grants.map((grant) => ({ words: (0,api_users/* grantArgs */.mi)(role, grant) })),
 		...(account ? accountCalls[account] : []),
 		...gains.map((gained) => ({ words: ['user', 'grant-role', '--', user, gained] })),
-		...revokes.map((range) => ({ words: (0,api_users/* revokeWords */.i2)(role, range), harmless: 'not granted' })),
+		...revokes.map((range) => ({ words: (0,api_users/* revokeArgs */.ke)(role, range), harmless: 'not granted' })),
 		...loses.map((lost) => ({ words: ['user', 'revoke-role', '--', user, lost], harmless: 'not granted' })),
 	];
 };
@@ -8724,13 +8726,13 @@ const applyStages = async (operation, stages, context) => {
 	const executors = EXECUTORS[operation];
 	const call = ({ kind, items }) => executors[kind](items, context);
 	const execute = (stage) => {
-		if ((0,planners/* touchedBy */.Oq)(stage).length > 0)
+		if ((0,planners/* membersChangedBy */.zx)(stage).length > 0)
 			context.markChanged(stage);
 		return call(stage);
 	};
 	const probe = stages.some(isRollingRestart) ? context.preparationProbe : undefined;
 	try {
-		for (const chapter of (0,planners/* chaptersOf */.cy)(operation)) {
+		for (const chapter of (0,planners/* stageGroupsOf */.O)(operation)) {
 			const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind));
 			if (planned.length === 0)
 				continue;
@@ -8757,7 +8759,7 @@ const applyStageGroup = ({ title, parallel }, stages, context, execute) => {
 			for (const stage of stages)
 				await execute(stage);
 	};
-	const changesHosts = stages.some((stage) => (0,planners/* touchedBy */.Oq)(stage).length > 0);
+	const changesHosts = stages.some((stage) => (0,planners/* membersChangedBy */.zx)(stage).length > 0);
 	const runInLogGroup = () => title ? context.group(title(stages[0]?.items.length ?? 0), work, changesHosts) : work();
 	// The cleanup wraps the whole log group, because a cancelled run fails before the group's work begins.
 	return stages.some(({ kind }) => planners/* STAGES */.an[kind].stagesFiles)
@@ -8768,7 +8770,7 @@ const applyStageGroup = ({ title, parallel }, stages, context, execute) => {
 // EXTERNAL MODULE: ./src/plan/data/backup.ts
 var backup = __webpack_require__(87924);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(79827);
+var make_plan = __webpack_require__(59526);
 ;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
 
 
@@ -8992,7 +8994,7 @@ var release_archive = __webpack_require__(79371);
 
 
 const signCertificatesInAdvance = async (run, stages, context) => {
-	const members = (0,planners/* certifiedIn */.p8)(stages);
+	const members = (0,planners/* membersWithNewCertificate */.pw)(stages);
 	if (!run.inputs.issuer || members.length === 0)
 		return;
 	await run.group(`Have the certificates of ${(0,src_text/* count */.U9)(members.length, 'member')} signed`, async () => {
@@ -9783,15 +9785,15 @@ var planned_work = __webpack_require__(32459);
 
 const peerAddressesOf = ({ peerUrls }) => peerUrls.map((peerUrl) => (0,cluster_member/* canonicalAddress */.Z5)((0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl })));
 const isNameless = (row) => ['', row.id, ...peerAddressesOf(row)].includes(row.name);
-const ranOn = ({ member, confirmsName, addresses }, row, rows) => {
+const ranOnHost = ({ member, confirmsName, addresses }, row, rows) => {
 	if (confirmsName && row.name === member.name)
 		return true;
 	const own = [...(0,cluster_addresses/* allAddressesOf */.dG)(member), (0,cluster_addresses/* peerAddressOf */.uN)(member), ...addresses].map(cluster_member/* canonicalAddress */.Z5);
 	const isAtHost = (one) => peerAddressesOf(one).some((at) => own.includes(at));
-	const isRival = (other) => other.id !== row.id && (other.name === member.name || isAtHost(other));
-	return isNameless(row) && isAtHost(row) && !rows.some(isRival);
+	const alsoMatches = (other) => other.id !== row.id && (other.name === member.name || isAtHost(other));
+	return isNameless(row) && isAtHost(row) && !rows.some(alsoMatches);
 };
-const isGone = (gone, { id, name }) => gone.includes(name) || gone.includes(id);
+const isInGoneMembers = (gone, { id, name }) => gone.includes(name) || gone.includes(id);
 const goneMembersAdvice = (listed, { id, name }) => {
 	const isNameTaken = listed.some((member) => member.name === name);
 	const rename = isNameTaken && id === '' ? `give ${name} a new name= in hosts and ` : '';
@@ -9876,7 +9878,7 @@ const planDestroy = (desired, members) => {
 		return hasWorkLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : [];
 	});
 	const dataAction = removeData ? 'delete the data permanently' : 'rename and keep the data';
-	const stages = (0,planners/* stagesFor */.vP)({
+	const stages = (0,planners/* planStages */.VC)({
 		...planned_work/* NO_WORK */.I,
 		desired,
 		observed: NOTHING_OBSERVED,
@@ -9936,7 +9938,7 @@ const sharedDataFindings = (target) => {
 	});
 };
 const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
-	// Unlike `ranOn`, these URLs also match a member that has a name, and a host whose data has no readable ID.
+	// Unlike `ranOnHost`, these URLs also match a member that has a name, and a host whose data has no readable ID.
 	const urls = [
 		...members.map(({ peerUrl }) => peerUrl),
 		...found.flatMap(({ home }) => home.peerUrls.split(',')),
@@ -9955,7 +9957,7 @@ const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
 	return [...new Map(rows.map((row) => [row.id, row])).values()]
 		.filter(({ id }) => !found.some(({ memberId }) => memberId === id))
 		.filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes((0,cluster_member/* urlHostname */.ry)(url))))
-		.filter((row) => !isGone(destroy?.gone ?? [], row) && !emptied.some((host) => ranOn(host, row, rows)))
+		.filter((row) => !isInGoneMembers(destroy?.gone ?? [], row) && !emptied.some((host) => ranOnHost(host, row, rows)))
 		.map((row) => ({
 		kind: 'destroy-unlisted',
 		about: { kind: 'listed', row },
@@ -10010,8 +10012,8 @@ const oldDataLocations = (layout, own, etcds) => {
 	return { serviceName, folders: [...folders, ...inInputs], foreign: others.flatMap(directoriesOfEtcd) };
 };
 
-// EXTERNAL MODULE: ./src/plan/locate/places.ts
-var places = __webpack_require__(75480);
+// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
+var choose_cluster = __webpack_require__(51394);
 // EXTERNAL MODULE: ./src/run/locate/search.ts
 var search = __webpack_require__(47434);
 ;// CONCATENATED MODULE: ./src/run/locate/old-data.ts
@@ -10037,7 +10039,7 @@ const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, start
 		return { member, session, etcds: withDestroyed(present, destroyed), all: [...present, ...destroyed] };
 	});
 	const hosts = (await Promise.all(searches.map((search) => search.catch(warn)))).flat();
-	const choice = (0,places/* chooseCluster */.mV)(hosts, givenPlaces, 'running or stopped');
+	const choice = (0,choose_cluster/* chooseCluster */.mV)(hosts, givenPlaces, 'running or stopped');
 	if (choice.kind === 'several')
 		ci.warning(`no old data is listed: ${choice.facts.what}; ${choice.facts.next}`);
 	const listings = hosts.map(async ({ session, etcds, all }, index) => {
@@ -10119,7 +10121,7 @@ const endpointsWithData = ({ verdict, cluster }) => {
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
 	return verdict.endpoints.filter(({ name, down, version, isLearner }) => !down && version !== '' && !isLearner && (agreeing?.includes(name) ?? true));
 };
-const sourceEndpoint = (observed) => (0,change/* followerFirst */.dj)(endpointsWithData(observed).map((one) => ({ ...one, leads: one.isLeader })));
+const sourceEndpoint = (observed) => (0,change/* preferFollower */.nN)(endpointsWithData(observed).map((one) => ({ ...one, leads: one.isLeader })));
 const planBackupFromEndpoints = (observed, directory) => {
 	const { verdict, cluster, source: compared } = observed;
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
@@ -10954,7 +10956,7 @@ const findMembersToDestroy = async (run, sessions) => {
 	})));
 	if (hosts.every(({ etcds }) => etcds.every((etcd) => (0,found_start/* startSettings */.Y_)(etcd) === undefined)))
 		return [];
-	const choice = (0,places/* chooseCluster */.mV)(hosts, givenPlaces, 'running or stopped');
+	const choice = (0,choose_cluster/* chooseCluster */.mV)(hosts, givenPlaces, 'running or stopped');
 	if (choice.kind !== 'found')
 		throw (0,search/* failureBeforeAnyChange */.IZ)(choice.facts);
 	const matches = sessions.flatMap((session, index) => {
@@ -11836,7 +11838,7 @@ const planRestoreKeys = (desired, observed, comparison) => {
 		!comparison.contents.members.some(({ id }) => listed.some((row) => row.id === id));
 	const plan = {
 		kind: 'ready',
-		stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, keysToWrite, skipsVerdict }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, keysToWrite, skipsVerdict }),
 		summary: total === 0
 			? `no key of ${snapshot.name} needs to be restored into ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}`
 			: `restore ${(0,src_text/* count */.U9)(total, 'key')} from ${snapshot.name} into ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}, without a restart`,
@@ -12363,7 +12365,7 @@ const upgradeCompletedByRestore = (situation, snapshot) => {
 };
 const stopAfterFindings = (situation, snapshot) => {
 	const { desired, observed } = situation;
-	if (!(0,point_of_no_return/* isLimited */.lU)(desired, observed))
+	if (!(0,point_of_no_return/* holdsMembersBack */.Bt)(desired, observed))
 		return [];
 	const { version } = desired.release;
 	const withoutVersion = { ...desired, release: { ...desired.release, version: '' } };
@@ -12373,7 +12375,7 @@ const stopAfterFindings = (situation, snapshot) => {
 	const undo = canDowngrade ? `restore with version ${previous}` : undefined;
 	const upgrade = upgradeCompletedByRestore(situation, snapshot);
 	if (upgrade)
-		return [(0,point_of_no_return/* limitPassedFinding */.zN)(upgrade, version, (0,cluster_version/* minorOf */.Hs)(previous) === upgrade.from ? undo : undefined)];
+		return [(0,point_of_no_return/* stopAfterExceededFinding */.Xf)(upgrade, version, (0,cluster_version/* minorOf */.Hs)(previous) === upgrade.from ? undo : undefined)];
 	// Do not advise a patch release that cannot restore.
 	return (0,plan_findings/* when */.z)(canDowngrade && previous === installedRelease(situation, snapshot), {
 		kind: 'stage-cannot-pause',
@@ -12564,11 +12566,11 @@ const oldMembersNotInHosts = (situation, inSnapshot) => {
 	const emptied = hostsWithoutData(situation);
 	return [...new Map(elsewhere.map((row) => [row.peerUrls.join(), row])).values()].map((row) => ({
 		...row,
-		ranOnHosts: emptied.some((host) => ranOn(host, row, rows)),
+		ranOnHosts: emptied.some((host) => ranOnHost(host, row, rows)),
 	}));
 };
 const outsiderFindings = ({ desired, asked }, found) => found
-	.filter((row) => row.answers || !(isGone(asked.gone, row) || row.ranOnHosts))
+	.filter((row) => row.answers || !(isInGoneMembers(asked.gone, row) || row.ranOnHosts))
 	.map((row) => {
 	const about = (0,plan/* aboutMembers */.zp)(row.name || row.id);
 	const problem = `is an old member at ${(0,src_text/* visibleLine */.P8)(row.peerUrls.join(', '))} whose host is not listed in hosts`;
@@ -12648,7 +12650,7 @@ const withRestoreTarget = (situation, { version, token }) => {
 const planRestoredHosts = (situation, now) => withPeerNamesAllowed(situation.desired, situation.desired.members.map((member) => planRestoredHost(situation, member, now)));
 const preflightFindings = (situation, snapshot, now) => {
 	const { desired, observed } = situation;
-	const risks = (0,release_and_token/* blockNewRisks */.G6)((0,blocked/* blocked */.Z5)('', {}), { ...desired, operation: 'deploy' }, observed);
+	const risks = (0,release_and_token/* blockNewUnsafeFlags */.BU)((0,blocked/* blocked */.Z5)('', {}), { ...desired, operation: 'deploy' }, observed);
 	return [
 		...releaseFindings(desired.release.version, snapshot, observed.hosts.some(({ adopted }) => adopted)),
 		...stopAfterFindings(situation, snapshot),
@@ -12707,7 +12709,7 @@ const readyRestorePlan = ({ desired, observed }, firstStarts, restore, isWhole =
 		: undefined;
 	return {
 		kind: 'ready',
-		stages: (0,planners/* stagesFor */.vP)({
+		stages: (0,planners/* planStages */.VC)({
 			...planned_work/* NO_WORK */.I,
 			desired,
 			observed,
@@ -13282,4 +13284,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2114,7 +2114,7 @@ const adviseAfterApprovedRun = (operation, progress, { failure, commandFor }, is
 		return { failure: failure.withFacts({ next: NEW_PULL_REQUEST }), commandFor };
 	if (failure === undefined || !isDigestOutdated(operation, progress))
 		return { failure, commandFor };
-	const how = isFromPullRequest ? NEW_PULL_REQUEST : (0,blocked/* planAgain */.Gj)(operation).next;
+	const how = isFromPullRequest ? NEW_PULL_REQUEST : (0,blocked/* planAgainAdvice */.Ug)(operation).next;
 	return {
 		failure: withNewPlanAdvised(operation, failure, how),
 		// The problems that a failure lists have their own commands.
@@ -2407,8 +2407,8 @@ var advised_command = __webpack_require__(81367);
 var inputs_used = __webpack_require__(18815);
 // EXTERNAL MODULE: ./src/command-line/arguments.ts + 1 modules
 var command_line_arguments = __webpack_require__(31842);
-// EXTERNAL MODULE: ./src/etcd/settings/hidden.ts
-var settings_hidden = __webpack_require__(45084);
+// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
+var settings_redact = __webpack_require__(79277);
 // EXTERNAL MODULE: ./src/inputs/clusters-file.ts
 var clusters_file = __webpack_require__(62493);
 ;// CONCATENATED MODULE: ./src/terminal/next-command.ts
@@ -2464,12 +2464,12 @@ const carriesOver = (name, from, to) => {
 const NEVER_SHOWN = [...table/* MASKED_INPUTS */.wx, ...clusters_file/* COMMAND_INPUTS */.GP, 'cluster-token'];
 const MAX_VALUE_LENGTH = 1000;
 const canShowValue = (name, value, redact) => {
-	if (value.length > MAX_VALUE_LENGTH || (0,src_text/* escapeForLog */.zB)((0,settings_hidden/* redactWords */.X7)(redact(value))) !== value)
+	if (value.length > MAX_VALUE_LENGTH || (0,src_text/* escapeForLog */.zB)((0,settings_redact/* redactText */.Rd)(redact(value))) !== value)
 		return false;
 	// The pipe of `@<(command)` no longer exists.
 	if (value.startsWith('@'))
 		return !/^@\/(?:dev|proc)\/|\n/.test(value);
-	if (name === 'etcd-args' && (0,settings_hidden/* isSecretVariable */.tS)(value.toUpperCase()))
+	if (name === 'etcd-args' && (0,settings_redact/* isSecretVariable */.tS)(value.toUpperCase()))
 		return false;
 	const isDigest = (0,table/* isInputName */.wp)(name) && (0,table/* specOf */.rI)(name).type === 'digest';
 	return !NEVER_SHOWN.includes(name) && !value.includes('\n@') && (isDigest || !(0,looks_secret/* looksSecret */.n0)(value));
@@ -2645,7 +2645,7 @@ const clusterNamesToComplete = (env) => {
 const runCommandLine = async (commandLine) => {
 	const { command, argument } = commandLine;
 	if (command === 'replay') {
-		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
+		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
 		process.exitCode = replayFile(argument || undefined);
 	}
 	else if (command === 'etcdctl') {
@@ -2653,7 +2653,7 @@ const runCommandLine = async (commandLine) => {
 		await etcdctlCommand(commandLine);
 	}
 	else if (command === 'init') {
-		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(76), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
+		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(765), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
 		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 91828));
 		process.exitCode = await init(commandLine, {
@@ -2719,13 +2719,14 @@ const syncFile = (path) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Ax: function() { return /* binding */ statusWithUnknownUser; },
 /* harmony export */   Fw: function() { return /* binding */ leaseGrant; },
+/* harmony export */   H5: function() { return /* binding */ DEFAULT_REQUEST_MS; },
 /* harmony export */   Hl: function() { return /* binding */ requestTimeoutMs; },
 /* harmony export */   J7: function() { return /* binding */ leaseRevoke; },
 /* harmony export */   JD: function() { return /* binding */ memberList; },
 /* harmony export */   JJ: function() { return /* binding */ consensusTimeoutMs; },
 /* harmony export */   My: function() { return /* binding */ memberUpdate; },
-/* harmony export */   PN: function() { return /* binding */ statusAsStranger; },
 /* harmony export */   Pg: function() { return /* binding */ COMMAND_TIMEOUT_MS; },
 /* harmony export */   S$: function() { return /* binding */ downgradeValidate; },
 /* harmony export */   SY: function() { return /* binding */ putLeased; },
@@ -2736,7 +2737,6 @@ const syncFile = (path) => {
 /* harmony export */   ck: function() { return /* binding */ endpointHealth; },
 /* harmony export */   f4: function() { return /* binding */ compactCommand; },
 /* harmony export */   jd: function() { return /* binding */ endpointHashKv; },
-/* harmony export */   kh: function() { return /* binding */ USUAL_REQUEST_MS; },
 /* harmony export */   nt: function() { return /* binding */ moveLeader; },
 /* harmony export */   ol: function() { return /* binding */ snapshotSave; },
 /* harmony export */   qX: function() { return /* binding */ defrag; },
@@ -2763,8 +2763,8 @@ const memberAdd = (access, name, peerUrl) => buildCommand(access, 'member', 'add
 const memberPromote = (access, id) => buildCommand(access, 'member', 'promote', id);
 const memberUpdate = (access, id, peerUrl) => buildCommand(access, 'member', 'update', id, `--peer-urls=${peerUrl}`);
 const memberRemove = (access, id) => buildCommand(access, 'member', 'remove', id);
-const statusAsStranger = (access) => buildCommand(access, '--user=etcd-deploy-nobody:nothing', 'endpoint', 'status');
-const etcdctlCall = (access, words) => buildCommand(access, ...words);
+const statusWithUnknownUser = (access) => buildCommand(access, '--user=etcd-deploy-nobody:nothing', 'endpoint', 'status');
+const etcdctlCall = (access, args) => buildCommand(access, ...args);
 const leaseGrant = (access, seconds) => buildCommand(access, 'lease', 'grant', String(seconds));
 const leaseRevoke = (access, lease) => buildCommand(access, 'lease', 'revoke', lease);
 const putLeased = (access, key, value, lease) => buildCommand(access, 'put', `--lease=${lease}`, '--', key, value);
@@ -2778,7 +2778,7 @@ const downgradeEnable = (access, minor) => buildCommand(access, 'downgrade', 'en
 const downgradeCancel = (access) => buildCommand(access, 'downgrade', 'cancel');
 const downgradeValidate = (access, minor) => buildCommand(access, 'downgrade', 'validate', minor);
 const snapshotSave = (access, path) => buildCommand(access, 'snapshot', 'save', path);
-const buildCommand = (access, ...words) => {
+const buildCommand = (access, ...args) => {
 	const commandTimeoutMs = access.commandTimeoutMs ?? COMMAND_TIMEOUT_MS;
 	const argv = [
 		'etcdctl',
@@ -2786,17 +2786,17 @@ const buildCommand = (access, ...words) => {
 		`--command-timeout=${commandTimeoutMs}ms`,
 		`--dial-timeout=${DIAL_TIMEOUT_MS}ms`,
 		'--write-out=json',
-		...words,
+		...args,
 	];
 	return { argv, timeoutMs: commandTimeoutMs + DIAL_TIMEOUT_MS + SLACK_MS };
 };
 const ELECTION_FLAG = 'election-timeout';
 const DEFAULT_ELECTION_MS = 1000;
-const USUAL_REQUEST_MS = 7000;
+const DEFAULT_REQUEST_MS = 7000;
 const consensusTimeoutMs = (requestMs) => requestMs + 1000;
 const requestTimeoutMs = ({ etcd }, hosts) => {
-	const asked = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .requestedFlagValues */ .Jr)(etcd, ELECTION_FLAG).map((value) => Number(value) || 0);
-	return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, ...asked, ...hosts.map(electionTimeoutMs));
+	const requested = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .requestedFlagValues */ .Jr)(etcd, ELECTION_FLAG).map((value) => Number(value) || 0);
+	return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, ...requested, ...hosts.map(electionTimeoutMs));
 };
 const electionTimeoutMs = (host) => Number((0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .runningSettings */ .t)(host)?.value(ELECTION_FLAG)) || DEFAULT_ELECTION_MS;
 
@@ -2809,8 +2809,8 @@ const electionTimeoutMs = (host) => Number((0,_settings_settings_js__WEBPACK_IMP
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   DS: function() { return /* binding */ activeLabel; },
 /* harmony export */   a3: function() { return /* binding */ metricValue; },
-/* harmony export */   lc: function() { return /* binding */ samplesOf; },
-/* harmony export */   x6: function() { return /* binding */ completeLineOf; }
+/* harmony export */   av: function() { return /* binding */ completeLinePattern; },
+/* harmony export */   lc: function() { return /* binding */ samplesOf; }
 /* harmony export */ });
 const MAX_SAMPLES = 2000;
 const SAMPLE = /^(\w{1,99})(?:\{(.{0,200})\})? (\S{1,40})(?: \d{1,19})?$/;
@@ -2826,7 +2826,7 @@ const samplesOf = (text, ...names) => (text.match(new RegExp(`^(?:${names.join('
 });
 const metricValue = (text, name) => samplesOf(text, name)[0]?.value;
 const activeLabel = (text, name, label) => samplesOf(text, name).find(({ value }) => value === 1)?.labels[label] ?? '';
-const completeLineOf = (name) => new RegExp(`^${name} .{1,60}\\n`, 'm');
+const completeLinePattern = (name) => new RegExp(`^${name} .{1,60}\\n`, 'm');
 
 
 /***/ }),
@@ -3218,12 +3218,12 @@ const hashKvRpc = (revision) => ({
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AI: function() { return /* binding */ grantWords; },
 /* harmony export */   Ih: function() { return /* binding */ parseAuthStatus; },
 /* harmony export */   TN: function() { return /* binding */ parseUserNames; },
 /* harmony export */   cv: function() { return /* binding */ parsePermissions; },
-/* harmony export */   i2: function() { return /* binding */ revokeWords; },
-/* harmony export */   kJ: function() { return /* binding */ parseRoleNames; }
+/* harmony export */   kJ: function() { return /* binding */ parseRoleNames; },
+/* harmony export */   ke: function() { return /* binding */ revokeArgs; },
+/* harmony export */   mi: function() { return /* binding */ grantArgs; }
 /* harmony export */ });
 /* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
 /* harmony import */ var _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56447);
@@ -3232,7 +3232,7 @@ const hashKvRpc = (revision) => ({
 
 
 const asText = (bytes) => Buffer.from(bytes, 'latin1').toString();
-const rangeWords = ({ from, to }) => {
+const rangeArgs = ({ from, to }) => {
 	if (from === _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_KEYS */ .nX.from && to === _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_KEYS */ .nX.to)
 		return [['--prefix'], ['']];
 	const key = asText(from);
@@ -3243,7 +3243,7 @@ const rangeWords = ({ from, to }) => {
 	// Without an end it is a single key.
 	return [[], to === '' ? [key] : [key, asText(to)]];
 };
-const grantWords = (role, { right, prefix }) => [
+const grantArgs = (role, { right, prefix }) => [
 	'role',
 	'grant-permission',
 	'--prefix',
@@ -3252,8 +3252,8 @@ const grantWords = (role, { right, prefix }) => [
 	right,
 	prefix,
 ];
-const revokeWords = (role, range) => {
-	const [flags, keys] = rangeWords(range);
+const revokeArgs = (role, range) => {
+	const [flags, keys] = rangeArgs(range);
 	return ['role', 'revoke-permission', ...flags, '--', role, ...keys];
 };
 const fieldsOfReply = (stdout, what) => (0,_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .asFields */ .qI)((0,_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseExactJson */ .lQ)(stdout, what));
@@ -3376,10 +3376,10 @@ const parseVitalMetrics = (readings, { now, heartbeatMs, electionMs }) => {
 		return undefined;
 	// The start is computed from the time of the boot, which moves when the clock is set.
 	const earlier = Math.abs((gaugeIn(first, 'start') ?? 0) - start) < 2 ? first : [];
-	const all = (samples, metric) => samples.filter(({ name }) => name === METRICS[metric]);
+	const samplesFor = (samples, metric) => samples.filter(({ name }) => name === METRICS[metric]);
 	const histogram = (metric) => ({
-		window: latencyOf(all(last, metric), all(earlier, metric), heartbeatMs),
-		sinceStart: latencyOf(all(last, metric), [], heartbeatMs),
+		window: latencyOf(samplesFor(last, metric), samplesFor(earlier, metric), heartbeatMs),
+		sinceStart: latencyOf(samplesFor(last, metric), [], heartbeatMs),
 	});
 	const counter = (read) => ({
 		window: Math.max(0, read(last) - read(earlier)),
@@ -3389,7 +3389,7 @@ const parseVitalMetrics = (readings, { now, heartbeatMs, electionMs }) => {
 	const [from, to = 0] = [gaugeIn(earlier, 'commitIndex'), gaugeIn(last, 'commitIndex')];
 	const writes = counter((samples) => (gaugeIn(samples, 'puts') ?? 0) + (gaugeIn(samples, 'deletes') ?? 0));
 	const logSyncs = histogram('logSyncs');
-	const entriesAnd = (metric) => {
+	const raftEntriesPlus = (metric) => {
 		const { window, sinceStart } = counter((samples) => gaugeIn(samples, metric) ?? 0);
 		return {
 			window: window + (from ? Math.max(0, to - from) : writes.window),
@@ -3397,7 +3397,7 @@ const parseVitalMetrics = (readings, { now, heartbeatMs, electionMs }) => {
 			sinceStart: sinceStart + Math.max(writes.sinceStart, logSyncs.sinceStart.samples),
 		};
 	};
-	const probes = all(last, 'roundTrips');
+	const probes = samplesFor(last, 'roundTrips');
 	const compactedAt = gaugeIn(last, 'lastCompaction');
 	const role = gaugeIn(last, 'isLeader') ? 'leader' : gaugeIn(last, 'isLearner') ? 'learner' : 'follower';
 	return {
@@ -3408,7 +3408,7 @@ const parseVitalMetrics = (readings, { now, heartbeatMs, electionMs }) => {
 		dbSizeInUse: gaugeIn(last, 'dbSizeInUse') ?? 0,
 		quota: Math.max(0, gaugeIn(last, 'quota') ?? 0),
 		...(compactedAt && { compactedAgoMs: Math.max(0, now - compactedAt) * 1000 }),
-		stalls: counter((samples) => latencyOf(all(samples, 'logSyncs'), [], electionMs).overHeartbeat),
+		stalls: counter((samples) => latencyOf(samplesFor(samples, 'logSyncs'), [], electionMs).overHeartbeat),
 		keptLeader: earlier !== last && keptLeader(earlier, last),
 		waitsForRaft: waitsForRaft(earlier, last),
 		isDefragmenting: [earlier, last].some((samples) => gaugeIn(samples, 'defragmenting')),
@@ -3417,7 +3417,7 @@ const parseVitalMetrics = (readings, { now, heartbeatMs, electionMs }) => {
 			behind: Math.min(...[earlier, last].map((samples) => gaugeIn(samples, 'slowWatchers') ?? 0)),
 		},
 		pendingProposals: gaugeIn(last, 'pendingProposals') ?? 0,
-		proposals: entriesAnd('failedProposals'),
+		proposals: raftEntriesPlus('failedProposals'),
 		failedProposals: counter((samples) => gaugeIn(samples, 'failedProposals') ?? 0),
 		calls: counter((samples) => countCalls(samples, 'handled')),
 		failedCalls: counter((samples) => countCalls(samples, 'handled', (code) => SERVER_ERRORS.includes(code))),
@@ -3434,7 +3434,7 @@ const parseVitalMetrics = (readings, { now, heartbeatMs, electionMs }) => {
 			})),
 			leaderChanges: counter((samples) => Math.max(0, (gaugeIn(samples, 'leaders') ?? 0) - 1)),
 			slowApplies: counter((samples) => gaugeIn(samples, 'slowApplies') ?? 0),
-			requests: entriesAnd('reads'),
+			requests: raftEntriesPlus('reads'),
 		},
 	};
 };
@@ -3442,10 +3442,10 @@ const parseSocketRoundTrips = (text) => {
 	const best = new Map();
 	let address = '';
 	for (const line of text.split('\n')) {
-		const words = line.trim().split(/\s+/, 80);
-		const field = (name) => Number.parseFloat(words.find((word) => word.startsWith(`${name}:`))?.slice(name.length + 1) ?? '');
+		const columns = line.trim().split(/\s+/, 80);
+		const field = (name) => Number.parseFloat(columns.find((column) => column.startsWith(`${name}:`))?.slice(name.length + 1) ?? '');
 		const [ms, sent] = [field('rtt'), field('data_segs_out') || field('segs_out') || 0];
-		const peer = words[3] ?? '';
+		const peer = columns[3] ?? '';
 		if (Number.isNaN(ms))
 			address = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .bareHost */ .n0)(peer.slice(0, peer.lastIndexOf(':'))).replace(/^::ffff:/, '');
 		else if ((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isIpAddress */ .oX)(address) && sent >= (best.get(address)?.sent ?? 0))
@@ -3479,8 +3479,8 @@ var downgrade_flags = __webpack_require__(24984);
 var upgrade_flags = __webpack_require__(75127);
 // EXTERNAL MODULE: ./src/etcd/settings/config-keys.ts
 var config_keys = __webpack_require__(59359);
-// EXTERNAL MODULE: ./src/etcd/settings/hidden.ts
-var settings_hidden = __webpack_require__(45084);
+// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
+var redact = __webpack_require__(79277);
 // EXTERNAL MODULE: ./src/etcd/settings/tls.ts
 var settings_tls = __webpack_require__(16887);
 // EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
@@ -3546,7 +3546,9 @@ const mergeWithRecordedRequests = ({ units }, theirs, spec) => {
 	const args = spec.args?.filter((flag) => flag !== upgrade_flags/* SNAPSHOT_COUNT */.DR) ?? [];
 	return {
 		program: spec.program ?? recorded.program,
-		args: args.length > 0 ? [...recordedSwitchOffs(recorded.args ?? [], theirs, spec), ...args] : recorded.args,
+		args: args.length > 0
+			? [...recordedDisablingFlags(recorded.args ?? [], theirs, spec), ...args]
+			: recorded.args,
 		peers: spec.peers ?? recorded.peers,
 		tls: (0,settings_tls/* mergeTlsRequests */.Y6)(recorded.tls, spec.tls),
 		metricsUrls: spec.metricsUrls ?? recorded.metricsUrls,
@@ -3554,7 +3556,7 @@ const mergeWithRecordedRequests = ({ units }, theirs, spec) => {
 		translated: recorded.translated,
 	};
 };
-const recordedSwitchOffs = (recorded, theirs, { version, args = [] }) => {
+const recordedDisablingFlags = (recorded, theirs, { version, args = [] }) => {
 	// A step with SNAPSHOT_COUNT prepares for the next minor.
 	const next = args.includes(upgrade_flags/* SNAPSHOT_COUNT */.DR) && upgrade_rules/* HOPS */.Jq.find(({ from }) => from === (0,cluster_version/* minorOf */.Hs)(version));
 	const goal = next ? next.minimumTo : version;
@@ -3586,7 +3588,7 @@ const dropInFlagEdits = (theirs, requests, spec) => {
 	const known = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag);
 	const tls = (0,settings_tls/* tlsEdits */.hP)([...known, ...peers], requests.tls, localHttpListener);
 	const listener = listenerEdits([...known, ...tls], localHttpListener, spec.orElse);
-	const asked = [
+	const requested = [
 		...args,
 		...peers,
 		...tls,
@@ -3594,20 +3596,23 @@ const dropInFlagEdits = (theirs, requests, spec) => {
 		...(metricsUrls === undefined ? [] : [{ name: 'listen-metrics-urls', value: metricsUrls }]),
 		...listener.set,
 	];
-	const set = new Map(asked.map(({ name, value }) => [name, value]));
-	const left = theirs.filter(({ name }) => !set.has(name));
+	const set = new Map(requested.map(({ name, value }) => [name, value]));
+	const notOverridden = theirs.filter(({ name }) => !set.has(name));
 	// etcd 3.6 exits if a setting is there under both its old and its new name.
-	const twins = left.filter((flag) => isRequestedUnderOtherName(settingAsFlag(flag), asked));
+	const duplicates = notOverridden.filter((flag) => isRequestedUnderOtherName(settingAsFlag(flag), requested));
 	const all = [
-		...left.filter((flag) => !twins.includes(flag)),
+		...notOverridden.filter((flag) => !duplicates.includes(flag)),
 		...[...set].map(([name, value]) => ({ name, value, source: 'etcd-args', from: 'flag' })),
 	];
 	// A setting that the running release ignores stays ignored, unless a drop-in has translated it.
-	const isUnknownBy = (test, flag, isObeyed) => test(spec.version, settingAsFlag(flag)) &&
-		(isObeyed || requests.translated.includes(flag.name) || !test(spec.runs, settingAsFlag(flag)));
-	const tooNew = all.filter((flag) => isUnknownBy(downgrade_flags/* isTooNew */.lA, flag, false));
-	const dropped = [...all.filter((flag) => isUnknownBy(upgrade_flags/* isDropped */.h0, flag, flag.from === 'flag')), ...tooNew];
-	const translate = (flag) => (tooNew.includes(flag) ? downgrade_flags/* translateBack */.WX : upgrade_flags/* translateFlag */.bE)(spec.version, flag);
+	const needsTranslation = (test, flag, isInEffect) => test(spec.version, settingAsFlag(flag)) &&
+		(isInEffect || requests.translated.includes(flag.name) || !test(spec.runs, settingAsFlag(flag)));
+	const tooNew = all.filter((flag) => needsTranslation(downgrade_flags/* isTooNew */.lA, flag, false));
+	const dropped = [
+		...all.filter((flag) => needsTranslation(upgrade_flags/* isDropped */.h0, flag, flag.from === 'flag')),
+		...tooNew,
+	];
+	const translate = (flag) => (tooNew.includes(flag) ? downgrade_flags/* translateForDowngrade */.P4 : upgrade_flags/* translateFlag */.bE)(spec.version, flag);
 	const staying = all.filter((flag) => !dropped.includes(flag)).map(settingAsFlag);
 	for (const { name } of dropped)
 		set.delete(name);
@@ -3617,20 +3622,20 @@ const dropInFlagEdits = (theirs, requests, spec) => {
 		const gates = set.get(upgrade_flags/* GATES */.JH) ?? staying.find(({ name }) => name === upgrade_flags/* GATES */.JH)?.value;
 		set.set(successor.name, successor.name === upgrade_flags/* GATES */.JH && gates ? `${gates},${successor.value}` : successor.value);
 	}
-	const lost = dropped.filter((flag) => translate(flag) === undefined);
+	const untranslatable = dropped.filter((flag) => translate(flag) === undefined);
 	return {
 		set: [...set].map(([name, value]) => ({ name, value })),
-		removed: [...twins, ...dropped].map(({ name }) => name),
+		removed: [...duplicates, ...dropped].map(({ name }) => name),
 		findings: [
 			...listener.findings,
-			...lost.map((flag) => droppedSettingFinding(flag, spec, tooNew.includes(flag))),
+			...untranslatable.map((flag) => droppedSettingFinding(flag, spec, tooNew.includes(flag))),
 		],
 	};
 };
-const isRequestedUnderOtherName = (flag, asked) => {
+const isRequestedUnderOtherName = (flag, requested) => {
 	const successor = (0,upgrade_flags/* successorOf */.kz)(flag);
-	return ((successor !== undefined && (0,upgrade_flags/* isAlreadySetIn */.Y)(asked, successor)) ||
-		asked.some(({ name }) => name === `experimental-${flag.name}`));
+	return ((successor !== undefined && (0,upgrade_flags/* isAlreadySetIn */.Y)(requested, successor)) ||
+		requested.some(({ name }) => name === `experimental-${flag.name}`));
 };
 const droppedSettingFinding = ({ name, source }, { runs, version }, isNew) => ({
 	kind: 'setting-dropped',
@@ -3700,14 +3705,14 @@ const dropInUnknownFlagFindings = ({ set }, { version }) => set.flatMap((flag) =
 			},
 		];
 });
-const BOOTSTRAP = /^(?:initial-cluster|initial-advertise-peer-urls|discovery)/;
-const settingChanges = (now, next, asked) => {
-	const valuesOf = ({ all }) => new Map(all.map(({ name, value = settings_hidden/* NOT_SHOWN */.a6 }) => [name, (0,config_keys/* canonicalValue */.ij)({ name, value })]));
+const BOOTSTRAP_FLAG = /^(?:initial-cluster|initial-advertise-peer-urls|discovery)/;
+const settingChanges = (now, next, requested) => {
+	const valuesOf = ({ all }) => new Map(all.map(({ name, value = redact/* NOT_SHOWN */.a6 }) => [name, (0,config_keys/* canonicalValue */.ij)({ name, value })]));
 	const [before, after] = [valuesOf(now), valuesOf(next)];
 	return [...new Set([...before.keys(), ...after.keys()])]
-		.filter((name) => (asked.includes(name) || !BOOTSTRAP.test(name)) && before.get(name) !== after.get(name))
+		.filter((name) => (requested.includes(name) || !BOOTSTRAP_FLAG.test(name)) && before.get(name) !== after.get(name))
 		.map((name) => {
-		const shown = (value = '(none)') => (0,settings_hidden/* redactValue */.FI)(`--${name}`, value) || '""';
+		const shown = (value = '(none)') => (0,redact/* redactValue */.FI)(`--${name}`, value) || '""';
 		return { name, clause: `--${name}: ${shown(before.get(name))} -> ${shown(after.get(name))}` };
 	});
 };
@@ -3723,7 +3728,7 @@ const unmetRequests = (requests, now, changed) => {
 	];
 	return rows.flatMap(([input, isUnmet]) => (isUnmet ? input : []));
 };
-const unresolvedStartWords = ({ line }) => [line.lead, ...line.args.flatMap(({ written, value }) => (value === undefined ? [written] : []))].join(' ');
+const unresolvedStartArguments = ({ line }) => [line.lead, ...line.args.flatMap(({ written, value }) => (value === undefined ? [written] : []))].join(' ');
 const riskyUnitChangeFindings = (names, { config, line }) => names
 	.filter((name) => catalogue/* FLAG_CATALOGUE */.de.get(name)?.owner !== undefined || name === 'force-new-cluster')
 	.filter((name) => name !== 'listen-metrics-urls' && name !== 'listen-client-urls')
@@ -3743,8 +3748,11 @@ const planDropIn = (start, spec) => {
 	const now = (0,foreign_start/* foreignSettings */.UA)(start);
 	const theirs = (0,foreign_start/* foreignSettings */.UA)(start, withDropInFiles(start, spec.folder));
 	const requests = mergeWithRecordedRequests(start, theirs.all, spec);
-	const asked = dropInFlagEdits(theirs.all, requests, spec);
-	const edits = { ...asked, set: [...asked.set, ...configDefaultsFor(asked.set, { theirs, now }, spec)] };
+	const flagEdits = dropInFlagEdits(theirs.all, requests, spec);
+	const edits = {
+		...flagEdits,
+		set: [...flagEdits.set, ...configDefaultsFor(flagEdits.set, { theirs, now }, spec)],
+	};
 	const program = requests.program ?? theirs.program;
 	const unchanged = {
 		findings: [],
@@ -3755,8 +3763,8 @@ const planDropIn = (start, spec) => {
 		flags: edits.set,
 	};
 	const isSet = (flag) => theirs.all.some((one) => one.name === flag.name && (0,config_keys/* canonicalValue */.ij)(settingAsFlag(one)) === (0,config_keys/* canonicalValue */.ij)(flag));
-	const isAsAsked = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0;
-	if (isAsAsked && program === now.program && !start.units.some(foreign_start/* isOurOverrideFile */.bA))
+	const isAlreadyInEffect = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0;
+	if (isAlreadyInEffect && program === now.program && !start.units.some(foreign_start/* isOurOverrideFile */.bA))
 		return unchanged;
 	const { onLine, config } = moveEditsToConfigCopy(start, theirs, edits, spec);
 	const obstacles = [
@@ -3785,7 +3793,7 @@ const planDropIn = (start, spec) => {
 		];
 	const changes = [
 		...(isCopyLost ? [`${foreign_start/* CONFIG_COPY */.fV} is missing`] : changed.map(({ clause }) => clause)),
-		...(unresolvedStartWords(now) === unresolvedStartWords(next)
+		...(unresolvedStartArguments(now) === unresolvedStartArguments(next)
 			? []
 			: [`ExecStart= in ${theirs.line.path} has changed`]),
 	];
@@ -3844,8 +3852,8 @@ const readDropIn = (text) => {
 		.split('\n')
 		.filter((line) => line.startsWith(`# ${key}: `))
 		.map((line) => (0,_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .unquoteUnitWord */ .Cg)(line.slice(`# ${key}: `.length)).replaceAll('%%', '%'));
-	const flags = (key) => values(key).flatMap((word) => {
-		const [, name, value = ''] = /^--([a-z\d-]+)=([^]*)$/.exec(word) ?? [];
+	const flags = (key) => values(key).flatMap((arg) => {
+		const [, name, value = ''] = /^--([a-z\d-]+)=([^]*)$/.exec(arg) ?? [];
 		return name === undefined ? [] : [{ name, value }];
 	});
 	const [listener] = values('local-http-listener');
@@ -3875,7 +3883,7 @@ const renderDropIn = (start, { line }, requests, { set, removed }) => {
 	const kept = line.args.filter(({ name, value }) => !removed.includes(name) && (value === undefined || !names.includes(name)));
 	const before = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .mergeRepeated */ .TX)((0,_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .execStartFlags */ .ZX)(start, { ...line, args: kept }));
 	const appended = set.flatMap((flag) => (0,_flags_repeated_js__WEBPACK_IMPORTED_MODULE_5__/* .flagsToOverride */ .J)(before.find(({ name }) => name === flag.name)?.value, flag));
-	const words = [
+	const args = [
 		line.lead + (requests.program === undefined ? line.program : (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteBinaryPath */ .FA)(requests.program)),
 		...kept.map(({ written }) => written),
 		...appended.map((flag) => (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteArgument */ .on)(flagAsArgument(flag))),
@@ -3886,7 +3894,7 @@ const renderDropIn = (start, { line }, requests, { set, removed }) => {
 		'[Service]',
 		...[...new Set([...names, ...removed])].map((name) => `UnsetEnvironment=${(0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .variableForFlag */ .oC)(name)}`),
 		'ExecStart=',
-		`ExecStart=${words.join(' \\\n  ')}`,
+		`ExecStart=${args.join(' \\\n  ')}`,
 		'',
 	].join('\n');
 };
@@ -3941,7 +3949,7 @@ const describeStartFailure = (status, name) => {
 	const step = START_FAILURES[status];
 	return `could not be started by systemd (${status}/${name}${step === undefined ? '' : `: ${step}`})`;
 };
-const NO_EXIT_REASON = { ended: '', said: '' };
+const NO_EXIT_REASON = { ended: '', fatalMessage: '' };
 const MAX_LENGTH = 300;
 const exitReasonInJournal = (journal) => {
 	const lines = journal.split('\n').flatMap((line) => {
@@ -3954,19 +3962,23 @@ const exitReasonInJournal = (journal) => {
 	const byEtcd = lines.filter((line) => !isSystemd(line)).map(({ message }) => message);
 	const problems = byEtcd.flatMap(parseLoggedProblem);
 	const ended = describeExit(bySystemd);
-	const said = fatalLogText(problems) || (ended && (failedSystemdStep(bySystemd) || finalPlainLine(byEtcd, ended)));
-	const lastWarning = ended === '' && said === '' ? latestProblemText(problems) : '';
-	const clause = (text) => withManualHint(sanitizeClause(text));
-	return { ended, said: clause(said), ...(lastWarning !== '' && { lastWarning: clause(lastWarning) }) };
+	const fatalMessage = fatalLogText(problems) || (ended && (failedSystemdStep(bySystemd) || finalPlainLine(byEtcd, ended)));
+	const lastWarning = ended === '' && fatalMessage === '' ? latestProblemText(problems) : '';
+	const clause = (text) => withDocsHint(sanitizeClause(text));
+	return {
+		ended,
+		fatalMessage: clause(fatalMessage),
+		...(lastWarning !== '' && { lastWarning: clause(lastWarning) }),
+	};
 };
 const ROUTINE_LINE = /^\s*$|^\[WARNING\]|^raft\d{4}\//;
 const CONNECTION_WARNING = /^(?:rejected connection from |health check for peer |failed to dial |WARNING: )/;
 const finalPlainLine = (output, ended) => {
 	const [last] = parseLoggedProblem(output.findLast((line) => !ROUTINE_LINE.test(line)) ?? '');
 	const hasFailed = /^exited with status [1-9]/.test(ended);
-	return hasFailed && last?.weight === 'plain' && !CONNECTION_WARNING.test(last.text) ? last.text : '';
+	return hasFailed && last?.severity === 'plain' && !CONNECTION_WARNING.test(last.text) ? last.text : '';
 };
-const MANUAL_HINTS = [
+const DOCS_HINTS = [
 	// etcd 3.6 and later exit on such data (etcd server/storage/util.go, etcdserver/apply_v2.go).
 	[
 		/\bdisallowed (?:custom content in v2store|v2 WAL)\b/,
@@ -3977,9 +3989,9 @@ const MANUAL_HINTS = [
 		'the member list may have it with http, see "If the TLS migration fails" in docs/existing-clusters.md',
 	],
 ];
-const withManualHint = (said) => {
-	const hint = MANUAL_HINTS.find(([pattern]) => pattern.test(said))?.[1];
-	return hint === undefined ? said : `${said}: ${hint}`;
+const withDocsHint = (fatalMessage) => {
+	const hint = DOCS_HINTS.find(([pattern]) => pattern.test(fatalMessage))?.[1];
+	return hint === undefined ? fatalMessage : `${fatalMessage}: ${hint}`;
 };
 const mainLoggedError = (output) => sanitizeClause(fatalLogText(output.split('\n').flatMap(parseLoggedProblem)));
 const PREFIX = /^\d{4}-\S+ \S+ ([^\s:]+): (.*)$/;
@@ -4017,8 +4029,8 @@ const FATAL_MESSAGES = [
 	// The default logger of etcd 3.4.
 	/^(?:error verifying flags, |the member has been permanently removed from the cluster$)/,
 ];
-const effectiveWeight = (logged, message) => FATAL_MESSAGES.some((pattern) => pattern.test(message)) ? 'end' : logged;
-const WRAPPERS = [
+const effectiveSeverity = (logged, message) => FATAL_MESSAGES.some((pattern) => pattern.test(message)) ? 'end' : logged;
+const WRAPPER_MESSAGES = [
 	'discovery failed',
 	'failed to start etcd',
 	'failed to verify flags',
@@ -4028,53 +4040,53 @@ const WRAPPERS = [
 	'setting up serving from embedded etcd failed.',
 ];
 const ZAP_FIELDS = ['level', 'ts', 'caller', 'logger', 'msg', 'stacktrace', 'error', 'errorVerbose'];
-const WEIGHTS = new Map([
+const ZAP_SEVERITIES = new Map([
 	...['fatal', 'panic', 'dpanic'].map((level) => [level, 'end']),
 	['error', 'error'],
 	['warn', 'warning'],
 ]);
 const parseZapProblem = (fields) => {
-	const logged = WEIGHTS.get(fields['level']);
+	const logged = ZAP_SEVERITIES.get(fields['level']);
 	if (!logged)
 		return [];
 	const msg = typeof fields['msg'] === 'string' ? fields['msg'] : '';
-	const weight = effectiveWeight(logged, msg);
+	const severity = effectiveSeverity(logged, msg);
 	if (typeof fields['error'] === 'string') {
 		const { error } = fields;
-		return [{ weight, text: WRAPPERS.includes(msg) ? error : `${msg}: ${error}` }];
+		return [{ severity, text: WRAPPER_MESSAGES.includes(msg) ? error : `${msg}: ${error}` }];
 	}
-	if (weight === 'warning')
+	if (severity === 'warning')
 		return [];
 	const rest = Object.entries(fields).filter(([name, value]) => !ZAP_FIELDS.includes(name) && typeof value === 'string');
 	const details = rest.map(([name, value]) => `${name} ${String(value)}`).join(', ');
-	return [{ weight, text: details === '' ? msg : `${msg}: ${details}` }];
+	return [{ severity, text: details === '' ? msg : `${msg}: ${details}` }];
 };
 const CAPNSLOG = /^\d{4}-\d\d-\d\d [\d:.]+ ([A-Z]) \| \S+: (.*)$/;
-const CAPNSLOG_WEIGHTS = new Map([
+const CAPNSLOG_SEVERITIES = new Map([
 	['C', 'end'],
 	['E', 'error'],
 	['W', 'warning'],
 ]);
-const GO_END = /^(?:panic: |fatal error: |SIG[A-Z]+: |flag provided but not defined: |invalid (?:boolean )?value .* for (?:boolean )?flag )/;
+const GO_FATAL_LINE = /^(?:panic: |fatal error: |SIG[A-Z]+: |flag provided but not defined: |invalid (?:boolean )?value .* for (?:boolean )?flag )/;
 const parseTextLoggedProblem = (message) => {
 	const [, level, text] = CAPNSLOG.exec(message) ?? [];
 	if (level !== undefined && text !== undefined) {
-		const weight = CAPNSLOG_WEIGHTS.get(level);
-		return weight ? [{ weight: effectiveWeight(weight, text), text }] : [];
+		const severity = CAPNSLOG_SEVERITIES.get(level);
+		return severity ? [{ severity: effectiveSeverity(severity, text), text }] : [];
 	}
-	if (GO_END.test(message))
-		return [{ weight: 'end', text: message }];
+	if (GO_FATAL_LINE.test(message))
+		return [{ severity: 'end', text: message }];
 	return ROUTINE_LINE.test(message)
 		? []
-		: [{ weight: effectiveWeight('plain', message), text: message.trim() }];
+		: [{ severity: effectiveSeverity('plain', message), text: message.trim() }];
 };
 const JWT_ERROR = 'problem loading JWT options';
-const fatalLogText = (complaints) => {
-	const fatal = complaints.find(({ weight }) => weight === 'end')?.text ?? '';
-	const cause = complaints.find(({ text }) => text.startsWith(JWT_ERROR));
+const fatalLogText = (problems) => {
+	const fatal = problems.find(({ severity }) => severity === 'end')?.text ?? '';
+	const cause = problems.find(({ text }) => text.startsWith(JWT_ERROR));
 	return fatal !== '' && cause ? `${cause.text} / ${fatal}` : fatal;
 };
-const latestProblemText = (complaints) => complaints.findLast(({ weight, text }) => weight !== 'plain' && !PORT_TEST.test(text))?.text ?? '';
+const latestProblemText = (problems) => problems.findLast(({ severity, text }) => severity !== 'plain' && !PORT_TEST.test(text))?.text ?? '';
 const PORT_TEST = /^rejected connection(?: on (?:client|peer) endpoint)?: EOF$/;
 const sanitizeClause = (text) => {
 	const line = text
@@ -4089,29 +4101,29 @@ const whyKeyPairRejected = (text) => {
 	const first = reasons.find((reason) => reason.startsWith('x509: ')) ?? reasons[0];
 	return first ?? (text.includes('remote error: tls: ') ? 'etcdctl rejects it as a server certificate' : '');
 };
-const MARKS = ['x509: ', 'tls: '];
+const TLS_ERROR_PREFIXES = ['x509: ', 'tls: '];
 const FOLLOW_UP_ERRORS = [
 	'tls: failed to verify',
 	'tls: bad certificate',
 	'tls: internal error',
 	'tls: certificate required',
 ];
-const tlsReasons = (line) => MARKS.flatMap((mark) => {
-	const at = line.indexOf(mark);
+const tlsReasons = (line) => TLS_ERROR_PREFIXES.flatMap((prefix) => {
+	const at = line.indexOf(prefix);
 	const reason = at < 0 ? '' : upToClosingQuote(line.slice(at));
-	return reason === '' || FOLLOW_UP_ERRORS.some((echo) => reason.startsWith(echo)) ? [] : [reason];
+	return reason === '' || FOLLOW_UP_ERRORS.some((followUp) => reason.startsWith(followUp)) ? [] : [reason];
 });
 const upToClosingQuote = (text) => {
-	const marks = [...text.matchAll(/"/g)].map(({ index }) => ({
+	const quotes = [...text.matchAll(/"/g)].map(({ index }) => ({
 		index,
 		depth: backslashesBefore(text, index),
 	}));
 	let end = text.length;
-	for (let place = 0; place < marks.length; place += 2) {
-		const [mark, next] = [marks[place], marks[place + 1]];
-		if (mark.depth > 0 && next?.depth === mark.depth)
+	for (let at = 0; at < quotes.length; at += 2) {
+		const [quote, next] = [quotes[at], quotes[at + 1]];
+		if (quote.depth > 0 && next?.depth === quote.depth)
 			continue;
-		end = mark.index - mark.depth;
+		end = quote.index - quote.depth;
 		break;
 	}
 	const plain = text
@@ -4183,20 +4195,20 @@ const warned = ruleWith('warned');
 const kept = ruleWith('kept');
 const weakeningRule = (clause, appliesTo) => ({ ...warned(clause, appliesTo), weakens: true });
 const markRisky = (rule) => ({ ...rule, risk: true });
-const PRINTS = refused('makes etcd print something and exit, so that no member would ever start');
+const PRINTS_AND_EXITS = refused('makes etcd print something and exit, so that no member would ever start');
 const AUTO_TLS = 'is for certificates that etcd creates itself and nobody can verify: those of members come from ca-cert and ca-key';
 const NO_CERTIFICATE = markRisky(refused('lets anyone who can reach the port read and write everything, without a certificate', isOffValue));
 const PEER_CERTIFICATE_AUTH = [
 	NO_CERTIFICATE,
 	refused('is always true in the layout of this action, and in an adopted cluster it can lock members out; leave it out'),
 ];
-const OTHER_PAIR = kept('names a certificate other than the one that this action installs, checks and renews in ca-dir');
-const ANY_PEER = markRisky(kept('lets a certificate be used from any address: one that was stolen from a member would work for a member elsewhere', isOnValue));
+const OTHER_CERTIFICATE = kept('names a certificate other than the one that this action installs, checks and renews in ca-dir');
+const SKIPS_SAN_CHECK = markRisky(kept('lets a certificate be used from any address: one that was stolen from a member would work for a member elsewhere', isOnValue));
 const DISCOVERY = refused('takes the list of members from elsewhere: only the input hosts may define them');
 const DISCOVERY_OPTION = kept(DISCOVERY.clause);
 const V2_PROXY = kept('is for a proxy of the v2 API, which keeps no data: this action deploys only members');
 const isInJournal = (output) => /^(?:default|stderr|stdout|systemd\/journal)$/.test(output);
-const OUTPUTS = [
+const LOG_OUTPUT_RULES = [
 	// embed/config_logging.go setupLogging, in 3.4 to 3.7.
 	refused('keeps etcd from starting: default and systemd/journal cannot be combined with another output (write stderr to have a file as well)', (value) => value.includes(',') && /(?:^|,)(?:default|systemd\/journal)(?:,|$)/.test(value)),
 	{
@@ -4206,16 +4218,16 @@ const OUTPUTS = [
 ];
 const V2_API = weakeningRule('serves the v2 API, which has separate users, and which no release from 3.6 on has', isOnValue);
 const DEBUG = weakeningRule('logs each request with its key, which fills the journal and shows what is stored');
-const REVOKED = warned('names a file that this action neither installs nor renews: without it on every host, readable by service-user, each handshake fails', (value) => value !== '');
+const CRL_FILE = warned('names a file that this action neither installs nor renews: without it on every host, readable by service-user, each handshake fails', (value) => value !== '');
 const NAMES_ALLOWED = warned('must match the certificates of all members and clients, including this action: otherwise they reject each other', (value) => value !== '');
-const KEEPS_ALL = weakeningRule('keeps all old files until the disk is full', (value) => /^0+$/.test(value));
+const KEEPS_ALL_FILES = weakeningRule('keeps all old files until the disk is full', (value) => /^0+$/.test(value));
 const SAVES_CONSTANTLY = {
 	...weakeningRule('makes etcd save a raft snapshot after every few writes, which loads the disk; unless an upgrade is still using it, set it to 10000 or more in etcd-args', (value) => Number(value) > 0 && Number(value) < 100),
 	setsFlags: ['snapshot-count'],
 };
 const TRACES = weakeningRule('sends traces of requests to a collector without TLS', isOnValue);
-const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue);
-const FREE = {};
+const LOCKS_MEMORY = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue);
+const NO_RULES = {};
 const RECORDS = {
 	'advertise-client-urls': { owner: 'hosts and client-port' },
 	'auth-token': {
@@ -4223,19 +4235,19 @@ const RECORDS = {
 			warned('creates tokens that a member forgets when it restarts, so that clients with a password log in again during a rolling restart; jwt does not', (value) => /^simple\b/.test(value)),
 		],
 	},
-	'auth-token-ttl': FREE,
-	'auto-compaction-mode': FREE,
-	'auto-compaction-retention': FREE,
+	'auth-token-ttl': NO_RULES,
+	'auto-compaction-mode': NO_RULES,
+	'auto-compaction-retention': NO_RULES,
 	'auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOnValue)), refused(AUTO_TLS)] },
-	'backend-batch-interval': FREE,
-	'backend-batch-limit': FREE,
+	'backend-batch-interval': NO_RULES,
+	'backend-batch-limit': NO_RULES,
 	'backend-bbolt-freelist-type': { neverBackported: true },
 	'bcrypt-cost': {
 		rules: [
 			weakeningRule('makes passwords cheap to guess (the default of etcd is 10)', (value) => Number(value) < 10),
 		],
 	},
-	'bootstrap-defrag-threshold-megabytes': FREE,
+	'bootstrap-defrag-threshold-megabytes': NO_RULES,
 	'cert-file': { owner: 'ca-dir' },
 	'cipher-suites': {
 		rules: [
@@ -4244,14 +4256,14 @@ const RECORDS = {
 	},
 	'client-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
 	'client-cert-auth': { rules: [NO_CERTIFICATE] },
-	'client-cert-file': { rules: [OTHER_PAIR] },
-	'client-crl-file': { rules: [REVOKED] },
-	'client-key-file': { rules: [OTHER_PAIR] },
-	'compact-hash-check-time': FREE,
-	'compaction-batch-limit': FREE,
-	'compaction-sleep-interval': FREE,
+	'client-cert-file': { rules: [OTHER_CERTIFICATE] },
+	'client-crl-file': { rules: [CRL_FILE] },
+	'client-key-file': { rules: [OTHER_CERTIFICATE] },
+	'compact-hash-check-time': NO_RULES,
+	'compaction-batch-limit': NO_RULES,
+	'compaction-sleep-interval': NO_RULES,
 	'config-file': { rules: [refused('makes etcd read only that file and none of its flags')] },
-	'corrupt-check-time': FREE,
+	'corrupt-check-time': NO_RULES,
 	cors: {
 		rules: [
 			weakeningRule('lets web pages of these origins query etcd with the certificate that a browser holds', (value) => value !== ''),
@@ -4281,15 +4293,15 @@ const RECORDS = {
 	'discovery-srv-name': { rules: [DISCOVERY_OPTION] },
 	'discovery-token': { rules: [DISCOVERY] },
 	'discovery-user': { rules: [DISCOVERY_OPTION] },
-	'distributed-tracing-address': FREE,
-	'distributed-tracing-instance-id': FREE,
-	'distributed-tracing-sampling-rate': FREE,
-	'distributed-tracing-service-name': FREE,
-	'downgrade-check-time': FREE,
-	'election-timeout': FREE,
+	'distributed-tracing-address': NO_RULES,
+	'distributed-tracing-instance-id': NO_RULES,
+	'distributed-tracing-sampling-rate': NO_RULES,
+	'distributed-tracing-service-name': NO_RULES,
+	'downgrade-check-time': NO_RULES,
+	'election-timeout': NO_RULES,
 	'enable-distributed-tracing': { rules: [TRACES] },
-	'enable-grpc-gateway': FREE,
-	'enable-log-rotation': FREE,
+	'enable-grpc-gateway': NO_RULES,
+	'enable-log-rotation': NO_RULES,
 	'enable-pprof': {
 		rules: [
 			weakeningRule('shows the memory and the command line of etcd to anyone with a client certificate', isOnValue),
@@ -4297,32 +4309,32 @@ const RECORDS = {
 	},
 	'enable-v2': { rules: [V2_API] },
 	'experimental-backend-bbolt-freelist-type': { instead: '--backend-bbolt-freelist-type' },
-	'experimental-bootstrap-defrag-threshold-megabytes': FREE,
+	'experimental-bootstrap-defrag-threshold-megabytes': NO_RULES,
 	'experimental-compact-hash-check-enabled': { instead: '--feature-gates=CompactHashCheck=true' },
-	'experimental-compact-hash-check-time': FREE,
-	'experimental-compaction-batch-limit': FREE,
-	'experimental-compaction-sleep-interval': FREE,
-	'experimental-corrupt-check-time': FREE,
-	'experimental-distributed-tracing-address': FREE,
-	'experimental-distributed-tracing-instance-id': FREE,
-	'experimental-distributed-tracing-sampling-rate': FREE,
-	'experimental-distributed-tracing-service-name': FREE,
-	'experimental-downgrade-check-time': FREE,
+	'experimental-compact-hash-check-time': NO_RULES,
+	'experimental-compaction-batch-limit': NO_RULES,
+	'experimental-compaction-sleep-interval': NO_RULES,
+	'experimental-corrupt-check-time': NO_RULES,
+	'experimental-distributed-tracing-address': NO_RULES,
+	'experimental-distributed-tracing-instance-id': NO_RULES,
+	'experimental-distributed-tracing-sampling-rate': NO_RULES,
+	'experimental-distributed-tracing-service-name': NO_RULES,
+	'experimental-downgrade-check-time': NO_RULES,
 	'experimental-enable-distributed-tracing': { rules: [TRACES] },
 	'experimental-enable-lease-checkpoint': { instead: '--feature-gates=LeaseCheckpoint=true' },
 	'experimental-enable-lease-checkpoint-persist': { instead: '--feature-gates=LeaseCheckpointPersist=true' },
 	'experimental-enable-v2v3': { rules: [V2_API] },
 	'experimental-initial-corrupt-check': { instead: '--feature-gates=InitialCorruptCheck=true' },
-	'experimental-memory-mlock': { rules: [LOCKED] },
-	'experimental-peer-skip-client-san-verification': { rules: [ANY_PEER] },
-	'experimental-snapshot-catchup-entries': FREE,
+	'experimental-memory-mlock': { rules: [LOCKS_MEMORY] },
+	'experimental-peer-skip-client-san-verification': { rules: [SKIPS_SAN_CHECK] },
+	'experimental-snapshot-catchup-entries': NO_RULES,
 	'experimental-stop-grpc-service-on-defrag': { instead: '--feature-gates=StopGRPCServiceOnDefrag=true' },
 	'experimental-txn-mode-write-with-shared-buffer': {
 		instead: '--feature-gates=TxnModeWriteWithSharedBuffer=true',
 	},
-	'experimental-warning-apply-duration': FREE,
-	'experimental-warning-unary-request-duration': FREE,
-	'experimental-watch-progress-notify-interval': FREE,
+	'experimental-warning-apply-duration': NO_RULES,
+	'experimental-warning-unary-request-duration': NO_RULES,
+	'experimental-watch-progress-notify-interval': NO_RULES,
 	'feature-gates': {
 		rules: [
 			weakeningRule('enables all unfinished features, now and in each later release', (value) => /(?:^|,)All(?:Alpha|Beta)=(?:true|1|t)\b/i.test(value)),
@@ -4335,12 +4347,12 @@ const RECORDS = {
 			refused('would remove all other members from the cluster at every restart'),
 		],
 	},
-	'grpc-keepalive-interval': FREE,
-	'grpc-keepalive-min-time': FREE,
-	'grpc-keepalive-timeout': FREE,
-	h: { rules: [PRINTS] },
-	'heartbeat-interval': FREE,
-	help: { rules: [PRINTS] },
+	'grpc-keepalive-interval': NO_RULES,
+	'grpc-keepalive-min-time': NO_RULES,
+	'grpc-keepalive-timeout': NO_RULES,
+	h: { rules: [PRINTS_AND_EXITS] },
+	'heartbeat-interval': NO_RULES,
+	help: { rules: [PRINTS_AND_EXITS] },
 	'host-whitelist': {
 		rules: [warned('has no effect: etcd checks the requested host name only without TLS')],
 	},
@@ -4348,7 +4360,7 @@ const RECORDS = {
 	'initial-cluster': { owner: 'hosts' },
 	'initial-cluster-state': { owner: 'cluster-state' },
 	'initial-cluster-token': { owner: 'cluster-token' },
-	'initial-election-tick-advance': FREE,
+	'initial-election-tick-advance': NO_RULES,
 	'key-file': { owner: 'ca-dir' },
 	'listen-client-http-urls': {
 		rules: [
@@ -4358,24 +4370,24 @@ const RECORDS = {
 	'listen-client-urls': { owner: 'hosts, client-port and local-http-listener' },
 	'listen-metrics-urls': { owner: 'metrics-urls' },
 	'listen-peer-urls': { owner: 'hosts and peer-port' },
-	'log-format': FREE,
+	'log-format': NO_RULES,
 	'log-level': { rules: [weakeningRule(DEBUG.clause, (value) => value === 'debug')] },
-	'log-output': { rules: OUTPUTS, instead: '--log-outputs' },
-	'log-outputs': { rules: OUTPUTS },
+	'log-output': { rules: LOG_OUTPUT_RULES, instead: '--log-outputs' },
+	'log-outputs': { rules: LOG_OUTPUT_RULES },
 	'log-package-levels': {
 		rules: [weakeningRule(DEBUG.clause, (value) => /DEBUG|TRACE/i.test(value))],
 		instead: '--log-level',
 	},
 	'log-rotation-config-json': { neverBackported: true },
 	logger: { removed: { since: '3.5', value: 'capnslog' }, instead: '--logger=zap' },
-	'max-concurrent-streams': FREE,
+	'max-concurrent-streams': NO_RULES,
 	'max-learners': { neverBackported: true },
-	'max-request-bytes': FREE,
-	'max-snapshots': { rules: [KEEPS_ALL], removed: { since: '3.8' } },
-	'max-txn-ops': FREE,
-	'max-wals': { rules: [KEEPS_ALL] },
-	'memory-mlock': { rules: [LOCKED] },
-	metrics: FREE,
+	'max-request-bytes': NO_RULES,
+	'max-snapshots': { rules: [KEEPS_ALL_FILES], removed: { since: '3.8' } },
+	'max-txn-ops': NO_RULES,
+	'max-wals': { rules: [KEEPS_ALL_FILES] },
+	'memory-mlock': { rules: [LOCKS_MEMORY] },
+	metrics: NO_RULES,
 	name: { owner: 'hosts' },
 	'next-cluster-version-compatible': { removed: { since: '3.5' } },
 	'peer-auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOnValue)), refused(AUTO_TLS)] },
@@ -4387,11 +4399,11 @@ const RECORDS = {
 	'peer-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
 	'peer-cert-file': { owner: 'ca-dir' },
 	'peer-client-cert-auth': { rules: PEER_CERTIFICATE_AUTH },
-	'peer-client-cert-file': { rules: [OTHER_PAIR] },
-	'peer-client-key-file': { rules: [OTHER_PAIR] },
-	'peer-crl-file': { rules: [REVOKED] },
+	'peer-client-cert-file': { rules: [OTHER_CERTIFICATE] },
+	'peer-client-key-file': { rules: [OTHER_CERTIFICATE] },
+	'peer-crl-file': { rules: [CRL_FILE] },
 	'peer-key-file': { owner: 'ca-dir' },
-	'peer-skip-client-san-verification': { rules: [ANY_PEER], neverBackported: true },
+	'peer-skip-client-san-verification': { rules: [SKIPS_SAN_CHECK], neverBackported: true },
 	'peer-trusted-ca-file': { owner: 'ca-dir' },
 	'pre-vote': { rules: [weakeningRule('lets a member that comes back disturb the leader', isOffValue)] },
 	proxy: {
@@ -4406,12 +4418,12 @@ const RECORDS = {
 	'quota-backend-bytes': {
 		rules: [weakeningRule('lets the database grow until the disk is full', (value) => /^-\d/.test(value))],
 	},
-	'raft-read-timeout': FREE,
-	'raft-write-timeout': FREE,
+	'raft-read-timeout': NO_RULES,
+	'raft-write-timeout': NO_RULES,
 	'self-signed-cert-validity': { rules: [kept(AUTO_TLS)] },
-	'snapshot-catchup-entries': FREE,
+	'snapshot-catchup-entries': NO_RULES,
 	'snapshot-count': { rules: [SAVES_CONSTANTLY] },
-	'socket-reuse-address': FREE,
+	'socket-reuse-address': NO_RULES,
 	'socket-reuse-port': {
 		rules: [
 			weakeningRule('lets a second process of the same user take connections on the same ports', isOnValue),
@@ -4420,18 +4432,18 @@ const RECORDS = {
 	'strict-reconfig-check': {
 		rules: [markRisky(kept('allows a change of members that loses the quorum', isOffValue))],
 	},
-	'tls-max-version': FREE,
-	'tls-min-version': FREE,
+	'tls-max-version': NO_RULES,
+	'tls-min-version': NO_RULES,
 	'trusted-ca-file': { owner: 'ca-dir' },
 	'unsafe-no-fsync': {
 		rules: [markRisky(kept('loses writes that were acknowledged when a host goes down', isOnValue))],
 	},
 	'v2-deprecation': { removed: { since: '3.8' } },
-	version: { rules: [PRINTS] },
+	version: { rules: [PRINTS_AND_EXITS] },
 	'wal-dir': { owner: 'wal-dir' },
-	'warning-apply-duration': FREE,
-	'warning-unary-request-duration': FREE,
-	'watch-progress-notify-interval': FREE,
+	'warning-apply-duration': NO_RULES,
+	'warning-unary-request-duration': NO_RULES,
+	'watch-progress-notify-interval': NO_RULES,
 };
 const FLAG_CATALOGUE = new Map(Object.entries(RECORDS));
 const matchingRules = ({ name, value }, allFlags = []) => {
@@ -4450,20 +4462,20 @@ const weaknessOf = (flag) => flag.value === '' ? undefined : matchingRules(flag)
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  Bg: function() { return /* binding */ TABLED_FLAGS; },
-  mc: function() { return /* binding */ TABLED_RELEASES; },
+  eI: function() { return /* binding */ KNOWN_FLAGS; },
+  PS: function() { return /* binding */ KNOWN_RELEASES; },
+  hw: function() { return /* binding */ checkFlag; },
   cT: function() { return /* binding */ explainUnknownFlag; },
   WH: function() { return /* binding */ findRemoval; },
   OV: function() { return /* binding */ firstMinorWith; },
   xV: function() { return /* binding */ isNewerThanTable; },
   eZ: function() { return /* binding */ isOlderRelease; },
-  GV: function() { return /* binding */ judgeFlag; },
   kX: function() { return /* binding */ unknownFlags; },
   RD: function() { return /* binding */ whyFlagUnknown; },
   bB: function() { return /* binding */ whyVariableIgnored; }
 });
 
-// UNUSED EXPORTS: whyNoFlag
+// UNUSED EXPORTS: whyFlagNotInTable
 
 // EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
@@ -4479,9 +4491,9 @@ var flag_table_namespaceObject = /*#__PURE__*/JSON.parse('{"D":["3.4.23","3.5.16
 
 
 const FLAGS = flag_table_namespaceObject.M;
-const TABLED_FLAGS = Object.keys(FLAGS);
-const TABLED_RELEASES = flag_table_namespaceObject.D;
-const TABLED_MINORS = [...new Set(TABLED_RELEASES.map(cluster_version/* minorOf */.Hs))];
+const KNOWN_FLAGS = Object.keys(FLAGS);
+const KNOWN_RELEASES = flag_table_namespaceObject.D;
+const KNOWN_MINORS = [...new Set(KNOWN_RELEASES.map(cluster_version/* minorOf */.Hs))];
 const minorsWith = (name) => Object.hasOwn(FLAGS, name) ? Object.keys(FLAGS[name] ?? {}) : [];
 const firstMinorWith = (name) => minorsWith(name)[0];
 const EXPERIMENTAL = 'experimental-';
@@ -4491,7 +4503,7 @@ const findRemoval = (name) => {
 	if (removed !== undefined)
 		return { ...removed, instead: instead ?? '' };
 	const last = minorsWith(name).at(-1);
-	const since = last && TABLED_MINORS[TABLED_MINORS.indexOf(last) + 1];
+	const since = last && KNOWN_MINORS[KNOWN_MINORS.indexOf(last) + 1];
 	if (name.startsWith(EXPERIMENTAL) && (since === undefined || since === EXPERIMENTAL_REMOVED_IN)) {
 		return { since: EXPERIMENTAL_REMOVED_IN, instead: instead ?? `--${name.slice(EXPERIMENTAL.length)}` };
 	}
@@ -4501,7 +4513,7 @@ const removalFor = ({ name, value }) => {
 	const removal = findRemoval(name);
 	return removal?.value === undefined || removal.value === value ? removal : undefined;
 };
-const whyNoFlag = (version, name) => {
+const whyFlagNotInTable = (version, name) => {
 	const minor = (0,cluster_version/* minorOf */.Hs)(version);
 	const minors = minorsWith(name);
 	if (minors.includes(minor) || isNewerThanTable(version))
@@ -4510,7 +4522,7 @@ const whyNoFlag = (version, name) => {
 		? `is not a flag of etcd ${minor}, nor of any other minor that this action knows`
 		: `is not a flag of etcd ${minor} (it exists in ${minors.join(', ')})`;
 };
-const isNewerThanTable = (version) => TABLED_RELEASES.every((release) => (0,cluster_version/* minorOf */.Hs)(release) !== (0,cluster_version/* minorOf */.Hs)(version) || isOlderRelease(release, version));
+const isNewerThanTable = (version) => KNOWN_RELEASES.every((release) => (0,cluster_version/* minorOf */.Hs)(release) !== (0,cluster_version/* minorOf */.Hs)(version) || isOlderRelease(release, version));
 const isOlderRelease = (one, other) => {
 	const [a, b] = [(0,cluster_version/* parseVersion */.ot)(one), (0,cluster_version/* parseVersion */.ot)(other)];
 	return a !== undefined && b !== undefined && (0,cluster_version/* compareVersions */.Zy)(a, b) < 0;
@@ -4540,28 +4552,28 @@ const isBeforeMinor = (version, minor) => {
 	const [a, b] = [(0,cluster_version/* parseVersion */.ot)(`${(0,cluster_version/* minorOf */.Hs)(version)}.0`), (0,cluster_version/* parseVersion */.ot)(`${minor}.0`)];
 	return a !== undefined && b !== undefined && (0,cluster_version/* compareVersions */.Zy)(a, b) < 0;
 };
-const judgeFlag = (version, flag, allFlags = []) => {
+const checkFlag = (version, flag, allFlags = []) => {
 	const owner = catalogue/* FLAG_CATALOGUE */.de.get(flag.name)?.owner;
-	const check = (verdict, clause) => ({
+	const objection = (verdict, clause) => ({
 		verdict,
 		clause,
 		flag: `--${flag.name}`,
 	});
 	if (owner !== undefined)
-		return check('refused', describeOwningInputs(owner));
+		return objection('refused', describeOwningInputs(owner));
 	const rules = (0,catalogue/* matchingRules */.vB)(flag, allFlags);
 	const worst = rules.find(({ verdict }) => verdict === 'refused') ?? rules[0];
 	if (worst?.verdict === 'refused')
 		return checkFromRule(worst, flag);
 	const absent = version === '' ? undefined : whyFlagUnknown(version, flag);
 	if (absent !== undefined)
-		return check('refused', absent);
+		return objection('refused', absent);
 	if (worst !== undefined)
 		return checkFromRule(worst, flag);
 	const later = removalFor(flag);
 	return later === undefined || !acceptsReplacement(version, later.instead)
 		? undefined
-		: check('warned', `was removed in ${later.since}: use ${later.instead} instead`);
+		: objection('warned', `was removed in ${later.since}: use ${later.instead} instead`);
 };
 const checkFromRule = ({ verdict, clause, fix, appliesTo }, { name, value }) => ({
 	verdict,
@@ -4576,7 +4588,7 @@ const whyFlagUnknown = (version, flag) => {
 		const { why, use } = unknown;
 		return `is not known to etcd ${version} (${why})${use === '' ? suggestExperimentalName(version, flag) : `: ${use}`}`;
 	}
-	const absent = whyNoFlag(version, flag.name);
+	const absent = whyFlagNotInTable(version, flag.name);
 	return absent && `${absent}${suggestExperimentalName(version, flag)}`;
 };
 const suggestExperimentalName = (version, { name }) => {
@@ -4584,7 +4596,7 @@ const suggestExperimentalName = (version, { name }) => {
 	return hasFlag(version, earlier) ? `: use --${earlier}` : '';
 };
 const hasFlag = (version, name) => (0,cluster_version/* minorOf */.Hs)(version) !== '' &&
-	whyNoFlag(version, name) === undefined &&
+	whyFlagNotInTable(version, name) === undefined &&
 	explainUnknownFlag(version, { name, value: '' }) === undefined;
 const acceptsReplacement = (version, instead) => {
 	const name = /^--([a-z0-9-]+)/.exec(instead)?.[1];
@@ -4607,16 +4619,16 @@ const whyVariableIgnored = (version, name, value) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ao: function() { return /* binding */ URL_FLAGS; },
-/* harmony export */   CV: function() { return /* binding */ TOKEN; },
+/* harmony export */   BI: function() { return /* binding */ inheritedSettingsOf; },
 /* harmony export */   D0: function() { return /* binding */ readMetricsUrl; },
 /* harmony export */   GO: function() { return /* binding */ OWN_ADDRESS; },
 /* harmony export */   IX: function() { return /* binding */ isWildcardUrl; },
 /* harmony export */   Im: function() { return /* binding */ gatewayIsOff; },
 /* harmony export */   Ip: function() { return /* binding */ METRICS_PORT; },
 /* harmony export */   Sg: function() { return /* binding */ databaseQuota; },
+/* harmony export */   TL: function() { return /* binding */ TOKEN_FLAG; },
 /* harmony export */   W4: function() { return /* binding */ coversLoopback; },
 /* harmony export */   WD: function() { return /* binding */ isLoopbackMetricsUrl; },
-/* harmony export */   _A: function() { return /* binding */ inheritedBy; },
 /* harmony export */   _O: function() { return /* binding */ METRICS_URL; },
 /* harmony export */   iV: function() { return /* binding */ metricsPorts; },
 /* harmony export */   mR: function() { return /* binding */ memberFlags; },
@@ -4676,7 +4688,7 @@ const listenMetricsUrls = ({ etcd }, member) => {
 const metricsPorts = ({ metricsUrls = [], metricsPort = METRICS_PORT, }) => [
 	...new Set([metricsPort, ...metricsUrls.flatMap((url) => readMetricsUrl(url)?.port ?? [])]),
 ];
-const inheritedBy = ({ etcd, tls, release: { version } }, member) => {
+const inheritedSettingsOf = ({ etcd, tls, release: { version } }, member) => {
 	const inherited = etcd.inherited?.find((one) => one.member === member.name);
 	if (inherited === undefined)
 		return undefined;
@@ -4685,7 +4697,7 @@ const inheritedBy = ({ etcd, tls, release: { version } }, member) => {
 		for (const { name, value } of (version !== '' &&
 			(0,_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .isDropped */ .h0)(version, old) &&
 			(0,_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .translateFlag */ .bE)(version, old)) ||
-			(0,_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .inFormOf */ .dS)(version, old)) {
+			(0,_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .translateIfTooNew */ .GL)(version, old)) {
 			flags.set(name, name === 'feature-gates' && flags.has(name) ? `${flags.get(name)},${value}` : value);
 		}
 	}
@@ -4698,14 +4710,16 @@ const inheritedUrls = (inherited, flag, url) => {
 	const template = inherited?.urls.find(({ name }) => name === flag)?.value;
 	return template?.replaceAll(OWN_ADDRESS, splitUrl(url).hostname).replaceAll(OWN_PORT, splitUrl(url).port);
 };
-const TOKEN = 'initial-cluster-token';
+const TOKEN_FLAG = 'initial-cluster-token';
 const keptFlags = ({ etcd }, name) => etcd.kept?.find(({ member }) => member === name)?.flags ?? [];
 const flagsToKeep = ({ clusterToken, args }, currentValue, tuning) => [
-	...(clusterToken === '' ? flagIfSet(TOKEN, currentValue(TOKEN)) : []),
-	...tuning.flatMap(({ name, before = [] }) => {
+	...(clusterToken === '' ? flagIfSet(TOKEN_FLAG, currentValue(TOKEN_FLAG)) : []),
+	...tuning.flatMap(({ name, formerDefaults = [] }) => {
 		const value = currentValue(name);
-		const asked = args.some((flag) => flag.name === name);
-		return asked || value === undefined || !before.includes(value) ? [] : flagIfSet(name, value);
+		const isInEtcdArgs = args.some((flag) => flag.name === name);
+		return isInEtcdArgs || value === undefined || !formerDefaults.includes(value)
+			? []
+			: flagIfSet(name, value);
 	}),
 ];
 const flagIfSet = (name, value) => value === undefined ? [] : [{ name, value }];
@@ -4719,13 +4733,13 @@ const TUNING = [
 const memberFlags = (desired, member, options = {}) => {
 	const { layout, etcd, members } = desired;
 	const paths = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout);
-	const inherited = inheritedBy(desired, member);
+	const inherited = inheritedSettingsOf(desired, member);
 	const args = new Map([...(inherited?.flags ?? []), ...etcd.args].map(({ name, value }) => [name, value]));
 	limitPeerPort(desired, args);
-	// Every member of this layout has it, further down.
+	// The list below always sets this flag.
 	args.delete('client-cert-auth');
 	const kept = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]));
-	const token = kept.get(TOKEN) ?? etcd.clusterToken;
+	const token = kept.get(TOKEN_FLAG) ?? etcd.clusterToken;
 	// Our values would change a cluster that has run with etcd's own, for example by compacting its history.
 	const tuning = TUNING.filter(({ name }) => inherited === undefined || args.has(name)).map(({ name, value }) => ({ name, value: args.get(name) ?? kept.get(name) ?? value }));
 	const tuned = new Set(TUNING.map(({ name }) => name));
@@ -4747,7 +4761,7 @@ const memberFlags = (desired, member, options = {}) => {
 			name: 'advertise-client-urls',
 			value: inheritedUrls(inherited, 'advertise-client-urls', member.clientUrl) ?? member.clientUrl,
 		},
-		...(token === '' ? [] : [{ name: TOKEN, value: token }]),
+		...(token === '' ? [] : [{ name: TOKEN_FLAG, value: token }]),
 		{ name: 'initial-cluster', value: members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',') },
 		{ name: 'initial-cluster-state', value: 'new' },
 		{ name: 'data-dir', value: layout.dataDir },
@@ -4798,9 +4812,9 @@ const databaseQuota = (desired, name) => {
 	const { inherited, args } = desired.etcd;
 	const { adopted } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name });
 	const carriedOver = inherited?.find(({ member }) => member === name)?.flags;
-	const asked = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)([...(carriedOver ?? []), ...args], _settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .QUOTA_FLAG */ .EM);
-	if (asked !== undefined)
-		return (0,_settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .quotaFor */ .Sv)(asked);
+	const requested = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)([...(carriedOver ?? []), ...args], _settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .QUOTA_FLAG */ .EM);
+	if (requested !== undefined)
+		return (0,_settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .quotaFor */ .Sv)(requested);
 	if (adopted)
 		return (0,_settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .quotaFor */ .Sv)(adopted.quotaBytes);
 	return (0,_settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .quotaFor */ .Sv)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)([...(carriedOver ? [] : TUNING), ...keptFlags(desired, name)], _settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .QUOTA_FLAG */ .EM));
@@ -4894,9 +4908,9 @@ const flagsToOverride = (before, flag) => isUrlList(flag.name) && before !== und
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   GL: function() { return /* binding */ translateIfTooNew; },
 /* harmony export */   II: function() { return /* binding */ LATER_GATES; },
-/* harmony export */   WX: function() { return /* binding */ translateBack; },
-/* harmony export */   dS: function() { return /* binding */ inFormOf; },
+/* harmony export */   P4: function() { return /* binding */ translateForDowngrade; },
 /* harmony export */   lA: function() { return /* binding */ isTooNew; }
 /* harmony export */ });
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98898);
@@ -4913,7 +4927,7 @@ const LATER_GATES = new Map([
 	['FastLeaseKeepAlive', '3.7'],
 	['PriorityRequest', '3.7'],
 ]);
-const AS_BEFORE = new Map([
+const FORMER_BEHAVIOR = new Map([
 	['log-format', 'json'],
 	['max-learners', '1'],
 	['warning-unary-request-duration', '300ms'],
@@ -4924,20 +4938,20 @@ const gatesIn = (value) => value.split(',').filter((gate) => gate.trim() !== '')
 const lacksGate = (version, gate) => predates(version, LATER_GATES.get((0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .gateName */ .h2)(gate)) ?? (0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .firstMinorWith */ .OV)(_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .GATES */ .JH));
 const isTooNew = (version, { name, value }) => predates(version, (0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .firstMinorWith */ .OV)(name)) ||
 	(name === _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .GATES */ .JH && gatesIn(value).some((gate) => lacksGate(version, gate)));
-const translateBack = (version, { name, value }) => {
+const translateForDowngrade = (version, { name, value }) => {
 	if (_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .UNUSED_BY_MEMBERS */ .vd.test(name))
 		return [];
 	if (value === undefined)
 		return undefined;
 	if (name === _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .GATES */ .JH)
-		return translateGatesBack(version, gatesIn(value));
-	if (value === '' || AS_BEFORE.get(name) === (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .canonicalValue */ .ij)({ name, value }))
+		return translateGatesForDowngrade(version, gatesIn(value));
+	if (value === '' || FORMER_BEHAVIOR.get(name) === (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .canonicalValue */ .ij)({ name, value }))
 		return [];
 	const earlier = `experimental-${name}`;
 	const isKnown = (0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .firstMinorWith */ .OV)(earlier) !== undefined && !predates(version, (0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .firstMinorWith */ .OV)(earlier));
 	return isKnown ? [{ name: earlier, value }] : undefined;
 };
-const translateGatesBack = (version, gates) => {
+const translateGatesForDowngrade = (version, gates) => {
 	const staying = gates.filter((gate) => !lacksGate(version, gate));
 	const flags = gates.filter((gate) => lacksGate(version, gate)).map(flagsForGate);
 	if (!flags.every((some) => some !== undefined))
@@ -4946,7 +4960,7 @@ const translateGatesBack = (version, gates) => {
 };
 const flagsForGate = (gate) => {
 	const value = gate.slice(gate.indexOf('=') + 1).trim();
-	const name = _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .TABLED_FLAGS */ .Bg.find((flag) => {
+	const name = _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .KNOWN_FLAGS */ .eI.find((flag) => {
 		const successor = (0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .successorOf */ .kz)({ name: flag, value: 'true' });
 		return successor?.name === _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .GATES */ .JH && (0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .gateName */ .h2)(successor.value) === (0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .gateName */ .h2)(gate);
 	});
@@ -4955,7 +4969,7 @@ const flagsForGate = (gate) => {
 	// AllBeta=false also disables features that older minors have enabled.
 	return (0,_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .isGoFalse */ .MS)(value) && (0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .gateName */ .h2)(gate) !== 'AllBeta' ? [] : undefined;
 };
-const inFormOf = (version, flag) => (isTooNew(version, flag) && translateBack(version, flag)) || [flag];
+const translateIfTooNew = (version, flag) => (isTooNew(version, flag) && translateForDowngrade(version, flag)) || [flag];
 
 
 /***/ }),
@@ -4975,7 +4989,7 @@ __webpack_require__.d(__webpack_exports__, {
   tN: function() { return /* binding */ pinnedDigest; },
   x6: function() { return /* binding */ publicUrl; },
   aw: function() { return /* binding */ releaseArchive; },
-  N3: function() { return /* binding */ releaseOfFolder; }
+  uD: function() { return /* binding */ releaseOfDirectory; }
 });
 
 // EXTERNAL MODULE: ./src/cluster/version.ts
@@ -5017,7 +5031,7 @@ const releaseArchive = (baseUrl, version, arch) => {
 	};
 };
 const publicUrl = (url) => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1');
-const releaseOfFolder = (name) => {
+const releaseOfDirectory = (name) => {
 	const [, version, given] = /^(?:\.\/)?etcd-v(\d+\.\d+\.\d+)-linux-(\w+)\//.exec(name) ?? [];
 	const arch = ARCHITECTURES.find((known) => known === given);
 	return version === undefined || arch === undefined ? undefined : { version, arch };
@@ -5105,52 +5119,52 @@ const translateFlag = (version, { name, value }) => {
 
 const FIXES = [
 	{
-		fault: 'members can end up with different data after a crash',
+		bug: 'members can end up with different data after a crash',
 		in: { '3.5': '3.5.3' },
 		source: 'etcd issue 13766; CHANGELOG-3.5, 3.5.3',
 	},
 	{
-		fault: 'defragmenting a member while it receives a snapshot can damage its data',
+		bug: 'defragmenting a member while it receives a snapshot can damage its data',
 		in: { '3.5': '3.5.23', '3.6': '3.6.5' },
 		source: 'etcd pull requests 20653, 20650',
 	},
 	{
-		fault: 'a part of a failed transaction can stay written',
+		bug: 'a part of a failed transaction can stay written',
 		in: { '3.5': '3.5.17' },
 		source: 'etcd pull request 18799',
 	},
 	{
-		fault: 'a snapshot that a member has just received can be lost in a power failure',
+		bug: 'a snapshot that a member has just received can be lost in a power failure',
 		in: { '3.5': '3.5.35', '3.6': '3.6.15', '3.7': '3.7.2' },
 		source: 'etcd pull request 22472',
 	},
 	{
-		fault: 'a power failure after a defragmentation can bring the old database back',
+		bug: 'a power failure after a defragmentation can bring the old database back',
 		in: { '3.5': '3.5.37', '3.6': '3.6.18', '3.7': '3.7.5' },
 		source: 'the source of 3.5.37, 3.6.18 and 3.7.5, server/storage/backend',
 	},
 	{
-		fault: "etcd's own users can get around their permissions (CVE-2026-33413, CVE-2026-33343)",
+		bug: "etcd's own users can get around their permissions (CVE-2026-33413, CVE-2026-33343)",
 		in: { '3.5': '3.5.30', '3.6': '3.6.11' },
 		source: 'etcd CHANGELOG-3.5, 3.5.28 and 3.5.30; CHANGELOG-3.6, 3.6.9 and 3.6.11',
 	},
 	{
-		fault: 'permissions are not checked while an alarm is raised',
+		bug: 'permissions are not checked while an alarm is raised',
 		in: { '3.5': '3.5.36' },
 		source: 'etcd pull request 22386',
 	},
 	{
-		fault: 'a watch can show keys that its user may not read',
+		bug: 'a watch can show keys that its user may not read',
 		in: { '3.5': '3.5.33', '3.6': '3.6.14', '3.7': '3.7.1' },
 		source: 'GHSA-xg4h-6gfc-h4m8',
 	},
 	{
-		fault: 'a read with an empty range end can show keys that its user may not read',
+		bug: 'a read with an empty range end can show keys that its user may not read',
 		in: { '3.5': '3.5.37', '3.6': '3.6.18', '3.7': '3.7.5' },
 		source: 'seen with 3.5.30; repaired in the source of 3.5.37, 3.6.18 and 3.7.5',
 	},
 	{
-		fault: 'reads can be stale after a change of the leader',
+		bug: 'reads can be stale after a change of the leader',
 		in: { '3.5': '3.5.28', '3.6': '3.6.9' },
 		source: 'etcd pull requests 21387, 21421, 21378, 21417',
 	},
@@ -5240,14 +5254,14 @@ const oldLogObstacle = ({ oldLog }, release) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Md: function() { return /* binding */ judgeUpgrade; },
-/* harmony export */   bB: function() { return /* binding */ pointOfNoReturn; },
 /* harmony export */   dJ: function() { return /* binding */ hasOnlyLoggedV2Data; },
+/* harmony export */   l2: function() { return /* binding */ checkUpgrade; },
 /* harmony export */   pL: function() { return /* binding */ BUMPS_SINCE; },
 /* harmony export */   qK: function() { return /* binding */ canBumpRevision; },
+/* harmony export */   yz: function() { return /* binding */ describePointOfNoReturn; },
 /* harmony export */   zb: function() { return /* binding */ hasV2DataInStore; }
 /* harmony export */ });
-/* unused harmony exports pathBetween, judgeV2 */
+/* unused harmony exports pathBetween, checkV2Data */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
 /* harmony import */ var _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
@@ -5262,7 +5276,7 @@ const oldLogObstacle = ({ oldLog }, release) => {
 
 const BUMPS_SINCE = { '3.4': '3.4.27', '3.5': '3.5.10' };
 const RESTORE_WITH_34 = `restore a snapshot from before the upgrade with version ${BUMPS_SINCE['3.4']} or a later 3.4 release, which loses all writes since; older releases cannot restore it (see docs/upgrading.md#downgrade)`;
-const judgeDowngrade = ({ to, allowDowngrade }, members) => {
+const checkDowngrade = ({ to, allowDowngrade }, members) => {
 	const target = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to);
 	const minors = [...new Set(members.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version)))].sort();
 	const from = minors.join(', ');
@@ -5320,7 +5334,7 @@ const isNewerRelease = (a, b) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE
 const versionOrZero = (text) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(text) ?? { major: 0, minor: 0, patch: 0 };
 const hasV2DataInStore = ({ kind, reason }) => kind === 'found' && /v2store/.test(reason) && !/detected custom .* WAL/.test(reason);
 const hasOnlyLoggedV2Data = (facts) => facts.some(({ kind }) => kind === 'found') && !facts.some(hasV2DataInStore);
-const judgeV2 = (facts, members) => {
+const checkV2Data = (facts, members) => {
 	const found = facts.filter(({ kind }) => kind === 'found');
 	if (found.length > 0) {
 		return {
@@ -5330,11 +5344,11 @@ const judgeV2 = (facts, members) => {
 		};
 	}
 	const checked = facts.map(({ member }) => member);
-	const unasked = members.filter(({ member }) => !checked.includes(member));
+	const unchecked = members.filter(({ member }) => !checked.includes(member));
 	const unread = facts.filter(({ kind }) => kind === 'unread-log');
 	const unknown = [
 		...facts.filter(({ kind }) => kind === 'unknown'),
-		...unasked.map(({ member }) => ({ member, reason: 'nothing was checked' })),
+		...unchecked.map(({ member }) => ({ member, reason: 'nothing was checked' })),
 	];
 	return {
 		notes: [
@@ -5358,9 +5372,9 @@ const DELETE_V2_DATA = {
 const AWAIT_RAFT_SNAPSHOT = `write more than ${_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.value} keys, so that the members save a new raft snapshot, then run again; if a member already runs 3.6, first deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd['3.5']}`;
 const UPDATE_PATCH_FIRST = `deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd['3.5']} first, so that the next plan can check this`;
 const memberNames = (facts) => facts.map(({ member }) => member).join(', ');
-const judgeUpgrade = (question) => {
-	const { to, flags } = question;
-	const known = question.from.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(version) !== undefined);
+const checkUpgrade = (request) => {
+	const { to, flags } = request;
+	const known = request.from.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(version) !== undefined);
 	const [oldest] = [...known].sort((a, b) => compareReleases(a.version, b.version));
 	if (oldest === undefined) {
 		return refuseUpgrade('no member reports its version', 'bring up a member that does, then run again');
@@ -5380,19 +5394,19 @@ const judgeUpgrade = (question) => {
 		return refuseWithPath(`etcd ${to} ${bad.why}`, pathBetween(oldest.version, _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)] ?? to));
 	}
 	const check = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(oldest.version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)
-		? judgePatch(known, to)
+		? checkPatchChange(known, to)
 		: compareReleases(oldest.version, to) > 0
-			? judgeDowngrade(question, known)
-			: judgeMinorUpgrade(question, known, oldest.version);
+			? checkDowngrade(request, known)
+			: checkMinorUpgrade(request, known, oldest.version);
 	if (!check.ok || bad === undefined)
 		return check;
 	return { ...check, notes: [...check.notes, `etcd ${to} ${bad.why}`] };
 };
-const judgePatch = (known, to) => {
+const checkPatchChange = (known, to) => {
 	const ahead = known.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to));
-	const isHeld = known.some((member) => !ahead.includes(member) && member.storageVersion !== undefined);
+	const answersOnOldMinor = known.some((member) => !ahead.includes(member) && member.storageVersion !== undefined);
 	const unready = ahead.find(({ storageVersion = '' }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareMinors */ .I2)(storageVersion, to) > 0);
-	if (unready !== undefined && !isHeld) {
+	if (unready !== undefined && !answersOnOldMinor) {
 		const early = known.filter((member) => !ahead.includes(member));
 		return {
 			...refuseUpgrade(`${memberNames(early)} cannot start on ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)}, because the data has the format of ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(unready.version)}`, `first deploy ${unready.version}, then downgrade with allow-downgrade set to true`),
@@ -5415,7 +5429,7 @@ const judgePatch = (known, to) => {
 	];
 	return { ok: true, minor: false, notes };
 };
-const judgeMinorUpgrade = ({ to, facts = {} }, known, oldest) => {
+const checkMinorUpgrade = ({ to, facts = {} }, known, oldest) => {
 	const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find(({ from }) => from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(oldest));
 	const path = pathBetween(oldest, to);
 	if (hop === undefined) {
@@ -5434,19 +5448,19 @@ const judgeMinorUpgrade = ({ to, facts = {} }, known, oldest) => {
 		return refuseWithPath(`etcd ${to} ${hop.minimumToWhy}`, pathBetween(oldest, _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.to] ?? hop.minimumTo));
 	}
 	if (hop.from === '3.4' && facts.authentication === true)
-		return AUTHENTICATION;
-	const v2 = hop.from === '3.5' ? judgeV2(facts.v2 ?? [], old) : { notes: [] };
+		return AUTHENTICATION_REFUSAL;
+	const v2 = hop.from === '3.5' ? checkV2Data(facts.v2 ?? [], old) : { notes: [] };
 	if ('refusal' in v2)
 		return { ...refuseUpgrade(v2.refusal, v2.next), setsFlags: v2.setsFlags };
 	return { ok: true, minor: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] };
 };
-const pointOfNoReturn = (to, moment = `once the last member runs ${to}`) => {
+const describePointOfNoReturn = (to, moment = `once the last member runs ${to}`) => {
 	const from = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find((hop) => hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to))?.from ?? 'an older minor version';
 	const exception = from === '3.4' ? '' : ' except with allow-downgrade';
 	return `${moment}, none can downgrade to ${from}${exception}`;
 };
 const minorUpgradeNotes = (hop, to, old, { authentication }) => [
-	pointOfNoReturn(to),
+	describePointOfNoReturn(to),
 	...(hop.from === '3.4' ? [`to return to 3.4 after that, ${RESTORE_WITH_34}`] : []),
 	...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
 	...(hop.from === '3.4' && authentication === undefined
@@ -5467,7 +5481,7 @@ const refuseWithPath = (reason, path) => ({
 	path,
 	next: path.length > 1 ? `go ${path.join(' -> ')}` : 'set version to a release that can be reached',
 });
-const AUTHENTICATION = refuseUpgrade('authentication is enabled, and etcd does not support 3.4 and 3.5 side by side with it, because they write it to the log differently (etcd.io docs/v3.5/upgrades/upgrade_3_5)', 'deploy the running version with authentication: false, then this one with authentication: true; users, roles and permissions stay; until then every client can read all keys: block those that must not');
+const AUTHENTICATION_REFUSAL = refuseUpgrade('authentication is enabled, and etcd does not support 3.4 and 3.5 side by side with it, because they write it to the log differently (etcd.io docs/v3.5/upgrades/upgrade_3_5)', 'deploy the running version with authentication: false, then this one with authentication: true; users, roles and permissions stay; until then every client can read all keys: block those that must not');
 const compareReleases = (a, b) => {
 	const [left, right] = [(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(a), (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(b)];
 	return left === undefined || right === undefined ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareVersions */ .Zy)(left, right);
@@ -5526,10 +5540,10 @@ const MAX_DEPTH = 20;
 const NESTED_ITEMS = new RegExp(`^[ \\t]*(?:[-?:][ \\t]+){${MAX_DEPTH}}`, 'm');
 const isNestedTooDeeply = (text) => {
 	let depth = 0;
-	for (const sign of text) {
-		if (sign === '[' || sign === '{')
+	for (const character of text) {
+		if (character === '[' || character === '{')
 			depth++;
-		if ((sign === ']' || sign === '}') && depth > 0)
+		if ((character === ']' || character === '}') && depth > 0)
 			depth--;
 		if (depth > MAX_DEPTH)
 			return true;
@@ -5729,7 +5743,7 @@ const configDefaultsNeededBy = ({ name, value }) => value === '' || (0,_flags_ca
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_facts_environment_file_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23626);
 /* harmony import */ var _unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
-/* harmony import */ var _hidden_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(45084);
+/* harmony import */ var _redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
 
 
 
@@ -5738,7 +5752,7 @@ const configDefaultsNeededBy = ({ name, value }) => value === '' || (0,_flags_ca
 const PREFIX = 'ETCD_';
 const variableForFlag = (flag) => PREFIX + flag.replace(/^-+/, '').toUpperCase().replaceAll('-', '_');
 const flagForVariable = (variable) => variable.startsWith(PREFIX) ? variable.slice(PREFIX.length).toLowerCase().replaceAll('_', '-') : undefined;
-const formatVariable = ({ name, value, }) => (value === undefined || (0,_hidden_js__WEBPACK_IMPORTED_MODULE_3__/* .isSecretVariable */ .tS)(name) ? name : `${name}=${value}`);
+const formatVariable = ({ name, value, }) => (value === undefined || (0,_redact_js__WEBPACK_IMPORTED_MODULE_3__/* .isSecretVariable */ .tS)(name) ? name : `${name}=${value}`);
 const environmentFile = { read: _cluster_facts_environment_file_js__WEBPACK_IMPORTED_MODULE_4__/* .parseEnvironmentFile */ .F, nameOf: variableForFlag };
 const MANAGER = `the environment of systemd (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_1__/* .shell */ .vf) `systemctl show-environment`})`;
 const processVariables = ({ process }) => process && lastPerName(process.flatMap((row) => parseVariables(row)));
@@ -5793,8 +5807,8 @@ const describeSource = ({ kind, file, line }) => {
 		return MANAGER;
 	if (kind === 'process')
 		return 'the environment of its process';
-	const place = `${file}, line ${line}`;
-	return kind === 'passed' ? `${place} (PassEnvironment=)` : place;
+	const location = `${file}, line ${line}`;
+	return kind === 'passed' ? `${location} (PassEnvironment=)` : location;
 };
 const PROXY_VARIABLES = [
 	'HTTP_PROXY',
@@ -5851,86 +5865,6 @@ const MAPPED_BITS = 96;
 // These are functions because Node's first check of an IPv6 address takes milliseconds.
 const allOfIpv4 = () => makeNetwork('::ffff:0:0', MAPPED_BITS);
 const loopbackNetworks = () => [makeNetwork('127.0.0.0', 8), makeNetwork('::1')];
-
-
-/***/ }),
-
-/***/ 45084:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   FI: function() { return /* binding */ redactValue; },
-/* harmony export */   Lt: function() { return /* binding */ redactConfigLines; },
-/* harmony export */   X7: function() { return /* binding */ redactWords; },
-/* harmony export */   a6: function() { return /* binding */ NOT_SHOWN; },
-/* harmony export */   tS: function() { return /* binding */ isSecretVariable; },
-/* harmony export */   x: function() { return /* binding */ redactUnitLines; }
-/* harmony export */ });
-/* harmony import */ var _config_file_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5389);
-
-const NOT_SHOWN = '(not shown)';
-const SECRET_SETTING = /^(?:Environment|SetCredential|SetCredentialEncrypted)$/;
-const COMMAND = /^Exec(?:Condition|StartPre|StartPost|Reload|Stop|StopPost)$/;
-const SECRET_FLAG = /^-{1,2}discovery(?:-password|-user|-token)?$/;
-const SECRET_VARIABLE = /TOKEN|PASS|PW|SECRET|CREDENTIAL|ACCESS|PRIVATE|DISCOVERY|_KEY(?:_ID)?$/;
-const isSecretVariable = (name) => SECRET_VARIABLE.test(name);
-const redactValue = (name, value) => {
-	if (value === '')
-		return value;
-	if (name.startsWith('-'))
-		return SECRET_FLAG.test(name) ? NOT_SHOWN : redactWords(value);
-	const key = name.replace(/^\[[^\]]*\] /, '');
-	if (SECRET_SETTING.test(key))
-		return NOT_SHOWN;
-	return COMMAND.test(key) ? redactArguments(value) : redactWords(value);
-};
-const redactArguments = (command) => {
-	const text = command.trim();
-	const end = text.search(/\s/);
-	return end < 0 ? text : `${text.slice(0, end)} ${NOT_SHOWN}`;
-};
-const redactWords = (text) => text
-	.replace(/:\/\/[^\s/@"']*@/g, `://${NOT_SHOWN}@`)
-	.replace(/(^|[\s"'])(-{1,2}discovery(?:-password|-user|-token)?)(=|\s+)[^\s"'\\]+/g, (_, before, flag, sign) => `${before}${flag}${sign}${NOT_SHOWN}`)
-	.replace(/(^|[\s"'])([A-Za-z_]\w*)=[^\s"'\\]+/g, (whole, before, name) => isSecretVariable(name.toUpperCase()) ? `${before}${name}=${NOT_SHOWN}` : whole);
-const PUBLIC_SETTINGS = [
-	'name',
-	'data-dir',
-	'wal-dir',
-	'config-file',
-	'listen-peer-urls',
-	'listen-client-urls',
-	'initial-advertise-peer-urls',
-	'advertise-client-urls',
-];
-const redactConfigLines = (lines) => lines
-	.split('\n')
-	.map((line) => (line === '' || hasOnlyPublicSettings(line) ? redactWords(line) : NOT_SHOWN))
-	.join('\n');
-const hasOnlyPublicSettings = (line) => {
-	const given = _config_file_js__WEBPACK_IMPORTED_MODULE_0__/* .configFile */ .Ze.read(line, '');
-	return given.length > 0 && given.every(({ name }) => PUBLIC_SETTINGS.includes(name));
-};
-const redactUnitLines = (lines) => {
-	// Tracks the setting that the next line continues. A comment may be a setting that was commented out.
-	const open = { setting: '', comment: '' };
-	return lines.map((line) => {
-		const blanks = line.length - line.trimStart().length;
-		const lead = line.slice(0, /^[#;]/.test(line.slice(blanks)) ? blanks + 1 : blanks);
-		const text = line.slice(lead.length);
-		const kind = lead.trim() === '' ? 'setting' : 'comment';
-		const before = open[kind];
-		const [, head = '', name = ''] = before === '' ? (/^(\s*([A-Za-z]+)\s*=\s*)/.exec(text) ?? []) : [];
-		const key = before || name;
-		open[kind] = /\\\r?$/.test(text) ? key : '';
-		const value = text.slice(head.length);
-		if (key === '' || value === '')
-			return line;
-		return lead + head + (before === '' ? redactValue(key, value) : redactContinuation(key, value));
-	});
-};
-const redactContinuation = (key, value) => SECRET_SETTING.test(key) || COMMAND.test(key) ? redactLine(value) : redactWords(value);
-const redactLine = (text) => text.trim() === '' ? text : text.slice(0, text.length - text.trimStart().length) + NOT_SHOWN;
 
 
 /***/ }),
@@ -5993,14 +5927,14 @@ const matchesListenAddress = (named, { address, port }) => {
 	return named.address === address || !(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .isIpAddress */ .oX)(named.address);
 };
 const describeSocket = ({ address, port }) => `${address.includes(':') ? `[${address}]` : address}:${port}`;
-const judgeSockets = (settings, sockets) => {
-	const named = Object.entries(LISTENERS).flatMap(([flag, usual]) => socketsIn(((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(settings, flag) ?? '') || usual).map((socket) => ({ ...socket, flag })));
+const checkSockets = (settings, sockets) => {
+	const named = Object.entries(LISTENERS).flatMap(([flag, fallback]) => socketsIn(((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(settings, flag) ?? '') || fallback).map((socket) => ({ ...socket, flag })));
 	// The kernel chooses a port for 0.
 	if (sockets === undefined || named.some(({ port }) => !port))
-		return { faults: [], unchecked: ['at which addresses it listens'] };
+		return { mismatches: [], unchecked: ['at which addresses it listens'] };
 	const surplus = sockets.filter((socket) => !named.some((one) => matchesListenAddress(one, socket)));
 	const missing = named.filter((one) => !sockets.some((socket) => matchesListenAddress(one, socket)));
-	const faults = [
+	const mismatches = [
 		...surplus.map((socket) => ({
 			kind: 'port-still-open',
 			problem: `it listens at ${describeSocket(socket)}, which its settings do not name`,
@@ -6010,24 +5944,24 @@ const judgeSockets = (settings, sockets) => {
 			problem: `it does not listen at ${describeSocket(socket)}, which --${socket.flag} names`,
 		})),
 	];
-	return { faults, unchecked: [] };
+	return { mismatches, unchecked: [] };
 };
-const judgeQuota = (settings, reported) => {
+const checkQuota = (settings, reported) => {
 	const value = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(settings, _quota_js__WEBPACK_IMPORTED_MODULE_4__/* .QUOTA_FLAG */ .EM) ?? '';
 	// Go also reads octal and hex numbers. Without a quota there is nothing to report.
 	const isDecimal = /^(?:[1-9]\d{0,14}|0|)$/.test(value);
 	if (reported === undefined || !isDecimal)
-		return { faults: [], unchecked: value === '' || value.startsWith('-') ? [] : ['which quota it has'] };
+		return { mismatches: [], unchecked: value === '' || value.startsWith('-') ? [] : ['which quota it has'] };
 	const expected = (0,_quota_js__WEBPACK_IMPORTED_MODULE_4__/* .quotaFor */ .Sv)(value);
 	const problem = `it reports a quota of ${reported} bytes, and its settings say ${expected}`;
-	return { faults: reported === expected ? [] : [{ kind: 'quota-not-in-force', problem }], unchecked: [] };
+	return { mismatches: reported === expected ? [] : [{ kind: 'quota-not-in-force', problem }], unchecked: [] };
 };
 const judgeInForce = ({ settings, sockets, quotaBytes }) => {
 	if (settings === undefined)
-		return { faults: [], unchecked: ['whether its settings are in effect'] };
-	const parts = [judgeSockets(settings, sockets), judgeQuota(settings, quotaBytes)];
+		return { mismatches: [], unchecked: ['whether its settings are in effect'] };
+	const parts = [checkSockets(settings, sockets), checkQuota(settings, quotaBytes)];
 	return {
-		faults: parts.flatMap(({ faults }) => faults),
+		mismatches: parts.flatMap(({ mismatches }) => mismatches),
 		unchecked: parts.flatMap(({ unchecked }) => unchecked),
 	};
 };
@@ -6087,6 +6021,86 @@ const quotaInSettings = (settings) => {
 	const quota = settings && quotaFor((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_0__/* .lastFlag */ .p3)(settings, QUOTA_FLAG));
 	return quota === Infinity ? 0 : quota;
 };
+
+
+/***/ }),
+
+/***/ 79277:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   FI: function() { return /* binding */ redactValue; },
+/* harmony export */   Lt: function() { return /* binding */ redactConfigLines; },
+/* harmony export */   Rd: function() { return /* binding */ redactText; },
+/* harmony export */   a6: function() { return /* binding */ NOT_SHOWN; },
+/* harmony export */   tS: function() { return /* binding */ isSecretVariable; },
+/* harmony export */   x: function() { return /* binding */ redactUnitLines; }
+/* harmony export */ });
+/* harmony import */ var _config_file_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5389);
+
+const NOT_SHOWN = '(not shown)';
+const SECRET_SETTING = /^(?:Environment|SetCredential|SetCredentialEncrypted)$/;
+const COMMAND = /^Exec(?:Condition|StartPre|StartPost|Reload|Stop|StopPost)$/;
+const SECRET_FLAG = /^-{1,2}discovery(?:-password|-user|-token)?$/;
+const SECRET_VARIABLE = /TOKEN|PASS|PW|SECRET|CREDENTIAL|ACCESS|PRIVATE|DISCOVERY|_KEY(?:_ID)?$/;
+const isSecretVariable = (name) => SECRET_VARIABLE.test(name);
+const redactValue = (name, value) => {
+	if (value === '')
+		return value;
+	if (name.startsWith('-'))
+		return SECRET_FLAG.test(name) ? NOT_SHOWN : redactText(value);
+	const key = name.replace(/^\[[^\]]*\] /, '');
+	if (SECRET_SETTING.test(key))
+		return NOT_SHOWN;
+	return COMMAND.test(key) ? redactArguments(value) : redactText(value);
+};
+const redactArguments = (command) => {
+	const text = command.trim();
+	const end = text.search(/\s/);
+	return end < 0 ? text : `${text.slice(0, end)} ${NOT_SHOWN}`;
+};
+const redactText = (text) => text
+	.replace(/:\/\/[^\s/@"']*@/g, `://${NOT_SHOWN}@`)
+	.replace(/(^|[\s"'])(-{1,2}discovery(?:-password|-user|-token)?)(=|\s+)[^\s"'\\]+/g, (_, before, flag, sign) => `${before}${flag}${sign}${NOT_SHOWN}`)
+	.replace(/(^|[\s"'])([A-Za-z_]\w*)=[^\s"'\\]+/g, (whole, before, name) => isSecretVariable(name.toUpperCase()) ? `${before}${name}=${NOT_SHOWN}` : whole);
+const PUBLIC_SETTINGS = [
+	'name',
+	'data-dir',
+	'wal-dir',
+	'config-file',
+	'listen-peer-urls',
+	'listen-client-urls',
+	'initial-advertise-peer-urls',
+	'advertise-client-urls',
+];
+const redactConfigLines = (lines) => lines
+	.split('\n')
+	.map((line) => (line === '' || hasOnlyPublicSettings(line) ? redactText(line) : NOT_SHOWN))
+	.join('\n');
+const hasOnlyPublicSettings = (line) => {
+	const given = _config_file_js__WEBPACK_IMPORTED_MODULE_0__/* .configFile */ .Ze.read(line, '');
+	return given.length > 0 && given.every(({ name }) => PUBLIC_SETTINGS.includes(name));
+};
+const redactUnitLines = (lines) => {
+	// Tracks the setting that the next line continues. A comment may be a setting that was commented out.
+	const open = { setting: '', comment: '' };
+	return lines.map((line) => {
+		const blanks = line.length - line.trimStart().length;
+		const lead = line.slice(0, /^[#;]/.test(line.slice(blanks)) ? blanks + 1 : blanks);
+		const text = line.slice(lead.length);
+		const kind = lead.trim() === '' ? 'setting' : 'comment';
+		const before = open[kind];
+		const [, head = '', name = ''] = before === '' ? (/^(\s*([A-Za-z]+)\s*=\s*)/.exec(text) ?? []) : [];
+		const key = before || name;
+		open[kind] = /\\\r?$/.test(text) ? key : '';
+		const value = text.slice(head.length);
+		if (key === '' || value === '')
+			return line;
+		return lead + head + (before === '' ? redactValue(key, value) : redactContinuation(key, value));
+	});
+};
+const redactContinuation = (key, value) => SECRET_SETTING.test(key) || COMMAND.test(key) ? redactLine(value) : redactText(value);
+const redactLine = (text) => text.trim() === '' ? text : text.slice(0, text.length - text.trimStart().length) + NOT_SHOWN;
 
 
 /***/ }),
@@ -7662,7 +7676,7 @@ const sandboxLines = ({ layout, etcd }) => {
 };
 const INHERITED_COMMENT = '# Taken over from another unit. These flags stay unless etcd-args sets them:';
 const inheritedLines = (desired, member) => {
-	const inherited = (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .inheritedBy */ ._A)(desired, member);
+	const inherited = (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .inheritedSettingsOf */ .BI)(desired, member);
 	return inherited
 		? [...inherited.lines, [INHERITED_COMMENT, ...inherited.flags.map(({ name }) => name)].join(' ')]
 		: [];
@@ -7731,8 +7745,8 @@ var src_text = __webpack_require__(48992);
 var check_flag = __webpack_require__(78766);
 // EXTERNAL MODULE: ./src/etcd/releases/downgrade-flags.ts
 var downgrade_flags = __webpack_require__(24984);
-// EXTERNAL MODULE: ./src/etcd/settings/hidden.ts
-var settings_hidden = __webpack_require__(45084);
+// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
+var redact = __webpack_require__(79277);
 // EXTERNAL MODULE: ./src/etcd/flags/go-syntax.ts
 var go_syntax = __webpack_require__(61436);
 // EXTERNAL MODULE: ./src/etcd/releases/upgrade-flags.ts
@@ -8186,7 +8200,7 @@ const checkFlagValue = (flag, context) => {
 		? { problem: 'has quotes, which etcd reads as part of the value', next: 'remove the quotes' }
 		: objection;
 };
-const showFlag = (name, value = '') => name === 'auth-token' ? `--${name}` : (0,src_text/* visibleLine */.P8)(`--${name}=${(0,settings_hidden/* redactValue */.FI)(`--${name}`, value)}`);
+const showFlag = (name, value = '') => name === 'auth-token' ? `--${name}` : (0,src_text/* visibleLine */.P8)(`--${name}=${(0,redact/* redactValue */.FI)(`--${name}`, value)}`);
 const findRejected = (settings, { isComplete, ...scope }) => {
 	// etcd ignores variables and keys that it does not know. Other checks report unknown flags.
 	const given = new Map(settings
@@ -8218,7 +8232,7 @@ const rejectedArgs = (version, args) => {
 	const scope = { mayHaveNewValues: (0,check_flag/* isNewerThanTable */.xV)(version), usesFlags: false, isComplete: false };
 	if (version !== '')
 		return findRejected(args, { ...scope, version });
-	const results = check_flag/* TABLED_RELEASES */.mc.map((release) => ({
+	const results = check_flag/* KNOWN_RELEASES */.PS.map((release) => ({
 		release,
 		rejected: findRejected(args, { ...scope, version: release }),
 	}));
@@ -11432,7 +11446,7 @@ const isStoppedCleanly = ({ activeState, result }) => activeState === 'inactive'
 const hasCrashed = ({ activeState, subState, restarts }) => activeState === 'failed' ||
 	subState.startsWith('auto-restart') ||
 	(activeState === 'activating' && restarts > 1);
-const exitClause = ({ ended, said }) => said === '' ? ended : `${ended} (${said})`;
+const exitClause = ({ ended, fatalMessage }) => fatalMessage === '' ? ended : `${ended} (${fatalMessage})`;
 const describeServiceDown = (member, serviceName, state, exit) => {
 	const unit = `${serviceName}.service on ${member}`;
 	if (state.loadState === 'not-found')
@@ -16198,7 +16212,7 @@ const readEtcdArgs = (form, version, { writesUnits, allowsDowngrade }) => {
 	const names = new Set();
 	const refused = new Set();
 	const invalid = values.flatMap((flag) => {
-		const check = writesUnits ? (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_5__/* .judgeFlag */ .GV)(version, flag, values) : undefined;
+		const check = writesUnits ? (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_5__/* .checkFlag */ .hw)(version, flag, values) : undefined;
 		// The plan warns about insecure flags itself, for each member that will have them.
 		if (check?.verdict === 'warned' && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_4__/* .weaknessOf */ .v0)(flag) === undefined)
 			form.warn(`etcd-args: ${check.flag} ${check.clause}`);
@@ -16223,7 +16237,7 @@ const readEtcdArgs = (form, version, { writesUnits, allowsDowngrade }) => {
 	return errors.length + invalid.length + rejected.length === 0 ? values : undefined;
 };
 const argsForOlderMinor = (form, version, flag) => {
-	const older = (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_7__/* .isTooNew */ .lA)(version, flag) ? (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_7__/* .translateBack */ .WX)(version, flag) : undefined;
+	const older = (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_7__/* .isTooNew */ .lA)(version, flag) ? (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_7__/* .translateForDowngrade */ .P4)(version, flag) : undefined;
 	if (older === undefined)
 		return [flag];
 	const written = older.map(_etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__/* .flagAsArgument */ .w3).join(' ');
@@ -21241,7 +21255,7 @@ const observedComparison = ({ cluster, silent = [] }) => {
 
 
 const SLACK_MS = 3000;
-const gatewayPost = (agent, endpoint, requestMs = _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .USUAL_REQUEST_MS */ .kh, login, session = { token: '' }) => {
+const gatewayPost = (agent, endpoint, requestMs = _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .DEFAULT_REQUEST_MS */ .H5, login, session = { token: '' }) => {
 	return async (path, body, timeoutMs = requestMs + SLACK_MS) => {
 		const post = (to, what) => {
 			const headers = gatewayHeaders(session.token, login !== undefined);
@@ -21507,7 +21521,7 @@ const timeGatewayWrites = async (probe, { connect }, writer, lease) => {
 	if (probe.login)
 		await writer.put(keys[0], 'x', lease);
 	const startsClock = { url: new URL('/version', probe.endpoint) };
-	const timeoutMs = (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .consensusTimeoutMs */ .JJ)(probe.requestMs ?? _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .USUAL_REQUEST_MS */ .kh);
+	const timeoutMs = (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .consensusTimeoutMs */ .JJ)(probe.requestMs ?? _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .DEFAULT_REQUEST_MS */ .H5);
 	const timings = [];
 	const connection = await connect();
 	try {
@@ -22580,7 +22594,7 @@ const AUTH_REVISION = 'etcd_debugging_auth_revision';
 const PROCESS_START = 'process_start_time_seconds';
 const readMetricsPort = async (ask, timeoutMs, { withStart = false } = {}) => {
 	// Metrics are sorted by name, so the others have arrived before those of the network.
-	const body = await fetchMetrics(ask, timeoutMs, withStart ? (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .completeLineOf */ .x6)(PROCESS_START) : AFTER_ACTIVE_PEERS);
+	const body = await fetchMetrics(ask, timeoutMs, withStart ? (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .completeLinePattern */ .av)(PROCESS_START) : AFTER_ACTIVE_PEERS);
 	const startedAt = withStart ? (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .metricValue */ .a3)(body, PROCESS_START) : undefined;
 	const authRevision = (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .metricValue */ .a3)(body, AUTH_REVISION);
 	return {
@@ -22597,7 +22611,7 @@ const fetchMetrics = async (ask, timeoutMs, enough) => {
 	const reply = await ask({ path: '/metrics', timeoutMs, enough });
 	return reply.kind === 'answered' && reply.status === 200 ? reply.body : '';
 };
-const fetchMetric = async (site, timeoutMs, name) => (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .metricValue */ .a3)(await fetchMetrics(askLoopback(site), timeoutMs, (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .completeLineOf */ .x6)(name)), name);
+const fetchMetric = async (site, timeoutMs, name) => (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .metricValue */ .a3)(await fetchMetrics(askLoopback(site), timeoutMs, (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .completeLinePattern */ .av)(name)), name);
 const readQuota = async (site, timeoutMs) => {
 	const quota = (await fetchMetric(site, timeoutMs, 'etcd_server_quota_backend_bytes')) ?? 0;
 	// A negative value disables the quota.
@@ -24388,8 +24402,8 @@ const unknownCriticalExtensions = (ca) => ca.extensions
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   p: function() { return /* binding */ hiddenEditAdvice; },
-/* harmony export */   s: function() { return /* binding */ withHiddenEdits; }
+/* harmony export */   X: function() { return /* binding */ withHiddenEditFindings; },
+/* harmony export */   p: function() { return /* binding */ hiddenEditAdvice; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
@@ -24398,8 +24412,8 @@ const unknownCriticalExtensions = (ca) => ca.extensions
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
 /* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80572);
 /*
- * Our drop-in repeats the other tool's ExecStart=, or names a copy of its config file, and so hides later
- * edits of those. Whoever has made one because a refusal asked for it must learn why it has not helped.
+ * Our drop-in repeats the other tool's ExecStart=, or points to a copy of its config file, and so hides later
+ * edits of either. If a user made such an edit to fix a refusal, the plan explains why it had no effect.
  */
 
 
@@ -24415,16 +24429,16 @@ const hiddenEditAdvice = ({ adopted }) => {
 	return `make them in ${where}, and run the restart operation`;
 };
 const hiddenEditFindings = (host, { cluster }) => {
-	const runs = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .servedVersion */ .aw)(host, cluster);
-	if (host.adopted.override.unitText === undefined || host.unconfirmed || runs === '')
+	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .servedVersion */ .aw)(host, cluster);
+	if (host.adopted.override.unitText === undefined || host.unconfirmed || version === '')
 		return [];
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(host.adopted.layout);
-	const { changes, findings, unmet } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .planDropIn */ .A)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .startOf */ .GH)(host), {
+	const { changes, findings, unmet } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .planDropIn */ .A)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .startConfigOf */ .uk)(host), {
 		folder: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(dropIn),
-		runs,
-		version: runs,
+		runs: version,
+		version,
 	});
-	// With findings, the edits must not be applied. With unmet inputs, it is our files that were edited.
+	// With findings, the edits must not be applied. Unmet inputs mean that our own files were edited.
 	if (changes.length === 0 || findings.length + unmet.length > 0)
 		return [];
 	return [
@@ -24436,7 +24450,7 @@ const hiddenEditFindings = (host, { cluster }) => {
 		},
 	];
 };
-const withHiddenEdits = (plan, observed) => {
+const withHiddenEditFindings = (plan, observed) => {
 	if (plan.kind !== 'blocked')
 		return plan;
 	const named = plan.findings.flatMap(({ about }) => (about.kind === 'members' ? about.names : []));
@@ -24455,10 +24469,10 @@ const withHiddenEdits = (plan, observed) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   BE: function() { return /* binding */ layoutFindings; },
-/* harmony export */   Se: function() { return /* binding */ rootInOpenDataFindings; },
-/* harmony export */   Tu: function() { return /* binding */ UNIT_SANDBOX; },
-/* harmony export */   Wp: function() { return /* binding */ overrideRemarks; },
-/* harmony export */   hV: function() { return /* binding */ adoptedUnitWarnings; }
+/* harmony export */   hV: function() { return /* binding */ adoptedUnitWarnings; },
+/* harmony export */   m_: function() { return /* binding */ MANUAL_SANDBOX_ADVICE; },
+/* harmony export */   oD: function() { return /* binding */ unsafeDataDirectoryFindings; },
+/* harmony export */   q0: function() { return /* binding */ dropInRemarks; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
@@ -24484,7 +24498,7 @@ const withHiddenEdits = (plan, observed) => {
 
 const unitValue = ({ service }, name) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(service.unit?.text ?? '').findLast(({ key }) => key === name)?.value ?? '';
 const hasSandbox = (host) => ['strict', 'full'].includes(unitValue(host, 'ProtectSystem'));
-const rootInOpenDataFindings = ({ adopted, dataDir, exposed = [], }) => {
+const unsafeDataDirectoryFindings = ({ adopted, dataDir, exposed = [], }) => {
 	if (adopted?.layout.serviceUser !== 'root')
 		return [];
 	const owned = (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir);
@@ -24495,7 +24509,7 @@ const rootInOpenDataFindings = ({ adopted, dataDir, exposed = [], }) => {
 		next: `unless another program needs that permission, ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .giveToRootAdvice */ .l)(path)}`,
 	}));
 };
-const UNIT_SANDBOX = 'ProtectSystem=full in its unit is a start';
+const MANUAL_SANDBOX_ADVICE = 'ProtectSystem=full in its unit is a start';
 const layoutFindings = (desired, host) => {
 	const { givenLayout: given = {}, etcd } = desired;
 	const { layout } = host.adopted;
@@ -24514,10 +24528,10 @@ const layoutFindings = (desired, host) => {
 		],
 	];
 	return rows
-		.filter(([, asked, found]) => asked !== undefined && asked !== found)
-		.map(([input, asked, found]) => ({
+		.filter(([, requested, found]) => requested !== undefined && requested !== found)
+		.map(([input, requested, found]) => ({
 		kind: 'needs-own-layout',
-		problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${asked || 'none'}`,
+		problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${requested || 'none'}`,
 		next: `leave ${input} out${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .orOwnLayout */ .o4)(host)}`,
 		// A new layout is a migration of its own, and refuses many changes that the same run may ask for.
 		advice: { set: { [input]: '' } },
@@ -24527,11 +24541,11 @@ const adoptedUnitWarnings = (desired, host) => {
 	const { layout } = host.adopted;
 	const theirBinDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(host.adopted.program.path);
 	const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {};
-	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host));
+	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host));
 	const [sandbox, guard, move] = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .fitsOwnLayout */ .N)(host)
 		? ['layout: own gives it one', 'layout: own prevents that', '; layout: own moves its files there']
 		: [
-			UNIT_SANDBOX,
+			MANUAL_SANDBOX_ADVICE,
 			'set initial-cluster-state to existing where its settings are, and run the restart operation',
 			'',
 		];
@@ -24539,12 +24553,12 @@ const adoptedUnitWarnings = (desired, host) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; ${sandbox}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!(0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .unitRequiresWal */ .hk)(host.service.unit?.text ?? '', layout) &&
 			settings.value('initial-cluster-state') !== 'existing', `etcd would bootstrap an empty cluster if most members lost their disks; ${guard}`),
-		...rootInOpenDataFindings(host).map(({ problem, next }) => `${problem}; ${next}`),
+		...unsafeDataDirectoryFindings(host).map(({ problem, next }) => `${problem}; ${next}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(host.service.unitFileState === 'disabled', `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} does not start at boot; run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(binDir !== theirBinDir || caDir !== layout.caDir, `bin-dir and ca-dir are only used to query it${move}`),
 	];
 };
-const TOOLS = [
+const TOOL_SIGNATURES = [
 	['kubespray', /^EnvironmentFile=-?\/etc\/etcd(?:-events)?\.env$/m],
 	['kubeasz', /^ExecStart=\/opt\/kube\/bin\/etcd\b/m],
 	['Ansible', /^#.*\bansible\b/im],
@@ -24557,19 +24571,19 @@ const ownerNote = (host) => {
 	const path = units[0]?.path ?? '';
 	const text = [...units.map(({ unitText }) => unitText), config?.lines ?? ''].join('\n');
 	const other = /^(?:\/usr)?\/lib\//.test(path) ? 'a package' : 'another tool';
-	const tool = TOOLS.find(([, trace]) => trace.test(text))?.[0] ?? other;
-	const changes = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host).units).program === ''
+	const tool = TOOL_SIGNATURES.find(([, trace]) => trace.test(text))?.[0] ?? other;
+	const changes = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host).units).program === ''
 		? 'it starts etcd through a script, so no drop-in can apply version or etcd-args'
 		: 'version and etcd-args go into a drop-in, which outlasts a rewrite of that unit';
 	return `${path} appears to be managed by ${tool}, and is left unchanged; ${changes}`;
 };
-const overrideRemarks = (host, runs, unasked) => {
+const dropInRemarks = (host, version, baseline) => {
 	const { program, layout } = host.adopted;
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout);
 	const isHidden = layout.adopted?.program !== program.path && program.version !== '';
-	const isNewer = isHidden && runs !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([program.version], runs);
-	const hidden = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${runs || 'another etcd'}`;
-	const { changes = [], findings = [], unmet = [] } = unasked ?? {};
+	const isNewer = isHidden && version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([program.version], version);
+	const hidden = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`;
+	const { changes = [], findings = [], unmet = [] } = baseline ?? {};
 	const inputs = unmet.join(' and ');
 	return {
 		notes: [ownerNote(host), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isHidden && !isNewer, hidden)],
@@ -24591,10 +24605,10 @@ const overrideRemarks = (host, runs, unasked) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Fz: function() { return /* binding */ unapprovedStepFailure; },
-/* harmony export */   Gj: function() { return /* binding */ planAgain; },
 /* harmony export */   Lg: function() { return /* binding */ blockedFailure; },
 /* harmony export */   OE: function() { return /* binding */ describeStateBeforeStep; },
 /* harmony export */   SM: function() { return /* binding */ refusalOfDivergence; },
+/* harmony export */   Ug: function() { return /* binding */ planAgainAdvice; },
 /* harmony export */   Z5: function() { return /* binding */ blocked; },
 /* harmony export */   ZC: function() { return /* binding */ findingAsMessage; },
 /* harmony export */   bG: function() { return /* binding */ findingsAsProblems; },
@@ -24631,18 +24645,18 @@ const STATE_AFTER_CA_STEP = {
 	renew: 'every member has a certificate from the new CA, and trusts the old one as well',
 	drop: 'every member trusts only the new CA',
 };
-const planAgain = (operation) => {
-	const word = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationName */ .Xn)({ operation, mode: 'plan' });
+const planAgainAdvice = (operation) => {
+	const subcommand = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationName */ .Xn)({ operation, mode: 'plan' });
 	return {
-		next: `run the ${word} operation again, review it, and give its plan-digest`,
-		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .advisedRun */ .oF)(word),
+		next: `run the ${subcommand} operation again, review it, and give its plan-digest`,
+		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .advisedRun */ .oF)(subcommand),
 	};
 };
 const PLAN_NOT_APPROVED = 'plan-not-approved';
 const unapprovedStepFailure = (differences, done) => new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
 	what: 'the next step has changes that are not in the plan approved by expect-plan',
 	...describeStateBeforeStep(done),
-	...planAgain('deploy'),
+	...planAgainAdvice('deploy'),
 	each: differences,
 	kinds: [PLAN_NOT_APPROVED],
 });
@@ -24687,7 +24701,7 @@ const findingsAsProblems = (findings) => new Map(findings.map((finding) => {
 			what: problem,
 			next,
 			advice: advice && [advice],
-			...((0,_finding_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .S)(finding) === 'wait' && { nextRun: {} }),
+			...((0,_finding_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyKindOf */ .e)(finding) === 'wait' && { nextRun: {} }),
 		},
 	];
 }));
@@ -24729,13 +24743,13 @@ const caSummary = (desired) => {
 		: undefined;
 };
 const caNotes = (desired, later, { stillAccepted }) => {
-	const has = (step) => [desired, ...later].some(({ certificates }) => certificates.caChange?.step === step);
-	if (!has('renew') && !has('drop'))
+	const hasStep = (step) => [desired, ...later].some(({ certificates }) => certificates.caChange?.step === step);
+	if (!hasStep('renew') && !hasStep('drop'))
 		return [];
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(has('renew'), `clients that do not trust ${describeNewCa(desired)} reject each member once it has a certificate from it`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(hasStep('renew'), `clients that do not trust ${describeNewCa(desired)} reject each member once it has a certificate from it`),
 		// The step that drops the CA has its own note.
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(later.length > 0 && has('drop') && stillAccepted.length === 0, `clients with a certificate from ${describeOldCa(desired)} are rejected in the last step`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(later.length > 0 && hasStep('drop') && stillAccepted.length === 0, `clients with a certificate from ${describeOldCa(desired)} are rejected in the last step`),
 	];
 };
 const caWarnings = (desired, later, hosts, { stillAccepted }) => {
@@ -24807,7 +24821,7 @@ const casInUse = (host) => {
 		],
 	];
 	const found = ports.flatMap(([port, certificate, caPem, caPath = '']) => {
-		if (!certificate || ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_0__/* .listensOnlyPlain */ .tD)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .startFlagsOf */ .VP)(host), port)))
+		if (!certificate || ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_0__/* .listensOnlyPlain */ .tD)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .nextStartFlags */ .VP)(host), port)))
 			return [];
 		const ca = (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_3__/* .chainExpiry */ .Vm)(certificate.text, caPem)?.ca;
 		if (ca === undefined)
@@ -24904,8 +24918,8 @@ const describeRestartOfAll = ({ members }) => members.length === 1 ? 'restart it
 
 const authenticationFindings = ({ refused = [], silent = [] }, purpose = 'restart members one at a time') => {
 	const known = refused.flatMap(({ members }) => members);
-	const mute = silent.flatMap(({ member, reason }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(!known.includes(member), { members: [member], user: '', reason }));
-	return [...refused, ...mute].flatMap(({ members, user, reason }) => {
+	const onlySilent = silent.flatMap(({ member, reason }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(!known.includes(member), { members: [member], user: '', reason }));
+	return [...refused, ...onlySilent].flatMap(({ members, user, reason }) => {
 		const refusal = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(reason);
 		if (refusal === undefined)
 			return [];
@@ -24991,7 +25005,7 @@ const adviceOnDeletedData = (desired, { hosts, cluster }, host) => {
 };
 const deletedDataCheck = {
 	name: 'data files exist',
-	stops: ['restart', 'start', 'rework'],
+	blocks: ['restart', 'start', 'rework'],
 	// A restore replaces the data.
 	find: ({ desired, observed, host }) => desired.operation === 'restore' ? [] : deletedDataFindings(desired, observed, host),
 };
@@ -25026,9 +25040,9 @@ const preferringIntactData = (sources) => {
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
 /* harmony import */ var _environment_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(42204);
 /*
- * Settings that people have edited since a member started. A restart applies them, and nothing can revert
- * that. If one keeps etcd from starting, that costs one member until it is undone, and stops the run. So only
- * those are refused that would do lasting harm, or that are sure to fail.
+ * Checks the settings that people have edited since a member started. A restart applies them, and no run can
+ * roll them back. An edit that keeps etcd from starting only takes one member down, and stops the run. So an
+ * edit is refused only if it would do lasting damage, or is certain to fail.
  */
 
 
@@ -25055,17 +25069,17 @@ const pendingEdits = (desired, observed, member) => {
 	const next = (0,_environment_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartOf */ .fp)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_13__/* .desiredFor */ .ER)(desired, member), host)?.replaced?.argv ??
 		(0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ??
 		argv;
-	const [now, then] = [
+	const [running, atNextStart] = [
 		(0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .relevantFlags */ .Br)(argv, { isBootstrap: false }),
 		(0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .relevantFlags */ .Br)(next, { isBootstrap: false }),
 	];
-	const flags = [...new Set([...now.keys(), ...then.keys()])].flatMap((flag) => {
+	const flags = [...new Set([...running.keys(), ...atNextStart.keys()])].flatMap((flag) => {
 		const only = (all) => new Map([...all].filter(([name]) => name === flag));
-		return (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .changesBetween */ .iv)(only(now), only(then)).map((shown) => ({
+		return (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .changesBetween */ .iv)(only(running), only(atNextStart)).map((shown) => ({
 			kind: 'flag',
 			name: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .isPositional */ .jA)(flag) ? '' : flag.slice(2),
-			from: now.get(flag)?.at(-1) ?? '',
-			to: then.get(flag)?.at(-1) ?? '',
+			from: running.get(flag)?.at(-1) ?? '',
+			to: atNextStart.get(flag)?.at(-1) ?? '',
 			shown,
 		}));
 	});
@@ -25075,7 +25089,7 @@ const OTHER_DATA = 'it could start without its data, or with other data';
 const OTHER_NAME = 'the others know it by its name';
 const OTHER_URLS = 'it would no longer be where members, clients or this run reach it';
 const NO_SYNC = 'it would acknowledge writes that are not on its disk';
-const FIXED = new Map([
+const FIXED_SETTINGS = new Map([
 	['name', OTHER_NAME],
 	['data-dir', OTHER_DATA],
 	['wal-dir', OTHER_DATA],
@@ -25099,10 +25113,10 @@ const whyEditIsRefused = ({ kind, name, from, to }, { version, dbSize }) => {
 		return NO_SYNC;
 	const isNewFlag = kind === 'flag' && name !== '' && to !== '' && version !== '';
 	const unknown = isNewFlag ? (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__/* .whyFlagUnknown */ .RD)(version, { name, value: to }) : undefined;
-	return FIXED.get(name) ?? (unknown && `--${name} ${unknown}`);
+	return FIXED_SETTINGS.get(name) ?? (unknown && `--${name} ${unknown}`);
 };
 const whyConfigIsRefused = (member, host, { holdsData }) => {
-	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host) ? (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host)) : undefined;
+	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host) ? (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host)) : undefined;
 	if (settings?.configFile?.isRead !== true)
 		return 'that file cannot be read';
 	if (!holdsData)
@@ -25115,7 +25129,7 @@ const whyConfigIsRefused = (member, host, { holdsData }) => {
 };
 const editedSettings = (desired, host) => {
 	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
-		return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host));
+		return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host));
 	const start = (0,_environment_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartOf */ .fp)(desired, host);
 	return start?.replaced ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .resolveSettings */ .Mo)({ ...start, argv: start.replaced.argv }) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host);
 };
@@ -25158,7 +25172,7 @@ const refusedEditFindings = (desired, observed, member, facts) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   O0: function() { return /* binding */ settingsCheck; },
-/* harmony export */   TI: function() { return /* binding */ environmentRemarks; },
+/* harmony export */   Xv: function() { return /* binding */ environmentNotesAndWarnings; },
 /* harmony export */   c9: function() { return /* binding */ environmentFindings; },
 /* harmony export */   ej: function() { return /* binding */ flagValueFindings; },
 /* harmony export */   fp: function() { return /* binding */ nextStartOf; },
@@ -25211,7 +25225,7 @@ const missingEnvironmentFiles = (rows) => rows
 	.map(({ file = '', by = '', line = 0 }) => ({ path: file, source: `${by}, line ${line}` }));
 const wantedFlags = (desired, member) => ((0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .parseExecStart */ .z2)((0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .wantedUnit */ .uM)(desired, member)) ?? [])
 	.slice(1)
-	.flatMap((word) => /^--([^=]+)=/.exec(word)?.[1] ?? []);
+	.flatMap((arg) => /^--([^=]+)=/.exec(arg)?.[1] ?? []);
 const dropInCommand = ({ given }) => {
 	const rows = given.filter(({ kind }) => kind === 'start');
 	const text = rows
@@ -25261,7 +25275,7 @@ const forceFlagFindingsIn = (settings) => {
 };
 const settingsCheck = {
 	name: 'settings of the next start',
-	stops: ['start'],
+	blocks: ['start'],
 	find: ({ desired, host }) => [
 		...forceFlagFindings(desired, host),
 		...missingFileFindings({ missing: missingEnvironmentFiles(host.environment?.given ?? []) }),
@@ -25315,13 +25329,16 @@ const missingFileFindings = ({ missing: files }) => files.map(({ path, source })
 	next: `create that file, or put a - before its path, ${RELOAD}`,
 }));
 const droppedVariableFindings = (desired, host, { variables }) => {
-	const runs = host.binaries.etcd?.version ?? '';
+	const runningVersion = host.binaries.etcd?.version ?? '';
 	const used = (host.environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .processVariables */ .vO)(host.environment)) ?? [];
 	const { version } = desired.release;
 	return variables.flatMap((variable) => {
 		const why = whyIgnored(variable, version);
 		const inUse = used.some(({ name }) => name === variable.name);
-		if (why === undefined || !inUse || runs === '' || whyIgnored(variable, runs) !== undefined)
+		if (why === undefined ||
+			!inUse ||
+			runningVersion === '' ||
+			whyIgnored(variable, runningVersion) !== undefined)
 			return [];
 		return [
 			{
@@ -25367,7 +25384,7 @@ const splitSetting = (setting) => {
 	return [name, value];
 };
 const PROXY_SETTINGS = [..._etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .PROXY_VARIABLES */ .bD, 'NO_PROXY', 'no_proxy'];
-const environmentRemarks = (desired, observed) => {
+const environmentNotesAndWarnings = (desired, observed) => {
 	const members = desired.members.map((member) => {
 		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
 		const next = relevantVariables(nextStartOf(desired, host)?.variables ?? []);
@@ -25475,9 +25492,9 @@ const remedyForFrozen = (desired, observed, host) => {
 			next: 'run the restart operation, which revives that member first',
 			advice: { set: { operation: 'restart' }, isFirst: true },
 		}
-		: { next: manualRevival(desired, observed, host, canRevive) };
+		: { next: manualRevivalAdvice(desired, observed, host, canRevive) };
 };
-const manualRevival = (desired, observed, host, canRevive) => {
+const manualRevivalAdvice = (desired, observed, host, canRevive) => {
 	const { serviceName } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .layoutOf */ .aH)(desired, { name: host.member });
 	const suspended = host.process?.suspended;
 	if (suspended === 'signal')
@@ -25535,12 +25552,12 @@ const editedVariables = ({ environment }) => {
 	if (environment === undefined || now === undefined)
 		return [];
 	const next = (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .nextStartVariables */ .fZ)(environment);
-	const named = (all, name) => all.find((variable) => variable.name === name);
+	const findVariable = (all, name) => all.find((variable) => variable.name === name);
 	return [...new Set([...now, ...next].map(({ name }) => name))].flatMap((name) => {
 		const flag = (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .flagForVariable */ .oE)(name);
-		const { value = '', source = 'removed' } = named(next, name) ?? {};
+		const { value = '', source = 'removed' } = findVariable(next, name) ?? {};
 		// systemd expands specifiers such as %H.
-		const from = named(now, name)?.value ?? '';
+		const from = findVariable(now, name)?.value ?? '';
 		const isSame = value.includes('%') || value === from;
 		return isSame || flag === undefined || _unit_js__WEBPACK_IMPORTED_MODULE_4__/* .ONLY_AT_BOOTSTRAP */ .qQ.includes(`--${flag}`)
 			? []
@@ -25548,12 +25565,12 @@ const editedVariables = ({ environment }) => {
 	});
 };
 const editedFlags = (host) => {
-	const { path, program, args } = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_3__/* .startOf */ .GH)(host).units);
+	const { path, program, args } = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_3__/* .startConfigOf */ .uk)(host).units);
 	if (host.process === undefined || program === '')
 		return [];
 	const now = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .parseFlags */ .bQ)(host.process.argv);
 	const next = new Map(args.flatMap(({ name, value }) => (name === '' ? [] : [[`--${name}`, value]])));
-	// A word such as $DAEMON_ARGS may stand for any flag.
+	// An argument such as $DAEMON_ARGS may expand to any flag.
 	const isComplete = args.every(({ name }) => name !== '');
 	return [
 		...[...next].flatMap(([flag, value]) => now.get(flag)?.some((one) => one === (value ?? one)) ? [] : flag),
@@ -25578,7 +25595,7 @@ const pendingEditsOfAdopted = (host) => {
 	];
 };
 const pendingEditFindings = (host) => {
-	// The files of an unconfirmed change are ours, and are reverted or confirmed first.
+	// The files of an unconfirmed change are ours, and are rolled back or confirmed first.
 	if (host.unconfirmed)
 		return [];
 	const edited = pendingEditsOfAdopted(host).map(({ shown }) => shown);
@@ -25615,7 +25632,7 @@ const pendingEditFindings = (host) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49830);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
@@ -25642,8 +25659,8 @@ const changesBetween = (old, wanted) => {
 	return more > 0 ? [...changes.slice(0, MAX_SHOWN), `and ${more} more`] : changes;
 };
 const describeSettingChange = (name, from, to) => {
-	const shown = (values) => describeValues(values?.map((value) => (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(name, value)));
-	return `${(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .isPositional */ .jA)(name) ? `an argument that is not a flag ${_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6}` : name}: ${shown(from)} -> ${shown(to)}`;
+	const shown = (values) => describeValues(values?.map((value) => (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(name, value)));
+	return `${(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .isPositional */ .jA)(name) ? `an argument that is not a flag ${_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6}` : name}: ${shown(from)} -> ${shown(to)}`;
 };
 const describeValues = (values) => values === undefined ? '(none)' : values.map((value) => (value === '' ? '""' : value)).join(', ');
 const ONLY_AT_BOOTSTRAP = [
@@ -25728,7 +25745,7 @@ const unitForExistingMember = (desired, member, host, cluster) => {
 		const value = settings?.get(flag).value;
 		return value === undefined ? [] : [[flag, value]];
 	}));
-	// A search of the hosts has only this flag to find the peer address by.
+	// Discovery finds the peer address only through this flag, so it must be current.
 	if ((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .hasAddressOptions */ .fr)(member))
 		kept.delete('initial-advertise-peer-urls');
 	const token = kept.get('initial-cluster-token') ?? (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN);
@@ -25737,7 +25754,7 @@ const unitForExistingMember = (desired, member, host, cluster) => {
 	return (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .renderUnit */ .Bl)(desired, member, { kept, requiresWal: true });
 };
 const joinedAfterBootstrap = ({ peerUrl }, token, cluster) => {
-	const listed = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .listedAt */ .PL)(cluster, peerUrl);
+	const listed = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .findListedMember */ .TB)(cluster, peerUrl);
 	return listed !== undefined && listed.id !== (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_3__/* .bootstrapMemberId */ .up)(listed.peerUrls, token);
 };
 
@@ -25748,7 +25765,7 @@ const joinedAfterBootstrap = ({ peerUrl }, token, cluster) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   S: function() { return /* binding */ remedyOf; }
+/* harmony export */   e: function() { return /* binding */ remedyKindOf; }
 /* harmony export */ });
 const REMEDIES = {
 	// The cluster and its members
@@ -26027,7 +26044,7 @@ const REMEDIES = {
 	'user-takes-no-password': 'manual',
 	'users-unread': 'manual',
 };
-const remedyOf = ({ kind, advice, }) => advice ? 'run' : (REMEDIES[kind] ?? 'manual');
+const remedyKindOf = ({ kind, advice, }) => advice ? 'run' : (REMEDIES[kind] ?? 'manual');
 
 
 /***/ }),
@@ -26049,8 +26066,8 @@ const when = (condition, entry) => condition ? [entry] : [];
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   FO: function() { return /* binding */ configFilesToCheck; },
 /* harmony export */   cE: function() { return /* binding */ asRunningEtcd; },
-/* harmony export */   hI: function() { return /* binding */ wantedConfigs; },
 /* harmony export */   ot: function() { return /* binding */ joinUnits; },
 /* harmony export */   px: function() { return /* binding */ describeAdopted; },
 /* harmony export */   v9: function() { return /* binding */ filesToCheckForAdopted; },
@@ -26061,8 +26078,8 @@ const when = (condition, entry) => condition ? [entry] : [];
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
 /* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
-/* harmony import */ var _places_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75480);
-/* harmony import */ var _toolkit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25700);
+/* harmony import */ var _choose_cluster_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51394);
+/* harmony import */ var _client_tools_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26261);
 
 
 
@@ -26078,14 +26095,14 @@ const nextStart = (service, files) => {
 	const specifiers = (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .specifiersIn */ .bC)(service.environment);
 	const command = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseExecStart */ .z2)(unitText, specifiers) ?? [];
 	const without = files === 'all' ? {} : { without: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(service).dropIn };
-	const folder = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).findLast(({ key }) => key === 'WorkingDirectory')?.value ?? '';
+	const directory = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).findLast(({ key }) => key === 'WorkingDirectory')?.value ?? '';
 	return {
 		argv: (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdCommand */ .Ij)(command) ?? command,
 		variables: variableValuesByName((0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .nextStartVariables */ .fZ)(service.environment, without)),
-		folder: (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .expandSpecifiers */ ._Y)(folder.replace(/^-/, ''), specifiers),
+		folder: (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .expandSpecifiers */ ._Y)(directory.replace(/^-/, ''), specifiers),
 	};
 };
-const presentStart = ({ etcd, service }) => etcd.running
+const currentStart = ({ etcd, service }) => etcd.running
 	? {
 		argv: etcd.argv,
 		variables: { ...etcd.variables, ...variableValuesByName((0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .processVariables */ .vO)(service.environment)) },
@@ -26093,9 +26110,9 @@ const presentStart = ({ etcd, service }) => etcd.running
 	}
 	: nextStart(service, 'all');
 const configPath = (start) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(start)?.configFile?.path ?? '';
-const wantedConfigs = (examined) => {
+const configFilesToCheck = (examined) => {
 	const starts = [
-		presentStart(examined),
+		currentStart(examined),
 		nextStart(examined.service, 'all'),
 		nextStart(examined.service, 'theirs'),
 	];
@@ -26108,27 +26125,27 @@ const configTextAt = (examined, path) => {
 	return file && { path, lines: file.pem };
 };
 const SYSTEMD_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin'];
-const pathsOfBareProgram = (service, files) => nextStart(service, files).argv[0] === 'etcd' ? SYSTEMD_PATH.map((folder) => `${folder}/etcd`) : [];
-const programOf = (examined, files) => {
+const systemdPathCandidates = (service, files) => nextStart(service, files).argv[0] === 'etcd' ? SYSTEMD_PATH.map((directory) => `${directory}/etcd`) : [];
+const etcdBinaryOf = (examined, files) => {
 	const { etcd, service } = examined;
 	const [program = ''] = nextStart(service, files).argv;
 	if (/^\/.*\/etcd(?:-?v?[\d.]+)?$/.test(program))
 		return program;
 	const running = etcd.running?.program ?? '';
-	// The process shows best what a name without a path means, unless it is stopped or runs our release.
-	const isTheirs = running !== '' && !running.startsWith(`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(service.serviceName)}/`);
-	const found = pathsOfBareProgram(service, files).find((path) => usableFileAt(examined, path, 'release'));
-	return isTheirs ? running : (found ?? running);
+	// For a bare name, prefer the running process's binary, unless it is stopped or runs our release.
+	const runsOtherToolBinary = running !== '' && !running.startsWith(`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(service.serviceName)}/`);
+	const found = systemdPathCandidates(service, files).find((path) => usableFileAt(examined, path, 'release'));
+	return runsOtherToolBinary ? running : (found ?? running);
 };
 const asRunningEtcd = (examined) => {
-	const start = presentStart(examined);
+	const start = currentStart(examined);
 	const config = configTextAt(examined, configPath(start));
 	const { owner, running } = examined.etcd;
 	const { serviceName, privileges } = examined.service;
 	const etcd = { ...start, ...(config && { config }), owner, serviceName };
 	const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(etcd);
 	const dataDir = settings.path('data-dir') || running?.dataDir || settings.dataDir;
-	const program = programOf(examined, 'theirs');
+	const program = etcdBinaryOf(examined, 'theirs');
 	return {
 		...etcd,
 		running: { process: running?.process ?? privileges, program, dataDir, hasHostNetwork: true },
@@ -26137,15 +26154,15 @@ const asRunningEtcd = (examined) => {
 const filesToCheckForAdopted = (examined, given) => {
 	const etcd = asRunningEtcd(examined);
 	const { path } = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(etcd);
-	const store = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(etcd.serviceName);
+	const releaseDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(etcd.serviceName);
 	const all = [
-		...(0,_toolkit_js__WEBPACK_IMPORTED_MODULE_5__/* .wantedFiles */ .l0)(etcd, given),
+		...(0,_client_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .filesToCheckForDiscovery */ .CY)(etcd, given),
 		...filesToCheck('release', [
-			programOf(examined, 'all'),
+			etcdBinaryOf(examined, 'all'),
 			etcd.running.program,
-			...pathsOfBareProgram(examined.service, 'theirs'),
+			...systemdPathCandidates(examined.service, 'theirs'),
 		]),
-		...filesToCheck('program', [`${store}/etcdctl`, `${store}/etcdutl`]),
+		...filesToCheck('program', [`${releaseDir}/etcdctl`, `${releaseDir}/etcdutl`]),
 		...filesToCheck('certificate', ['cert-file', 'peer-cert-file', 'trusted-ca-file', 'peer-trusted-ca-file'].map(path)),
 		...filesToCheck('key', ['key-file', 'peer-key-file'].map(path)),
 	];
@@ -26159,7 +26176,7 @@ const adoptedLayoutOf = (examined, { toolkit, metricsUrl }) => {
 		const { mode = '', owner = '', group = '' } = usableFileAt(examined, path(flag))?.stat ?? {};
 		return { path: path(flag), mode, owner, group };
 	};
-	const asks = typeof toolkit === 'string' ? path('cert-file') : toolkit.tls?.certificate;
+	const clientCertificate = typeof toolkit === 'string' ? path('cert-file') : toolkit.tls?.certificate;
 	return {
 		binDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(serviceName),
 		caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(path('cert-file')),
@@ -26168,7 +26185,7 @@ const adoptedLayoutOf = (examined, { toolkit, metricsUrl }) => {
 		serviceName,
 		serviceUser: user,
 		adopted: {
-			program: programOf(examined, 'all'),
+			program: etcdBinaryOf(examined, 'all'),
 			files: {
 				ca: file('trusted-ca-file'),
 				peerCa: file('peer-trusted-ca-file'),
@@ -26177,9 +26194,9 @@ const adoptedLayoutOf = (examined, { toolkit, metricsUrl }) => {
 				peerCertificate: file('peer-cert-file'),
 				peerKey: file('peer-key-file'),
 			},
-			...(asks && { clientPair: asks === path('cert-file') ? 'server' : 'peer' }),
+			...(clientCertificate && { clientPair: clientCertificate === path('cert-file') ? 'server' : 'peer' }),
 			serviceGroup: group,
-			quotaBytes: (0,_places_js__WEBPACK_IMPORTED_MODULE_4__/* .quotaOf */ .Ot)(etcd),
+			quotaBytes: (0,_choose_cluster_js__WEBPACK_IMPORTED_MODULE_4__/* .quotaOf */ .Ot)(etcd),
 			...(metricsUrl?.startsWith('http://127.0.0.1:') && { metricsUrl }),
 		},
 	};
@@ -26195,7 +26212,7 @@ const isNewerThanProcess = (examined, path) => (usableFileAt(examined, path)?.st
 const adoptedFactOf = (examined, layout, { metricsUrl }) => {
 	const { service } = examined;
 	const ours = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(service);
-	const path = programOf(examined, 'theirs');
+	const path = etcdBinaryOf(examined, 'theirs');
 	const dropIn = service.units.find((unit) => unit.path === ours.dropIn);
 	const config = configTextAt(examined, configPath(nextStart(service, 'theirs')));
 	const copy = configTextAt(examined, ours.config);
@@ -26205,25 +26222,25 @@ const adoptedFactOf = (examined, layout, { metricsUrl }) => {
 		program: { path, version: releaseAt(examined, path)?.version ?? '' },
 		...(config && { config }),
 		override: { ...(dropIn && { unitText: dropIn.unitText }), ...(copy && { config: copy }) },
-		...(isNewerThanProcess(examined, configPath(presentStart(examined))) && { configChangedSince: true }),
+		...(isNewerThanProcess(examined, configPath(currentStart(examined))) && { configChangedSince: true }),
 		peerCaPem: usableFileAt(examined, layout.adopted?.files.peerCa.path ?? '')?.pem ?? '',
 		...(metricsUrl !== undefined && { metricsUrl }),
 	};
 };
-const preferInstalledPrograms = (examined, toolkit, store) => {
+const preferInstalledBinaries = (examined, toolkit, store) => {
 	if (typeof toolkit === 'string')
 		return toolkit;
-	// Before 3.6, etcdctl can stand in for a missing etcdutl.
+	// Before 3.6, etcdctl can replace a missing etcdutl.
 	const theirs = { ...toolkit.programs, etcdutl: toolkit.programs.etcdutl || toolkit.programs.etcdctl };
 	const best = (tool) => usableFileAt(examined, `${store}/${tool}`)?.path ?? theirs[tool];
-	const programs = { etcd: programOf(examined, 'all'), etcdctl: best('etcdctl'), etcdutl: best('etcdutl') };
+	const programs = { etcd: etcdBinaryOf(examined, 'all'), etcdctl: best('etcdctl'), etcdutl: best('etcdutl') };
 	return { ...toolkit, programs, store: { folder: store, fallback: theirs } };
 };
 const binariesOf = (examined, given) => {
-	const etcd = releaseAt(examined, programOf(examined, 'all'));
+	const etcd = releaseAt(examined, etcdBinaryOf(examined, 'all'));
 	const has = {
-		// Without the other tool's etcdctl the host has no toolkit, whatever else it has.
-		etcdctl: (0,_toolkit_js__WEBPACK_IMPORTED_MODULE_5__/* .programPaths */ .vt)(asRunningEtcd(examined), given, 'etcdctl').some((path) => usableFileAt(examined, path)),
+		// Without the other tool's etcdctl, the host has no client tools, whatever else is installed.
+		etcdctl: (0,_client_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .binaryCandidates */ .Ay)(asRunningEtcd(examined), given, 'etcdctl').some((path) => usableFileAt(examined, path)),
 		etcdutl: examined.files.some(({ path, state }) => state === 'ok' && path.endsWith('/etcdutl')),
 	};
 	const tools = ['etcdctl', 'etcdutl'].filter((tool) => has[tool]);
@@ -26233,10 +26250,10 @@ const binariesOf = (examined, given) => {
 	};
 };
 const describeAdopted = (member, examined, given) => {
-	const found = (0,_toolkit_js__WEBPACK_IMPORTED_MODULE_5__/* .decideDiscovery */ .tC)(member, asRunningEtcd(examined), given, examined.files);
+	const found = (0,_client_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .decideDiscovery */ .tC)(member, asRunningEtcd(examined), given, examined.files);
 	const layout = adoptedLayoutOf(examined, found);
 	const { files } = layout.adopted;
-	const placed = ({ path, mode, owner }) => {
+	const fileFact = ({ path, mode, owner }) => {
 		const text = usableFileAt(examined, path, 'certificate')?.pem ?? '';
 		const obstacle = usableFileAt(examined, path)?.obstacle;
 		return mode === '' ? undefined : { path, mode, owner, text, ...(obstacle && { obstacle }) };
@@ -26246,7 +26263,7 @@ const describeAdopted = (member, examined, given) => {
 			...found,
 			layout,
 			dataDir: layout.dataDir,
-			toolkit: preferInstalledPrograms(examined, found.toolkit, layout.binDir),
+			toolkit: preferInstalledBinaries(examined, found.toolkit, layout.binDir),
 		},
 		facts: {
 			adopted: adoptedFactOf(examined, layout, found),
@@ -26254,13 +26271,13 @@ const describeAdopted = (member, examined, given) => {
 			given: examined.service.environment.given,
 			binaries: binariesOf(examined, given),
 			files: {
-				ca: placed(files.ca),
-				serverCertificate: placed(files.serverCertificate),
-				serverKey: placed(files.serverKey),
-				peerCertificate: placed(files.peerCertificate),
-				peerKey: placed(files.peerKey),
+				ca: fileFact(files.ca),
+				serverCertificate: fileFact(files.serverCertificate),
+				serverKey: fileFact(files.serverKey),
+				peerCertificate: fileFact(files.peerCertificate),
+				peerKey: fileFact(files.peerKey),
 			},
-			configInUse: configPath(presentStart(examined)),
+			configInUse: configPath(currentStart(examined)),
 			caChangedSince: [files.ca, files.peerCa].some(({ path }) => isNewerThanProcess(examined, path)),
 		},
 	};
@@ -26270,8 +26287,8 @@ const discoveryFromLayout = (layout) => {
 	if (adopted === undefined)
 		return undefined;
 	const { files, clientPair: pair, program, metricsUrl } = adopted;
-	const beside = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(program);
-	const programs = { etcd: program, etcdctl: `${beside}/etcdctl`, etcdutl: `${beside}/etcdutl` };
+	const directory = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(program);
+	const programs = { etcd: program, etcdctl: `${directory}/etcdctl`, etcdutl: `${directory}/etcdutl` };
 	const ca = files.ca.path || files.peerCa.path || files.serverCertificate.path;
 	const toolkit = {
 		process: { pid: 0, uid: layout.serviceUser, gid: adopted.serviceGroup, groups: '', container: '' },
@@ -26298,7 +26315,7 @@ const discoveryFromLayout = (layout) => {
 
 /***/ }),
 
-/***/ 75480:
+/***/ 51394:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -26341,9 +26358,9 @@ const peerUrlsOfEtcd = (etcd) => {
 	const settings = etcd.argv.length > 0 ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .resolveSettings */ .Mo)({ argv: etcd.argv }) : (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .settingsFromUnit */ .u1)(etcd.unitText ?? '');
 	const { hasOurNames, metricsPort, peerPort } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)('', settings);
 	const isOurs = etcd.serviceName !== undefined && hasOurNames && metricsPort !== undefined;
-	const moved = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`;
-	const hasMoved = isOurs && URL.canParse(moved) && !advertised.some(({ href }) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .listensAt */ .Ag)(settings, href));
-	return hasMoved ? [new URL(moved)] : advertised;
+	const movedUrl = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`;
+	const hasMoved = isOurs && URL.canParse(movedUrl) && !advertised.some(({ href }) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .listensAt */ .Ag)(settings, href));
+	return hasMoved ? [new URL(movedUrl)] : advertised;
 };
 const clientUrls = (etcd) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_3__/* .startSettings */ .Y_)(etcd)?.urls('advertise-client-urls', 'listen-client-urls').length === 0
 	? [new URL('http://localhost:2379')]
@@ -26368,7 +26385,7 @@ const layoutInUnits = ({ layout, etcd }, units) => {
 			hasName: hasOwnName(member) || found.name === member.name,
 			hasPorts: found.peerPort === etcd.peerPort &&
 				found.clientPort === etcd.clientPort &&
-				// The usual metrics port would be that of the host's first cluster.
+				// On a second cluster, the default metrics port would collide with that of the host's first cluster.
 				(found.metricsPort === undefined
 					? etcd.peerPort === _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll
 					: found.metricsPort === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
@@ -26386,33 +26403,33 @@ const chooseCluster = (hosts, given, state = 'running') => {
 		const why = 'no systemd service or container runs etcd';
 		return { kind: 'none', facts: { what, why, next: 'to create the cluster, run the deploy operation' } };
 	}
-	const fitting = filterEtcds(hosts, (etcd, host) => advertisesHost(etcd, host) && hasGivenPlaces(etcd, given));
-	const ports = new Set(fitting.flatMap(({ etcds }) => etcds.map(peerPortOf)));
+	const matching = filterEtcds(hosts, (etcd, host) => advertisesHost(etcd, host) && hasGivenServiceAndPorts(etcd, given));
+	const ports = new Set(matching.flatMap(({ etcds }) => etcds.map(peerPortOf)));
 	if (ports.size === 0) {
 		const what = 'no etcd on the hosts matches the inputs';
-		const isNowhere = hosts.some(({ etcds }) => etcds.flatMap(advertisedHostnames).includes('0.0.0.0'));
-		const next = isNowhere
+		const advertisesWildcard = hosts.some(({ etcds }) => etcds.flatMap(advertisedHostnames).includes('0.0.0.0'));
+		const next = advertisesWildcard
 			? "an etcd that advertises 0.0.0.0 needs its host's address in advertise-client-urls and initial-advertise-peer-urls, and a restart; list that address in hosts"
 			: 'list the addresses that the members advertise in hosts, as ADDRESS ssh=HOST if the login is elsewhere, and check service-name, client-port and peer-port if they are set';
 		return { kind: 'none', facts: { what, next, ...describeHosts(hosts) } };
 	}
-	const meant = filterEtcds(fitting, (etcd) => ports.size === 1 || peerPortOf(etcd) === _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll);
-	const running = filterEtcds(meant, (etcd) => etcd.running !== undefined);
-	if (meant.every(({ etcds }) => etcds.length === 0) || running.some(({ etcds }) => etcds.length > 1)) {
+	const chosen = filterEtcds(matching, (etcd) => ports.size === 1 || peerPortOf(etcd) === _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll);
+	const running = filterEtcds(chosen, (etcd) => etcd.running !== undefined);
+	if (chosen.every(({ etcds }) => etcds.length === 0) || running.some(({ etcds }) => etcds.length > 1)) {
 		const what = 'the hosts have several etcd clusters';
 		const next = 'choose one with peer-port, client-port or service-name';
-		return { kind: 'several', facts: { what, next, ...describeHosts(fitting) } };
+		return { kind: 'several', facts: { what, next, ...describeHosts(matching) } };
 	}
-	const [model] = [...running, ...(state === 'running' ? [] : meant)].flatMap(({ etcds }) => etcds);
+	const [model] = [...running, ...(state === 'running' ? [] : chosen)].flatMap(({ etcds }) => etcds);
 	if (model === undefined) {
-		const areServices = meant.every(({ etcds }) => etcds.every(({ serviceName }) => serviceName));
+		const areServices = chosen.every(({ etcds }) => etcds.every(({ serviceName }) => serviceName));
 		const next = `start its members${areServices ? ' (the deploy operation does that)' : ''}, or check their logs if they do not stay up`;
-		return { kind: 'stopped', facts: { what: 'the cluster is stopped', next, ...describeHosts(meant) } };
+		return { kind: 'stopped', facts: { what: 'the cluster is stopped', next, ...describeHosts(chosen) } };
 	}
 	return {
 		kind: 'found',
 		model,
-		etcds: meant.map(({ etcds }, index) => running[index]?.etcds[0] ?? etcds[0]),
+		etcds: chosen.map(({ etcds }, index) => running[index]?.etcds[0] ?? etcds[0]),
 	};
 };
 const chooseClusterAtOtherPorts = (hosts, { clientPort, peerPort, ...given }, { layout, etcd: requested }) => {
@@ -26435,11 +26452,11 @@ const possibleAliases = (host) => !(0,_cluster_member_js__WEBPACK_IMPORTED_MODUL
 	: [...new Set(host.etcds.flatMap(advertisedHostnames))].filter((hostname) => !(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .isIpAddress */ .oX)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .bareHost */ .n0)(hostname)) && !LOCAL_HOSTNAMES.includes(hostname));
 const seemsMisaddressed = (hosts, given, peerPort) => hosts
 	.flatMap(({ etcds }) => etcds)
-	.filter((etcd) => etcd.running && hasGivenPlaces(etcd, given) && peerPortOf(etcd) === peerPort)
+	.filter((etcd) => etcd.running && hasGivenServiceAndPorts(etcd, given) && peerPortOf(etcd) === peerPort)
 	.map(advertisedHostnames)
 	.some((hostnames) => hostnames.length > 0 &&
 	hostnames.every((name) => LOCAL_HOSTNAMES.includes(name) ? hosts.length === 1 : !(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .isIpAddress */ .oX)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .bareHost */ .n0)(name))));
-const hasGivenPlaces = (etcd, given) => matchesGivenPort(peerUrlsOfEtcd(etcd), given.peerPort) &&
+const hasGivenServiceAndPorts = (etcd, given) => matchesGivenPort(peerUrlsOfEtcd(etcd), given.peerPort) &&
 	matchesGivenPort(clientUrls(etcd), given.clientPort) &&
 	(given.serviceName === undefined || given.serviceName === etcd.serviceName);
 const describeHosts = (hosts) => (0,_failure_js__WEBPACK_IMPORTED_MODULE_5__/* .listOfProblems */ .wV)(filterEtcds(hosts, (etcd) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_3__/* .startSettings */ .Y_)(etcd) !== undefined).map(({ member, etcds }) => {
@@ -26507,13 +26524,13 @@ const listMismatches = (members, listed) => [
 
 /***/ }),
 
-/***/ 25700:
+/***/ 26261:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   l0: function() { return /* binding */ wantedFiles; },
-/* harmony export */   tC: function() { return /* binding */ decideDiscovery; },
-/* harmony export */   vt: function() { return /* binding */ programPaths; }
+/* harmony export */   Ay: function() { return /* binding */ binaryCandidates; },
+/* harmony export */   CY: function() { return /* binding */ filesToCheckForDiscovery; },
+/* harmony export */   tC: function() { return /* binding */ decideDiscovery; }
 /* harmony export */ });
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
@@ -26524,7 +26541,7 @@ const listMismatches = (members, listed) => [
 /* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
 /* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59164);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
-/* harmony import */ var _places_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(75480);
+/* harmony import */ var _choose_cluster_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(51394);
 
 
 
@@ -26534,23 +26551,23 @@ const listMismatches = (members, listed) => [
 
 
 
-const programPaths = ({ running }, { binDir }, tool) => {
+const binaryCandidates = ({ running }, { binDir }, tool) => {
 	if (binDir !== undefined)
 		return [`${binDir}/${tool}`];
 	const program = running?.program ?? '';
 	if (tool === 'etcd')
 		return [program];
-	return [...new Set([(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(program), '/usr/local/bin', '/usr/bin'])].map((folder) => `${folder}/${tool}`);
+	return [...new Set([(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(program), '/usr/local/bin', '/usr/bin'])].map((directory) => `${directory}/${tool}`);
 };
-const selfMadeFolder = (etcd) => etcd.running && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)((0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .startSettings */ .Y_)(etcd)?.known ?? [], 'auto-tls')
+const autoTlsDirectory = (etcd) => etcd.running && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)((0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .startSettings */ .Y_)(etcd)?.known ?? [], 'auto-tls')
 	? `${etcd.running.dataDir}/fixtures`
 	: undefined;
 const tlsFiles = (etcd, { caDir }) => {
 	const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .startSettings */ .Y_)(etcd);
 	const path = (flag) => settings?.path(flag) ?? '';
-	const selfMadeIn = selfMadeFolder(etcd);
-	if (selfMadeIn)
-		return { served: `${selfMadeIn}/client/cert.pem`, trusted: '', ca: '', pairs: [] };
+	const autoTlsDir = autoTlsDirectory(etcd);
+	if (autoTlsDir)
+		return { served: `${autoTlsDir}/client/cert.pem`, trusted: '', ca: '', pairs: [] };
 	const [served, trusted] = [path('cert-file'), path('trusted-ca-file')];
 	if (caDir !== undefined) {
 		const { ca, serverCertificate: certificate, serverKey: key } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)({ caDir });
@@ -26570,10 +26587,10 @@ const separatePeerFiles = (etcd) => {
 	const isShared = certificate === path('cert-file') && ca === path('trusted-ca-file');
 	return certificate === '' || isShared ? undefined : { certificate, ca };
 };
-const wantedFiles = (etcd, given) => {
+const filesToCheckForDiscovery = (etcd, given) => {
 	const { served, trusted, ca, pairs } = tlsFiles(etcd, given);
 	const wanted = (kind, paths) => [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }));
-	const programs = ['etcd', 'etcdctl', 'etcdutl'].flatMap((tool) => programPaths(etcd, given, tool));
+	const binaries = ['etcd', 'etcdctl', 'etcdutl'].flatMap((tool) => binaryCandidates(etcd, given, tool));
 	const certificates = [
 		served,
 		ca,
@@ -26582,7 +26599,7 @@ const wantedFiles = (etcd, given) => {
 		...Object.values(separatePeerFiles(etcd) ?? {}),
 	];
 	const keys = pairs.map(({ key }) => key);
-	return [...wanted('program', programs), ...wanted('certificate', certificates), ...wanted('key', keys)];
+	return [...wanted('program', binaries), ...wanted('certificate', certificates), ...wanted('key', keys)];
 };
 const isUsable = (files, path) => files.some((file) => file.path === path && file.state === 'ok');
 const pemAt = (files, path) => files.find((file) => file.path === path)?.pem ?? '';
@@ -26596,17 +26613,17 @@ const decideDiscovery = (member, etcd, given, files) => {
 	const { process, dataDir } = etcd.running;
 	const { served, trusted, ca } = tlsFiles(etcd, given);
 	const peer = separatePeerFiles(etcd);
-	const metricsUrl = (0,_places_js__WEBPACK_IMPORTED_MODULE_7__/* .metricsUrlOf */ .A2)(member, etcd);
-	const selfMadeIn = selfMadeFolder(etcd);
-	const programs = choosePrograms(etcd, given, files);
+	const metricsUrl = (0,_choose_cluster_js__WEBPACK_IMPORTED_MODULE_7__/* .metricsUrlOf */ .A2)(member, etcd);
+	const selfMadeIn = autoTlsDirectory(etcd);
+	const programs = chooseBinaries(etcd, given, files);
 	const tls = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_8__/* .isPlainUrl */ .Aj)(member.clientUrl)
-		? tlsBesidePlain(etcd, given, files)
+		? tlsForPlainMember(etcd, given, files)
 		: chooseTls(etcd, given, files);
 	return {
 		...names,
 		process,
 		dataDir: given.dataDir ?? dataDir,
-		quotaBytes: (0,_places_js__WEBPACK_IMPORTED_MODULE_7__/* .quotaOf */ .Ot)(etcd),
+		quotaBytes: (0,_choose_cluster_js__WEBPACK_IMPORTED_MODULE_7__/* .quotaOf */ .Ot)(etcd),
 		...(etcd.config?.lines && { config: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .settingsInConfig */ .P5)(etcd.config) }),
 		...(metricsUrl !== undefined && { metricsUrl }),
 		pems: {
@@ -26623,18 +26640,18 @@ const decideDiscovery = (member, etcd, given, files) => {
 				: { process, programs, ...(tls && { tls }) },
 	};
 };
-const choosePrograms = (etcd, given, files) => {
-	const find = (tool) => programPaths(etcd, given, tool).find((path) => isUsable(files, path)) ?? '';
+const chooseBinaries = (etcd, given, files) => {
+	const find = (tool) => binaryCandidates(etcd, given, tool).find((path) => isUsable(files, path)) ?? '';
 	if (find('etcdctl') !== '')
 		return { etcd: find('etcd'), etcdctl: find('etcdctl'), etcdutl: find('etcdutl') };
-	const paths = programPaths(etcd, given, 'etcdctl');
+	const paths = binaryCandidates(etcd, given, 'etcdctl');
 	const unsafe = files.find(({ path, state }) => state === 'unsafe' && paths.includes(path));
 	return unsafe
 		? `another user could replace ${unsafe.path} (make it and its directories writable only by root)`
 		: `there is no ${paths.join(' or ')} (install etcdctl, or ${given.binDir ? 'omit' : 'set'} bin-dir)`;
 };
 const chooseTls = (etcd, given, files) => {
-	if (selfMadeFolder(etcd))
+	if (autoTlsDirectory(etcd))
 		return _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNVERIFIED_TLS */ .GQ;
 	const { trusted, ca, pairs } = tlsFiles(etcd, given);
 	// Without a trusted CA, etcd asks for no client certificate.
@@ -26650,7 +26667,7 @@ const chooseTls = (etcd, given, files) => {
 		: 'none of its certificates is valid for a client of etcd';
 	return `${problem} (${given.caDir ? 'omit ca-dir, or set it' : 'set ca-dir'} to a directory with a client's ca.pem, etcd.pem and etcd-key.pem)`;
 };
-const tlsBesidePlain = (etcd, given, files) => {
+const tlsForPlainMember = (etcd, given, files) => {
 	const urls = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .startSettings */ .Y_)(etcd)?.urls('listen-client-urls') ?? [];
 	const tls = urls.some((url) => url.startsWith('https:')) ? chooseTls(etcd, given, files) : undefined;
 	return typeof tls === 'string' ? undefined : tls;
@@ -26673,9 +26690,9 @@ const allowsClientAuth = (pem) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Kp: function() { return /* binding */ renamingFirst; },
 /* harmony export */   Mh: function() { return /* binding */ adviceOnOtherEtcd; },
-/* harmony export */   _4: function() { return /* binding */ presentPorts; }
+/* harmony export */   _4: function() { return /* binding */ presentPorts; },
+/* harmony export */   j4: function() { return /* binding */ renameFirstAdvice; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
@@ -26688,25 +26705,27 @@ const allowsClientAuth = (pem) => {
 
 
 const adviceOnOtherEtcd = (desired, facts) => ADVICE[facts.situation](desired, facts);
-const LEAVE = 'leave it running';
-const KEEP = 'keep its data, which may be the only copy of what was written';
-const DOCS = 'see "Conflicting data or services" in docs/troubleshooting.md';
-const LET_FIND = 'leave service-name, client-port and peer-port out, so that it is found,';
-const PLAN = 'and run the plan operation, which changes nothing and shows what would be changed';
+const LEAVE_RUNNING = 'leave it running';
+const KEEP_DATA = 'keep its data, which may be the only copy of what was written';
+const SEE_DOCS = 'see "Conflicting data or services" in docs/troubleshooting.md';
+const OMIT_LOCATING_INPUTS = 'leave service-name, client-port and peer-port out, so that it is found,';
+const RUN_PLAN = 'and run the plan operation, which changes nothing and shows what would be changed';
 const ADVICE = {
-	'member elsewhere': (desired, facts) => `${LEAVE}: it is the member itself; ${inputAdvice(desired, facts)} ${PLAN}`,
-	'member in a container': () => `${LEAVE}: it is the member itself, and this action cannot manage an etcd in a container; use other hosts`,
-	'member by a file': (_, { places }) => `${LEAVE}: it is the member itself, with its settings in ${places.configFile}; ${LET_FIND} ${PLAN}`,
-	'member by hand': () => `${LEAVE}: it is the member itself, and this action only manages systemd services; use other hosts`,
-	'data in use': () => `${LEAVE}; choose another data-dir and wal-dir, or another host`,
-	'ports in use': () => `${LEAVE}; choose another host, or another client-port and peer-port`,
-	'name in use': () => `${LEAVE}; choose another service-name, or another host`,
-	'member at rest': (desired, facts) => `${KEEP}; if that is the cluster you mean, start it there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${facts.unit}`}) and ${facts.places.configFile === '' ? `${inputAdvice(desired, facts)} ${PLAN}` : `${LET_FIND} ${PLAN}`}; otherwise use other hosts`,
-	'another at rest': () => `${KEEP}; choose another host, or another data-dir, client-port and peer-port`,
-	'static pod at rest': () => `${KEEP}: the kubelet starts it again; use other hosts`,
-	'container at rest': (_, { unit }) => `${KEEP}; if that is the cluster you mean, start its container again (${unit}), which this action cannot manage; otherwise use other hosts`,
-	'unit alone': () => `first check whether its disk is mounted, because the unit suggests that a member ran here; if nobody needs the unit, ${DOCS}`,
-	'data alone': (_, { places }) => `${KEEP}; if it belongs to this cluster, set data-dir to ${places.dataDir}; otherwise use another host, or ${DOCS}`,
+	'member elsewhere': (desired, facts) => `${LEAVE_RUNNING}: it is the member itself; ${inputAdvice(desired, facts)} ${RUN_PLAN}`,
+	'member in a container': () => `${LEAVE_RUNNING}: it is the member itself, and this action cannot manage an etcd in a container; use other hosts`,
+	'member by a file': (_, { places }) => `${LEAVE_RUNNING}: it is the member itself, with its settings in ${places.configFile}; ${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`,
+	'member by hand': () => `${LEAVE_RUNNING}: it is the member itself, and this action only manages systemd services; use other hosts`,
+	'data in use': () => `${LEAVE_RUNNING}; choose another data-dir and wal-dir, or another host`,
+	'ports in use': () => `${LEAVE_RUNNING}; choose another host, or another client-port and peer-port`,
+	'name in use': () => `${LEAVE_RUNNING}; choose another service-name, or another host`,
+	'member at rest': (desired, facts) => `${KEEP_DATA}; if that is the cluster you mean, start it there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${facts.unit}`}) and ${facts.places.configFile === ''
+		? `${inputAdvice(desired, facts)} ${RUN_PLAN}`
+		: `${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`}; otherwise use other hosts`,
+	'another at rest': () => `${KEEP_DATA}; choose another host, or another data-dir, client-port and peer-port`,
+	'static pod at rest': () => `${KEEP_DATA}: the kubelet starts it again; use other hosts`,
+	'container at rest': (_, { unit }) => `${KEEP_DATA}; if that is the cluster you mean, start its container again (${unit}), which this action cannot manage; otherwise use other hosts`,
+	'unit alone': () => `first check whether its disk is mounted, because the unit suggests that a member ran here; if nobody needs the unit, ${SEE_DOCS}`,
+	'data alone': (_, { places }) => `${KEEP_DATA}; if it belongs to this cluster, set data-dir to ${places.dataDir}; otherwise use another host, or ${SEE_DOCS}`,
 	moved: (desired, facts) => {
 		const inputs = inputChanges(desired, facts);
 		return inputs === ''
@@ -26734,7 +26753,7 @@ const inputChanges = ({ layout, etcd }, { places, unit }) => {
 	return [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(sets.length > 0, `set ${sets.join(', ')}`), ...drops].join(' and ');
 };
 const inputAdvice = (desired, facts) => `${inputChanges(desired, facts) || 'check service-name, data-dir and wal-dir'},`;
-const renamingFirst = (desired, places) => {
+const renameFirstAdvice = (desired, places) => {
 	const { clientPort, peerPort } = desired.etcd;
 	const [client, peer] = presentPorts(places);
 	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .isGiven */ .qR)(desired, 'service-name') || !client || !peer)
@@ -26758,11 +26777,11 @@ const walInput = ({ walDir }) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   T1: function() { return /* binding */ runningOtherEtcds; },
-/* harmony export */   Vb: function() { return /* binding */ adviceOnMoved; },
+/* harmony export */   VB: function() { return /* binding */ dormantOtherEtcds; },
+/* harmony export */   Vv: function() { return /* binding */ adviceOnMovedData; },
 /* harmony export */   _r: function() { return /* binding */ conflictsWithMember; },
 /* harmony export */   an: function() { return /* binding */ adviceOnSameServiceName; },
-/* harmony export */   b7: function() { return /* binding */ othersBeforeBootstrap; },
-/* harmony export */   n$: function() { return /* binding */ dormantOthers; }
+/* harmony export */   bk: function() { return /* binding */ otherEtcdsBeforeBootstrap; }
 /* harmony export */ });
 /* unused harmony exports relationOf, relationBeforeBootstrap */
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
@@ -26798,13 +26817,13 @@ const relationOf = (desired, member, places) => {
 	return taken.some((port) => wanted.includes(port)) ? 'ports' : 'beside';
 };
 const INPUT_DEFAULTS = { clientPort: 2379, peerPort: 2380, serviceName: 'etcd' };
-const relationBeforeBootstrap = (desired, member, places, called) => {
+const relationBeforeBootstrap = (desired, member, places, owner) => {
 	const relation = relationOf(desired, member, places);
 	const { clientPort, peerPort } = desired.etcd;
-	const asked = clientPort !== INPUT_DEFAULTS.clientPort ||
+	const hasCustomInputs = clientPort !== INPUT_DEFAULTS.clientPort ||
 		peerPort !== INPUT_DEFAULTS.peerPort ||
 		desired.layout.serviceName !== INPUT_DEFAULTS.serviceName;
-	if (relation !== 'beside' || asked || /events/i.test(`${called} ${places.dataDir}`))
+	if (relation !== 'beside' || hasCustomInputs || /events/i.test(`${owner} ${places.dataDir}`))
 		return relation;
 	const own = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .urlHostname */ .ry)(member.peerUrl);
 	return places.peerUrls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .urlHostname */ .ry)(url) === own) ? 'member' : relation;
@@ -26817,19 +26836,19 @@ const tcpPorts = (urls, standard) => {
 	return tcp.map(_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .portOf */ .HM);
 };
 const conflictsWithMember = ({ relation }) => relation !== 'beside';
-const DEFAULT_PLACE = 'its default directory';
+const DEFAULT_DIRECTORY = 'its default directory';
 const runningOtherEtcds = (desired, member, host, which = 'strangers') => (which === 'all' ? host.foreignEtcd : outsideOwnService(desired, host)).map((fact) => describeRunningEtcd(desired, member, fact));
-const othersBeforeBootstrap = (desired, member, host) => [
+const otherEtcdsBeforeBootstrap = (desired, member, host) => [
 	...host.foreignEtcd.map((fact) => describeRunningEtcd(desired, member, fact, relationBeforeBootstrap)),
-	...dormantOthers(desired, member, host, relationBeforeBootstrap),
+	...dormantOtherEtcds(desired, member, host, relationBeforeBootstrap),
 ];
-const dormantOthers = (desired, member, host, relate = relationOf) => {
+const dormantOtherEtcds = (desired, member, host, classify = relationOf) => {
 	const { foreignEtcd, dormantEtcd = [], foundData = [] } = host;
 	const live = foreignEtcd.map((fact) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW);
 	// Our own running service is among these facts if its unit is not one that an administrator wrote.
-	const own = (name) => host.process !== undefined && name === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout);
+	const isOwnService = (name) => host.process !== undefined && name === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout);
 	const dormant = dormantEtcd.flatMap((fact) => {
-		const places = own(fact.name) ? undefined : (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact);
+		const places = isOwnService(fact.name) ? undefined : (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact);
 		return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, live)
 			? []
 			: [{ fact, places }];
@@ -26841,7 +26860,7 @@ const dormantOthers = (desired, member, host, relate = relationOf) => {
 	// Data has another path inside a container, so it is matched by the process that has it open.
 	const isOpen = ({ holder }) => foreignEtcd.some(({ pid }) => pid === holder?.pid);
 	return [
-		...dormant.map(({ fact, places }) => describeDormantEtcd(desired, member, fact, places, relate)),
+		...dormant.map(({ fact, places }) => describeDormantEtcd(desired, member, fact, places, classify)),
 		...foundData
 			.filter((fact) => !explained.has(fact.dir) && !isOpen(fact))
 			.map((fact) => describeOrphanData(desired, member, fact)),
@@ -26850,10 +26869,10 @@ const dormantOthers = (desired, member, host, relate = relationOf) => {
 const isRunningStaticPod = ({ kind }, { dataDir, peerUrls }, facts, live) => kind === 'manifest' &&
 	live.some((places, at) => facts[at]?.container !== undefined &&
 		(places.dataDir === dataDir || places.peerUrls.some((url) => peerUrls.includes(url))));
-const describeRunningEtcd = (desired, member, fact, relate = relationOf) => {
+const describeRunningEtcd = (desired, member, fact, classify = relationOf) => {
 	const places = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW;
 	const { pid, unit, container, byHand } = fact;
-	const relation = relate(desired, member, places, container ?? unit);
+	const relation = classify(desired, member, places, container ?? unit);
 	const where = container !== undefined
 		? ` in the container ${container}`
 		: byHand === true
@@ -26861,9 +26880,9 @@ const describeRunningEtcd = (desired, member, fact, relate = relationOf) => {
 			: unit === ''
 				? ''
 				: ` in ${unit}`;
-	const data = `data in ${places.dataDir || DEFAULT_PLACE}`;
+	const data = `data in ${places.dataDir || DEFAULT_DIRECTORY}`;
 	const what = relation === 'member' ? "an etcd at this member's address" : 'another etcd';
-	const advice = relation === 'member' && fact.hasOurUnit ? (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .renamingFirst */ .Kp)(desired, places) : undefined;
+	const advice = relation === 'member' && fact.hasOurUnit ? (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .renameFirstAdvice */ .j4)(desired, places) : undefined;
 	return {
 		relation,
 		inUse: true,
@@ -26893,27 +26912,27 @@ const runningSituation = (relation, { unit, container, byHand }, { configFile })
 		? 'member by hand'
 		: 'member elsewhere';
 };
-const AT_REST = {
+const STOPPED_KINDS = {
 	manifest: { what: 'static pod', situation: 'static pod at rest' },
 	container: { what: 'container', situation: 'container at rest' },
 };
-const describeDormantEtcd = (desired, member, fact, places, relate) => {
+const describeDormantEtcd = (desired, member, fact, places, classify) => {
 	const { kind, name, state, enabled, dataIn } = fact;
-	const related = relate(desired, member, places, name);
-	// A package that somebody installed for its etcdctl, perhaps: never started, and not about to be.
+	const related = classify(desired, member, places, name);
+	// For example, a package that was installed only for its etcdctl, and whose service was never started.
 	const isUnused = related !== 'data' && (related !== 'member' || places.dataDir === '');
 	// A member that has left leaves our unit behind, and the service may have been renamed since.
 	const idle = dataIn.length === 0 && !enabled && (isUnused || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)(fact.unitText ?? ''));
 	const relation = idle ? 'beside' : related;
 	const holds = dataIn.length > 0 ? `, which hold${dataIn.length === 1 ? 's' : ''} a member's data` : '';
-	const data = `data in ${dataIn.join(' and ') || places.dataDir || DEFAULT_PLACE}${holds}`;
+	const data = `data in ${dataIn.join(' and ') || places.dataDir || DEFAULT_DIRECTORY}${holds}`;
 	const what = kind !== 'unit'
-		? `has the ${AT_REST[kind].what} of an etcd (${name}), which is not running,`
+		? `has the ${STOPPED_KINDS[kind].what} of an etcd (${name}), which is not running,`
 		: `has ${relation === 'member' ? "the unit of an etcd at this member's address" : 'the unit of another etcd'} (${name}, ${state})`;
 	const situation = relation === 'beside'
 		? 'beside'
 		: kind !== 'unit'
-			? AT_REST[kind].situation
+			? STOPPED_KINDS[kind].situation
 			: dataIn.length > 0
 				? relation === 'member'
 					? 'member at rest'
@@ -26928,7 +26947,7 @@ const describeDormantEtcd = (desired, member, fact, places, relate) => {
 			places: { ...places, dataDir: dataIn[0] ?? places.dataDir },
 			unit: name,
 		}) + secondClusterAdvice(desired, member, places, relation),
-		name: `${name}${state === '' ? '' : ` (${state})`}, data in ${places.dataDir || DEFAULT_PLACE}`,
+		name: `${name}${state === '' ? '' : ` (${state})`}, data in ${places.dataDir || DEFAULT_DIRECTORY}`,
 	};
 };
 const describeOrphanData = (desired, member, { dir, holder }) => {
@@ -26961,7 +26980,7 @@ const ownerSuffix = (dir) => {
 	return owner === undefined ? '' : ` (${owner})`;
 };
 const outsideOwnService = ({ layout }, { foreignEtcd }) => foreignEtcd.filter(({ unit }) => unit !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout));
-const adviceOnMoved = (desired, host) => (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnOtherEtcd */ .Mh)(desired, {
+const adviceOnMovedData = (desired, host) => (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnOtherEtcd */ .Mh)(desired, {
 	situation: 'moved',
 	places: (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMemberOn */ .Pv)(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW,
 	unit: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout),
@@ -27020,7 +27039,7 @@ const replacedUnits = (layout, member, { dormantEtcd = [] }) => {
 /* harmony export */   Zt: function() { return /* binding */ touchesMembers; },
 /* harmony export */   yM: function() { return /* binding */ planKind; }
 /* harmony export */ });
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87452);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27191);
 
 const planKind = (plan) => {
 	if (plan.kind === 'blocked')
@@ -27031,7 +27050,7 @@ const planKind = (plan) => {
 };
 const startsBootstrap = (stages) => stages.some(({ kind }) => kind === 'guard');
 const finishesBootstrap = (stages) => onlyFinishesEarlierWork(stages) && stages.some(({ kind }) => kind === 'confirm');
-const onlyFinishesEarlierWork = (stages) => stages.every(({ kind }) => _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].closes);
+const onlyFinishesEarlierWork = (stages) => stages.every(({ kind }) => _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].finishesEarlierWork);
 const touchesMembers = (plan) => planKind(plan) === 'bootstrap' || plan.stages.some(({ kind }) => _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].affectsMember);
 
 
@@ -27047,10 +27066,10 @@ const touchesMembers = (plan) => planKind(plan) === 'bootstrap' || plan.stages.s
 /* harmony export */   FZ: function() { return /* binding */ stepsIn; },
 /* harmony export */   U1: function() { return /* binding */ bringsMembersBack; },
 /* harmony export */   X2: function() { return /* binding */ DEPLOY_FIRST; },
-/* harmony export */   YG: function() { return /* binding */ summaryOf; },
 /* harmony export */   e0: function() { return /* binding */ OLD_URLS_FIRST; },
 /* harmony export */   lZ: function() { return /* binding */ OWN_LAYOUT_FIRST; },
 /* harmony export */   qj: function() { return /* binding */ aboutInput; },
+/* harmony export */   rq: function() { return /* binding */ clusterSummary; },
 /* harmony export */   vJ: function() { return /* binding */ shownPlan; },
 /* harmony export */   wn: function() { return /* binding */ subjectName; },
 /* harmony export */   zp: function() { return /* binding */ aboutMembers; }
@@ -27065,7 +27084,7 @@ const touchesMembers = (plan) => planKind(plan) === 'bootstrap' || plan.stages.s
 const OLD_URLS_FIRST = { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true };
 const OWN_LAYOUT_FIRST = { set: { layout: 'own' }, ...OLD_URLS_FIRST };
 const DEPLOY_FIRST = { set: { operation: 'deploy' }, isFirst: true };
-const summaryOf = (clusterId, work) => ({
+const clusterSummary = (clusterId, work) => ({
 	summary: `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_0__/* .clusterNamed */ .Q)(clusterId)}: ${work}`,
 	brief: work,
 });
@@ -27114,11 +27133,11 @@ const shownPlan = (plan) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $3: function() { return /* binding */ revivedSettingWarnings; },
-/* harmony export */   Mp: function() { return /* binding */ goesBackAMinor; },
+/* harmony export */   LT: function() { return /* binding */ downgradeEnableFindings; },
 /* harmony export */   V7: function() { return /* binding */ enabledDowngradeFindings; },
-/* harmony export */   bO: function() { return /* binding */ enablingFindings; },
 /* harmony export */   fJ: function() { return /* binding */ downgradeTarget; },
 /* harmony export */   kN: function() { return /* binding */ untranslatedFlagFindings; },
+/* harmony export */   ps: function() { return /* binding */ isMinorDowngrade; },
 /* harmony export */   u$: function() { return /* binding */ withoutOurDowngrade; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
@@ -27128,7 +27147,7 @@ const shownPlan = (plan) => {
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24984);
 /* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79277);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
 /* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(9568);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
@@ -27159,7 +27178,7 @@ const withoutOurDowngrade = (observed) => {
 	const statuses = cluster.statuses.map(({ downgradeTo, ...status }) => status);
 	return { ...observed, cluster: { ...cluster, statuses } };
 };
-const goesBackAMinor = (upgrade) => upgrade?.from.some(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .compareMinors */ .I2)(version, upgrade.to) > 0) === true;
+const isMinorDowngrade = (upgrade) => upgrade?.from.some(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .compareMinors */ .I2)(version, upgrade.to) > 0) === true;
 const enabledDowngradeFindings = ({ cluster }, work) => {
 	const to = downgradeTarget(cluster);
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(to !== undefined, {
@@ -27169,10 +27188,10 @@ const enabledDowngradeFindings = ({ cluster }, work) => {
 		next: `finish the downgrade, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl downgrade cancel`}`,
 	});
 };
-const enablingFindings = (changes) => {
+const downgradeEnableFindings = (changes) => {
 	const down = changes.filter((change) => change.down).map(({ member }) => member.name);
-	const runs = (changes.find((change) => !change.down) ?? changes[0])?.version ?? '';
-	// The tools of an unconfirmed change are reverted first.
+	const runningVersion = (changes.find((change) => !change.down) ?? changes[0])?.version ?? '';
+	// The tools of an unconfirmed change are rolled back first.
 	const withOldTool = changes
 		.filter(({ host }) => !host.unconfirmed && ['3.4', '3.5'].includes((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorOf */ .Hs)(host.binaries.etcdctl?.version ?? '')))
 		.map(({ member }) => member.name);
@@ -27181,15 +27200,15 @@ const enablingFindings = (changes) => {
 			kind: 'member-down',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...down),
 			problem: 'does not answer, and etcd prepares its data for an older minor only while all members are up',
-			next: `first deploy ${runs}, which starts it, then downgrade`,
-			advice: { set: { version: runs }, isFirst: true },
+			next: `first deploy ${runningVersion}, which starts it, then downgrade`,
+			advice: { set: { version: runningVersion }, isFirst: true },
 			down: true,
 		}),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(withOldTool.length > 0, {
 			kind: 'downgrade-tool-missing',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withOldTool),
 			problem: 'has an etcdctl from before 3.6, which can neither enable a downgrade nor show its progress',
-			next: `replace it with that of ${runs}`,
+			next: `replace it with that of ${runningVersion}`,
 		}),
 	];
 };
@@ -27198,7 +27217,7 @@ const untranslatedFlagFindings = (desired, changes) => changes.flatMap(({ member
 	.map(({ name, value }) => ({
 	kind: 'flag-unknown-to-release',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(member.name),
-	problem: `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, value)} cannot be translated for etcd ${desired.release.version}`,
+	problem: `--${name}=${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, value)} cannot be translated for etcd ${desired.release.version}`,
 	...(desired.etcd.args.some((flag) => flag.name === name)
 		? { next: 'if nothing needs it, take it out of etcd-args' }
 		: {
@@ -27217,13 +27236,13 @@ const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ memb
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Bt: function() { return /* binding */ holdsMembersBack; },
 /* harmony export */   Ft: function() { return /* binding */ describeCompletedUpgrade; },
+/* harmony export */   Hq: function() { return /* binding */ describeCompletionEffect; },
 /* harmony export */   U7: function() { return /* binding */ oldestAcceptedMinor; },
+/* harmony export */   Xf: function() { return /* binding */ stopAfterExceededFinding; },
 /* harmony export */   df: function() { return /* binding */ completedUpgrades; },
-/* harmony export */   lU: function() { return /* binding */ isLimited; },
-/* harmony export */   np: function() { return /* binding */ upgradeCompletedBy; },
-/* harmony export */   xU: function() { return /* binding */ describeEffect; },
-/* harmony export */   zN: function() { return /* binding */ limitPassedFinding; }
+/* harmony export */   np: function() { return /* binding */ upgradeCompletedBy; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
@@ -27253,8 +27272,8 @@ const memberVersions = (desired, { hosts, cluster, clusterVersion }) => {
 		// A member that has never started is no sign of an older version.
 		if (holder === undefined && row.name === '' && clusterVersion === undefined)
 			return [];
-		const asked = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerAddress */ .l0)(row, peerUrl));
-		return holder ?? asked?.name ?? (row.name || row.id);
+		const declared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerAddress */ .l0)(row, peerUrl));
+		return holder ?? declared?.name ?? (row.name || row.id);
 	}) ?? [...hosts.map(({ member }) => member), ...(desired.force?.gone ?? [])];
 	const versions = new Map(hosts.map((host) => [host.member, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .servedVersion */ .aw)(host, cluster)]));
 	return new Map(names.map((name) => [name, versions.get(name) ?? '']));
@@ -27276,21 +27295,21 @@ const oldestAcceptedMinor = (desired, observed) => {
 const versionsAfter = (before, stage, { target, rollout }, observed) => {
 	const names = stage.items.map(({ member }) => member);
 	const { version, kept } = target.release;
-	const setting = (members, versionOf) => new Map([...before, ...members.map((name) => [name, versionOf(name)])]);
+	const withVersions = (members, versionOf) => new Map([...before, ...members.map((name) => [name, versionOf(name)])]);
 	const { kind } = stage;
 	if (kind === 'take-out' || kind === 'remove')
 		return new Map([...before].filter(([name]) => !names.includes(name)));
 	if (kind === 'force')
 		return new Map([...before].filter(([name]) => names.includes(name)));
 	if (kind === 'join')
-		return setting(names, (name) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .versionAtJoin */ .er)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, { name }), version));
+		return withVersions(names, (name) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .versionAtJoin */ .er)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, { name }), version));
 	if (kind === 'roll' && version !== '' && !kept)
-		return setting(names.filter((name) => !rollout?.remaining.includes(name)), () => version);
-	return STARTS.includes(kind) ? before : undefined;
+		return withVersions(names.filter((name) => !rollout?.remaining.includes(name)), () => version);
+	return STARTING_STAGES.includes(kind) ? before : undefined;
 };
-const STARTS = ['roll', 'start', 'restart', 'reboot', 'relocate'];
+const STARTING_STAGES = ['roll', 'start', 'restart', 'reboot', 'relocate'];
 const upgradeCompletedBy = (step, observed) => {
-	// An enabled downgrade lowers the cluster version of an upgrade that was complete, and can be repeated.
+	// An enabled downgrade lowers the cluster version after a completed upgrade, and can be enabled again.
 	if ((0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngradeEnabled */ .tc)(observed) && step.upgrade?.minor !== true)
 		return undefined;
 	const { minor: from, ...certainty } = oldestAcceptedMinor(step.target, observed);
@@ -27312,18 +27331,18 @@ const upgradeCompletedBy = (step, observed) => {
 	return undefined;
 };
 const describeUncertainty = ({ isAssumed }) => isAssumed ? ' (unless it is complete already: the cluster version could not be read)' : '';
-const describeEffect = (upgrade) => `leaves no member on ${upgrade.from} and so completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(upgrade.to)}${describeUncertainty(upgrade)}`;
+const describeCompletionEffect = (upgrade) => `leaves no member on ${upgrade.from} and so completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(upgrade.to)}${describeUncertainty(upgrade)}`;
 const describeCompletedUpgrade = (upgrade) => {
 	const { removed, to } = upgrade;
 	return removed.length === 0
-		? (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__/* .pointOfNoReturn */ .bB)(to)
-		: `removing ${removed.join(', ')} completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)}${describeUncertainty(upgrade)}: ${(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__/* .pointOfNoReturn */ .bB)(to, 'after that')}`;
+		? (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__/* .describePointOfNoReturn */ .yz)(to)
+		: `removing ${removed.join(', ')} completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)}${describeUncertainty(upgrade)}: ${(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__/* .describePointOfNoReturn */ .yz)(to, 'after that')}`;
 };
 const completedUpgrades = (steps) => steps.flatMap(({ completesUpgrade }) => completesUpgrade ?? []);
-const isLimited = ({ stopAfter = Infinity, members }, { cluster }) => stopAfter === 'all-but-one' || stopAfter < Math.max(members.length, cluster?.members.length ?? 0);
-const limitPassedFinding = (upgrade, asked, undo) => {
+const holdsMembersBack = ({ stopAfter = Infinity, members }, { cluster }) => stopAfter === 'all-but-one' || stopAfter < Math.max(members.length, cluster?.members.length ?? 0);
+const stopAfterExceededFinding = (upgrade, requestedVersion, undo) => {
 	const { from, to, removed } = upgrade;
-	if ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(asked, to) > 0 && removed.length === 0) {
+	if ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(requestedVersion, to) > 0 && removed.length === 0) {
 		return {
 			kind: 'stage-crosses-minor',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutInput */ .qj)('stop-after'),
@@ -27332,7 +27351,7 @@ const limitPassedFinding = (upgrade, asked, undo) => {
 			advice: { set: { version: to } },
 		};
 	}
-	const effect = describeEffect(upgrade);
+	const effect = describeCompletionEffect(upgrade);
 	const remedy = {
 		next: `to complete the upgrade, run without stop-after${undo ? `; to undo it, ${undo}` : ''}`,
 		advice: { set: { 'stop-after': '' } },
@@ -27364,8 +27383,8 @@ const limitPassedFinding = (upgrade, asked, undo) => {
 /* harmony export */   Oh: function() { return /* binding */ raftSnapshotsNeeded; },
 /* harmony export */   SS: function() { return /* binding */ snapshotObstacle; },
 /* harmony export */   Y0: function() { return /* binding */ snapshotsMustWait; },
+/* harmony export */   bv: function() { return /* binding */ hasTemporarySnapshotCount; },
 /* harmony export */   hW: function() { return /* binding */ limitChangesUntilRaftSnapshots; },
-/* harmony export */   qc: function() { return /* binding */ runsWithTemporaryFlag; },
 /* harmony export */   to: function() { return /* binding */ describeSnapshotObstacle; }
 /* harmony export */ });
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
@@ -27395,23 +27414,23 @@ const raftSnapshotsNeeded = ({ hosts, cluster }) => {
 	if (cluster === undefined)
 		return undefined;
 	const { members, statuses = [] } = cluster;
-	const seen = hosts.filter(({ member }) => statuses.some((status) => status.member === member && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(status.version)));
-	const next = seen.filter(({ raftMembers }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeRaftAgreement */ .PX)(raftMembers, members) === 'until-restart');
-	if (next.length > 0) {
-		const names = next.map(({ member }) => member);
+	const affected = hosts.filter(({ member }) => statuses.some((status) => status.member === member && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(status.version)));
+	const atRisk = affected.filter(({ raftMembers }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeRaftAgreement */ .PX)(raftMembers, members) === 'until-restart');
+	if (atRisk.length > 0) {
+		const names = atRisk.map(({ member }) => member);
 		return {
-			next: names,
+			atRisk: names,
 			reason: `after its next restart ${names.join(', ')} would use the member list from before a change (a bug in etcd 3.6)`,
 		};
 	}
-	return seen.some((host) => beginsBeforeChange(host, cluster))
+	return affected.some((host) => replaysMembershipChange(host, cluster))
 		? {
-			next: [],
+			atRisk: [],
 			reason: 'members were changed since the last raft snapshot, and restarts could bring the old ones back (a bug in etcd 3.6)',
 		}
 		: undefined;
 };
-const beginsBeforeChange = ({ raftMembers }, cluster) => {
+const replaysMembershipChange = ({ raftMembers }, cluster) => {
 	if ((0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeRaftAgreement */ .PX)(raftMembers, cluster.members) !== 'yes')
 		return false;
 	const now = (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .raftMembersOf */ .Qt)(cluster.members);
@@ -27427,7 +27446,7 @@ const snapshotObstacle = (desired, observed) => {
 		return refused;
 	const { statuses = [], members = [] } = cluster ?? {};
 	const silent = members.flatMap((row) => {
-		const member = desired.members.find(({ peerUrl }) => cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_7__/* .listedAt */ .PL)(cluster, peerUrl) === row);
+		const member = desired.members.find(({ peerUrl }) => cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_7__/* .findListedMember */ .TB)(cluster, peerUrl) === row);
 		const name = member?.name ?? (row.name || row.id);
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!statuses.some((status) => status.member === name), name);
 	});
@@ -27459,11 +27478,11 @@ const snapshotObstacle = (desired, observed) => {
 	}
 	return (0,_downgrade_js__WEBPACK_IMPORTED_MODULE_8__/* .enabledDowngradeFindings */ .V7)(observed)[0];
 };
-const runsWithTemporaryFlag = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host)?.value(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .SNAPSHOT_COUNT */ .DR.name) === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .SNAPSHOT_COUNT */ .DR.value;
+const hasTemporarySnapshotCount = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host)?.value(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .SNAPSHOT_COUNT */ .DR.name) === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .SNAPSHOT_COUNT */ .DR.value;
 const oldLogPrecaution = (desired, observed, upgrade) => {
 	const hop = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__/* .HOPS */ .Jq.find(({ from }) => upgrade?.from.every(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(version) === from));
 	const note = hop && upgrade?.minor && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__/* .oldLogObstacle */ .dU)(hop, upgrade.to)?.warning;
-	if (!note || observed.hosts.every(runsWithTemporaryFlag))
+	if (!note || observed.hosts.every(hasTemporarySnapshotCount))
 		return undefined;
 	// Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots. The version of another
 	// tool's etcdctl is unknown, and is taken to match its etcd.
@@ -27473,27 +27492,27 @@ const oldLogPrecaution = (desired, observed, upgrade) => {
 const describeSnapshotObstacle = ({ reason }, { about, problem, next }) => `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${(0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .subjectName */ .wn)(about)} ${problem}; ${next}`;
 const snapshotsMustWait = (desired, observed) => raftSnapshotsNeeded(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined;
 const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
-	const nothing = { changes, findings: [], notes: [], warnings: [] };
-	const owed = raftSnapshotsNeeded(observed);
-	const hindrance = owed && snapshotObstacle(desired, observed);
-	if (owed === undefined || hindrance === undefined)
-		return nothing;
+	const unlimited = { changes, findings: [], notes: [], warnings: [] };
+	const need = raftSnapshotsNeeded(observed);
+	const obstacle = need && snapshotObstacle(desired, observed);
+	if (need === undefined || obstacle === undefined)
+		return unlimited;
 	const restarted = changes.filter(({ parts }) => parts.size > 0);
 	const running = restarted.filter(({ down }) => !down);
-	// One more restart is harmless for members outside `owed.next`, and for those that leave 3.6.
-	const isLost = running.some(({ member }) => owed.next.includes(member.name));
-	if (!isLost || !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(desired.release.version)) {
-		return { ...nothing, warnings: [describeSnapshotObstacle(owed, hindrance)] };
+	// One more restart is harmless for members outside `need.atRisk`, and for those that leave 3.6.
+	const restartsMemberAtRisk = running.some(({ member }) => need.atRisk.includes(member.name));
+	if (!restartsMemberAtRisk || !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(desired.release.version)) {
+		return { ...unlimited, warnings: [describeSnapshotObstacle(need, obstacle)] };
 	}
 	if (running.length === restarted.length) {
-		const { about, problem, next } = hindrance;
+		const { about, problem, next } = obstacle;
 		return {
-			...nothing,
-			findings: [{ kind: 'raft-snapshots-needed', about, problem: `${problem}; and ${owed.reason}`, next }],
+			...unlimited,
+			findings: [{ kind: 'raft-snapshots-needed', about, problem: `${problem}; and ${need.reason}`, next }],
 		};
 	}
 	return {
-		...nothing,
+		...unlimited,
 		changes: changes.map((change) => change.down ? change : { ...change, parts: new Map(), rewritten: false }),
 		notes: ['the others are restarted once all members are up and have saved a raft snapshot'],
 	};
@@ -27507,17 +27526,17 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $A: function() { return /* binding */ laterReleases; },
-/* harmony export */   Ao: function() { return /* binding */ upgradeOf; },
-/* harmony export */   BJ: function() { return /* binding */ describeWaypoint; },
 /* harmony export */   Gd: function() { return /* binding */ staleVersionAdvice; },
+/* harmony export */   Iy: function() { return /* binding */ versionChangeOf; },
 /* harmony export */   LL: function() { return /* binding */ snapshotCountNotes; },
 /* harmony export */   Ox: function() { return /* binding */ lowestServedVersion; },
 /* harmony export */   QC: function() { return /* binding */ changesVersion; },
+/* harmony export */   RJ: function() { return /* binding */ describeIntermediateStep; },
 /* harmony export */   Vj: function() { return /* binding */ releaseFinding; },
+/* harmony export */   W: function() { return /* binding */ laterReleaseFindings; },
 /* harmony export */   Z6: function() { return /* binding */ snapshotToolFindings; },
 /* harmony export */   Z8: function() { return /* binding */ incompleteMemberListFindings; },
-/* harmony export */   fP: function() { return /* binding */ judgeRelease; },
-/* harmony export */   pl: function() { return /* binding */ laterFindings; },
+/* harmony export */   me: function() { return /* binding */ checkRelease; },
 /* harmony export */   qK: function() { return /* binding */ incompleteMemberLists; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -27544,9 +27563,9 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 
 
 
-const judgeRelease = (desired, { cluster, upgrade }, changes, later) => {
+const checkRelease = (desired, { cluster, upgrade }, changes, later) => {
 	const [first] = desired.members;
-	return (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .judgeUpgrade */ .Md)({
+	return (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .checkUpgrade */ .l2)({
 		from: changes.map(({ member, version, keepsVersion }) => ({
 			...cluster?.statuses?.find((status) => status.member === member.name),
 			member: member.name,
@@ -27559,8 +27578,8 @@ const judgeRelease = (desired, { cluster, upgrade }, changes, later) => {
 		flags: first === undefined || later.length > 0 || desired.layout.adopted ? [] : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)(desired, first),
 	});
 };
-const staleVersionAdvice = (to, runs) => runs.length > 0 && runs.every((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isDowngrade */ .qk)([version], to))
-	? `set version, or the variable that it comes from, to ${[...new Set(runs)].join(' or ')}, or leave it out`
+const staleVersionAdvice = (to, running) => running.length > 0 && running.every((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isDowngrade */ .qk)([version], to))
+	? `set version, or the variable that it comes from, to ${[...new Set(running)].join(' or ')}, or leave it out`
 	: undefined;
 const releaseFinding = ({ reason, next, setsFlags, advice, }) => ({
 	kind: 'release-unreachable',
@@ -27571,35 +27590,35 @@ const releaseFinding = ({ reason, next, setsFlags, advice, }) => ({
 	...(advice && { advice }),
 });
 const changesVersion = ({ release }, rolling) => rolling.some(({ version, keepsVersion }) => !keepsVersion && version !== release.version);
-const upgradeOf = ({ release }, rolling, changes, minor) => changesVersion({ release }, rolling)
+const versionChangeOf = ({ release }, rolling, changes, minor) => changesVersion({ release }, rolling)
 	? {
 		from: changes.map(({ member, version }) => ({ member: member.name, version })),
 		to: release.version,
 		minor,
 	}
 	: undefined;
-const describeWaypoint = (previous, target) => {
+const describeIntermediateStep = (previous, target) => {
 	const [from, to] = [previous.release.version, target.release.version];
 	const work = from === to ? 'remove the temporary --snapshot-count' : `upgrade it from ${from} to ${to}`;
-	const saves = target.waypoints.length === 0 && (0,_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_8__/* .canLoseMembers */ .Jf)(to) && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(to);
+	const savesRaftSnapshots = target.waypoints.length === 0 && (0,_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_8__/* .canLoseMembers */ .Jf)(to) && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(to);
 	return ((0,_certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_6__/* .caSummary */ .BN)(target) ??
-		`${work}: ${(0,_changes_js__WEBPACK_IMPORTED_MODULE_10__/* .describeRestartOfAll */ .P)(target)}${saves ? ', then save raft snapshots' : ''}`);
+		`${work}: ${(0,_changes_js__WEBPACK_IMPORTED_MODULE_10__/* .describeRestartOfAll */ .P)(target)}${savesRaftSnapshots ? ', then save raft snapshots' : ''}`);
 };
 const laterReleases = (desired, later) => later.filter(({ release }, index) => release.version !== (later[index - 1] ?? desired).release.version);
-const laterFindings = (desired, later, { upgrade }) => {
+const laterReleaseFindings = (desired, later, { upgrade }) => {
 	if (later.length === 0)
 		return [];
 	const between = [desired, ...later.slice(0, -1)];
 	return [
 		...archiveFindings(desired, later),
 		...intermediateFlagFindings([desired, ...later]),
-		...later.flatMap((waypoint, index) => upgradeHopFindings(between[index] ?? desired, waypoint, upgrade)),
+		...later.flatMap((target, index) => upgradeHopFindings(between[index] ?? desired, target, upgrade)),
 	];
 };
 const archiveFindings = ({ release }, later) => {
 	if (release.archive === '' || release.archive.includes('{version}'))
 		return [];
-	const releases = [release, ...later.map((waypoint) => waypoint.release)];
+	const releases = [release, ...later.map((target) => target.release)];
 	const versions = releases.filter(({ kept }) => !kept).map(({ version }) => version);
 	if (versions.length < 2)
 		return [];
@@ -27631,10 +27650,10 @@ const intermediateFlagFindings = (path) => {
 		];
 	});
 };
-const upgradeHopFindings = (before, waypoint, { authentication, v2 = [] } = {}) => {
-	const check = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .judgeUpgrade */ .Md)({
-		from: waypoint.members.map(({ name }) => ({ member: name, version: before.release.version })),
-		to: waypoint.release.version,
+const upgradeHopFindings = (before, target, { authentication, v2 = [] } = {}) => {
+	const check = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .checkUpgrade */ .l2)({
+		from: target.members.map(({ name }) => ({ member: name, version: before.release.version })),
+		to: target.release.version,
 		flags: [],
 		// v2 data that is only in the log is gone by then, because each step writes a new raft snapshot.
 		facts: { ...(authentication !== undefined && { authentication }), v2: v2.filter(_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .hasV2DataInStore */ .zb) },
@@ -27810,12 +27829,12 @@ const newestCompleteSnapshot = (files, clusterId, now) => ownSnapshotsNewestFirs
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   AD: function() { return /* binding */ replacesCa; },
+/* harmony export */   FF: function() { return /* binding */ toReportedStage; },
 /* harmony export */   Jp: function() { return /* binding */ membersIn; },
-/* harmony export */   Kl: function() { return /* binding */ asReported; },
 /* harmony export */   XL: function() { return /* binding */ membersInNewLayout; },
 /* harmony export */   tX: function() { return /* binding */ stagesBeforeReplan; }
 /* harmony export */ });
-const asReported = (stage) => stage.kind === 'bootstrap' ? { ...stage, kind: 'found' } : stage;
+const toReportedStage = (stage) => stage.kind === 'bootstrap' ? { ...stage, kind: 'found' } : stage;
 const membersIn = (stages, ...kinds) => stages.flatMap(({ kind, items }) => (kinds.includes(kind) ? items.map(({ member }) => member) : []));
 const membersInNewLayout = (stages) => stages.flatMap((stage) => stage.kind === 'roll'
 	? stage.items.filter(({ parts }) => parts.includes('layout')).map(({ member }) => member)
@@ -27831,12 +27850,12 @@ const replacesCa = (stages) => stages.some((stage) => stage.kind === 'roll' && s
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Do: function() { return /* binding */ needsRelease; },
-/* harmony export */   Iv: function() { return /* binding */ PREPARATION_WORDS; },
-/* harmony export */   TU: function() { return /* binding */ preparations; },
+/* harmony export */   MQ: function() { return /* binding */ preparationItems; },
 /* harmony export */   ah: function() { return /* binding */ guard; },
 /* harmony export */   hd: function() { return /* binding */ fetch; },
 /* harmony export */   iA: function() { return /* binding */ prepare; },
 /* harmony export */   lJ: function() { return /* binding */ confirm; },
+/* harmony export */   mK: function() { return /* binding */ PREPARATION_LABELS; },
 /* harmony export */   z: function() { return /* binding */ firstStart; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -27848,23 +27867,23 @@ const replacesCa = (stages) => stages.some((stage) => stage.kind === 'roll' && s
 const fetch = {
 	kind: 'fetch',
 	description: 'Downloads the release and verifies its checksum.',
-	words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}`, housekeeping: true },
+	label: { mark: ' ', action: ({ version }) => `fetch etcd ${version}`, housekeeping: true },
 	writes: false,
 	incidental: true,
 	plan: ({ desired, later, firstStarts, membership, changes, destinations = [] }) => {
-		const getting = [
+		const needingRelease = [
 			...[...firstStarts, ...destinations, ...(membership?.firstStarts ?? [])].filter(needsRelease),
 			...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
 		];
 		// Every member needs the later releases, even if it has the first one already.
 		const following = later.flatMap(({ release, members }) => members.map(({ name }) => ({ member: name, version: release.version })));
 		return [
-			...getting.map(({ member }) => ({ member: member.name, version: desired.release.version })),
+			...needingRelease.map(({ member }) => ({ member: member.name, version: desired.release.version })),
 			...following,
 		].map((item) => ({ ...item, reason: 'to this machine, where it is verified before anything is changed' }));
 	},
 };
-const PREPARATION_WORDS = {
+const PREPARATION_LABELS = {
 	'create-user': 'create user on',
 	'make-directories': 'create directories on',
 	'note-bootstrap': 'write bootstrap marker on',
@@ -27883,16 +27902,16 @@ const RESOLVED_ASPECTS = {
 const prepare = {
 	kind: 'prepare',
 	description: 'Creates the user, directories, bootstrap marker, release, certificates and unit on each host.',
-	words: { mark: '+', action: ({ act }) => PREPARATION_WORDS[act], noun: 'host' },
+	label: { mark: '+', action: ({ act }) => PREPARATION_LABELS[act], noun: 'host' },
 	writes: ({ act }) => act !== 'note-bootstrap',
 	certifies: ({ act }) => act === 'place-certificates',
 	plan: ({ desired: { layout }, firstStarts }) => firstStarts.flatMap((host) => {
-		const note = {
+		const writeMarker = {
 			member: host.member.name,
 			act: 'note-bootstrap',
 			reason: `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .bootstrapMarkerPath */ .iI)(layout.serviceName)} lets the next run resume an interrupted bootstrap`,
 		};
-		return preparations(layout, host, [note, ...failedStartCleanup(host)]);
+		return preparationItems(layout, host, [writeMarker, ...failedStartCleanup(host)]);
 	}),
 };
 const failedStartCleanup = ({ member, host: { hasMemberData, damaged }, }) => hasMemberData || damaged === undefined
@@ -27903,7 +27922,7 @@ const oldUnitCleanup = (layout, { member, host }) => (0,_other_etcds_retired_uni
 	act: 'remove-old-unit',
 	reason: `${unit} of a former member is disabled and has no data`,
 }));
-const preparations = (layout, host, notes = []) => {
+const preparationItems = (layout, host, extraItems = []) => {
 	const files = [
 		...preparationItem(host, 'install-release'),
 		...preparationItem(host, 'place-certificates'),
@@ -27911,7 +27930,12 @@ const preparations = (layout, host, notes = []) => {
 	];
 	const member = host.member.name;
 	const directories = { member, act: 'make-directories', reason: directoriesReason(layout) };
-	return [...preparationItem(host, 'create-user'), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(files.length > 0, directories), ...notes, ...files];
+	return [
+		...preparationItem(host, 'create-user'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(files.length > 0, directories),
+		...extraItems,
+		...files,
+	];
 };
 const needsRelease = (host) => preparationItem(host, 'install-release').length > 0;
 const preparationItem = ({ member, differences }, act) => {
@@ -27923,7 +27947,7 @@ const directoriesReason = ({ binDir, caDir, dataDir, walDir }) => `if missing: $
 const firstStart = {
 	kind: 'bootstrap',
 	description: 'Enables and starts all members at once, and restarts any that use outdated files from an unfinished bootstrap. Reports call this stage `found`.',
-	words: { mark: '+', action: 'start', noun: 'member' },
+	label: { mark: '+', action: 'start', noun: 'member' },
 	writes: true,
 	plan: ({ firstStarts }) => {
 		const reasons = [...new Set(firstStarts.map(startReason).filter((reason) => reason !== ''))].join(', ');
@@ -27944,7 +27968,7 @@ const startReason = ({ host, differences }) => {
 const guard = {
 	kind: 'guard',
 	description: 'Waits until each member is active, then makes its unit require the WAL directory.',
-	words: { mark: ' ', action: 'wait for', noun: 'member', housekeeping: true },
+	label: { mark: ' ', action: 'wait for', noun: 'member', housekeeping: true },
 	writes: false,
 	plan: ({ firstStarts }) => firstStarts.map(({ member }) => ({
 		member: member.name,
@@ -27954,14 +27978,14 @@ const guard = {
 const confirm = {
 	kind: 'confirm',
 	description: 'Removes the bootstrap marker.',
-	words: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host', housekeeping: true },
+	label: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host', housekeeping: true },
 	writes: false,
-	closes: true,
-	plan: ({ observed, firstStarts, skipsVerdict: first }) => {
-		const noted = first
+	finishesEarlierWork: true,
+	plan: ({ observed, firstStarts, skipsVerdict }) => {
+		const withMarker = skipsVerdict
 			? []
 			: observed.hosts.filter(({ member, bootstrapMarker }) => bootstrapMarker !== undefined || firstStarts.some((host) => host.member.name === member));
-		return noted.map(({ member }) => ({ member, reason: 'the bootstrap is finished' }));
+		return withMarker.map(({ member }) => ({ member, reason: 'the bootstrap is finished' }));
 	},
 };
 
@@ -27974,18 +27998,18 @@ const confirm = {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $H: function() { return /* binding */ certificates; },
 /* harmony export */   Bj: function() { return /* binding */ snapshotMember; },
-/* harmony export */   CL: function() { return /* binding */ roll; },
 /* harmony export */   MX: function() { return /* binding */ verify; },
 /* harmony export */   P9: function() { return /* binding */ snapshot; },
-/* harmony export */   Pt: function() { return /* binding */ snapshotBeforeRoll; },
 /* harmony export */   R3: function() { return /* binding */ prune; },
+/* harmony export */   TR: function() { return /* binding */ rollingRestart; },
 /* harmony export */   Yl: function() { return /* binding */ tools; },
 /* harmony export */   ZU: function() { return /* binding */ lateCertificates; },
+/* harmony export */   cu: function() { return /* binding */ snapshotBeforeRestarts; },
 /* harmony export */   d4: function() { return /* binding */ correct; },
-/* harmony export */   dj: function() { return /* binding */ followerFirst; },
-/* harmony export */   l8: function() { return /* binding */ revertLeftovers; },
 /* harmony export */   mr: function() { return /* binding */ staging; },
-/* harmony export */   ni: function() { return /* binding */ start; }
+/* harmony export */   nN: function() { return /* binding */ preferFollower; },
+/* harmony export */   ni: function() { return /* binding */ start; },
+/* harmony export */   pu: function() { return /* binding */ resolveUnconfirmed; }
 /* harmony export */ });
 /* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78663);
 /* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5792);
@@ -27995,13 +28019,13 @@ const confirm = {
 
 
 
-const revertLeftovers = {
+const resolveUnconfirmed = {
 	kind: 'revert-leftovers',
 	description: 'Confirms or rolls back a change that an earlier run left unconfirmed.',
-	words: { mark: '~', action: 'confirm or roll back', noun: 'member' },
+	label: { mark: '~', action: 'confirm or roll back', noun: 'member' },
 	writes: true,
 	stagesFiles: true,
-	closes: true,
+	finishesEarlierWork: true,
 	digest: 'nothing',
 	plan: (facts) => facts.observed.hosts
 		.filter(({ unconfirmed }) => unconfirmed)
@@ -28015,7 +28039,7 @@ const revertLeftovers = {
 const correct = {
 	kind: 'correct',
 	description: 'Corrects file modes and owners, and enables the service. With `unit`, also rewrites a unit whose settings already match.',
-	words: { mark: '~', action: 'correct', noun: 'host' },
+	label: { mark: '~', action: 'correct', noun: 'host' },
 	writes: true,
 	plan: ({ changes }) => changes
 		.filter((change) => change.correct.length > 0)
@@ -28028,7 +28052,7 @@ const correct = {
 const tools = {
 	kind: 'tools',
 	description: "Installs etcd's tools if they are missing or do not match the running release.",
-	words: { mark: '+', action: 'install release on', noun: 'host' },
+	label: { mark: '+', action: 'install release on', noun: 'host' },
 	writes: true,
 	plan: ({ changes }) => changes
 		.filter((change) => change.tools.length > 0)
@@ -28037,24 +28061,24 @@ const tools = {
 const certificates = {
 	kind: 'certificates',
 	description: 'Gives one member at a time a new key and certificate, without a restart.',
-	words: { mark: '~', action: 'renew certificate of', noun: 'member', oneAtATime: true },
+	label: { mark: '~', action: 'renew certificate of', noun: 'member', oneAtATime: true },
 	writes: true,
 	certifies: true,
 	stagesFiles: true,
 	affectsMember: true,
-	plan: (facts) => orderedRenewals(renewalsWaitForRoll(facts) ? facts.changes.filter(({ cutOff }) => cutOff) : facts.changes),
+	plan: (facts) => orderedRenewals(renewalsWaitForRestarts(facts) ? facts.changes.filter(({ cutOff }) => cutOff) : facts.changes),
 };
 const lateCertificates = {
 	kind: 'late-certificates',
 	description: 'Renews the certificates that had to wait for a member that was down, or got a new address.',
-	words: certificates.words,
+	label: certificates.label,
 	writes: true,
 	certifies: true,
 	stagesFiles: true,
 	affectsMember: true,
-	plan: (facts) => orderedRenewals(renewalsWaitForRoll(facts) ? facts.changes.filter(({ cutOff }) => !cutOff) : []),
+	plan: (facts) => orderedRenewals(renewalsWaitForRestarts(facts) ? facts.changes.filter(({ cutOff }) => !cutOff) : []),
 };
-const renewalsWaitForRoll = (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).some(({ down, mendsLinks, parts }) => down || mendsLinks !== undefined || parts.has('address'));
+const renewalsWaitForRestarts = (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).some(({ down, mendsLinks, parts }) => down || mendsLinks !== undefined || parts.has('address'));
 const orderedRenewals = (changes) => {
 	const renewing = changes.filter(({ renew }) => renew.length > 0);
 	return [
@@ -28070,7 +28094,7 @@ const orderedRenewals = (changes) => {
 const start = {
 	kind: 'start',
 	description: 'Starts all stopped members whose data is intact, with their current configuration.',
-	words: { mark: '~', action: 'start', noun: 'member' },
+	label: { mark: '~', action: 'start', noun: 'member' },
 	writes: true,
 	affectsMember: true,
 	plan: ({ stopped = [] }) => stopped,
@@ -28078,22 +28102,22 @@ const start = {
 const snapshot = {
 	kind: 'snapshot',
 	description: "Takes and verifies a snapshot on the member's host, then deletes the older snapshots listed in `deletes`.",
-	words: { mark: '+', action: 'take snapshot on', noun: 'host', deletions: ({ deletes = [] }) => deletes },
+	label: { mark: '+', action: 'take snapshot on', noun: 'host', deletions: ({ deletes = [] }) => deletes },
 	writes: true,
 	digest: 'kind',
 	plan: ({ snapshotOn, desired, observed }) => snapshotOn === undefined
 		? []
 		: [{ ...snapshotOn, ...(0,_retention_js__WEBPACK_IMPORTED_MODULE_3__/* .planRetention */ .S)(desired, observed, snapshotOn.member) }],
 };
-const followerFirst = (up) => up.find(({ leads }) => !leads) ?? up[0];
+const preferFollower = (up) => up.find(({ leads }) => !leads) ?? up[0];
 const snapshotMember = ({ snapshot: { when } }, changes, versionChanges) => when === 'never' || (when === 'auto' && !versionChanges)
 	? undefined
-	: followerFirst((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_1__/* .preferringIntactData */ .EM)(changes.filter(({ down }) => !down)));
-const snapshotBeforeRoll = (on) => on && { member: on.member.name, reason: 'before the first member is restarted' };
+	: preferFollower((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_1__/* .preferringIntactData */ .EM)(changes.filter(({ down }) => !down)));
+const snapshotBeforeRestarts = (change) => change && { member: change.member.name, reason: 'before the first member is restarted' };
 const staging = {
 	kind: 'staging',
 	description: 'Uploads all files that the restarts need before the first member is stopped.',
-	words: {
+	label: {
 		mark: '+',
 		action: 'stage files on',
 		noun: 'host',
@@ -28110,10 +28134,10 @@ const staging = {
 		reason: [...parts.keys()].join(', '),
 	})),
 };
-const roll = {
+const rollingRestart = {
 	kind: 'roll',
 	description: 'Restarts one member at a time with the staged files, the leader last. A timer on the host rolls back an unconfirmed change.',
-	words: {
+	label: {
 		mark: '~',
 		action: 'restart',
 		noun: 'member',
@@ -28124,26 +28148,26 @@ const roll = {
 	stagesFiles: true,
 	affectsMember: true,
 	plan: (facts) => {
-		const rolling = (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts);
+		const restarting = (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts);
 		const inOrder = [
-			...rolling.filter(({ down }) => down),
-			...rolling.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks !== undefined),
-			...rolling.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks === undefined),
-			...rolling.filter(({ down, leads }) => !down && leads),
+			...restarting.filter(({ down }) => down),
+			...restarting.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks !== undefined),
+			...restarting.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks === undefined),
+			...restarting.filter(({ down, leads }) => !down && leads),
 		];
 		return inOrder.map((change) => ({
 			member: change.member.name,
 			parts: [...change.parts.keys()],
 			reason: [...change.parts.values()].flat().join('; '),
-			...specialTurn(change),
+			...firstOrLastTurn(change),
 		}));
 	},
 };
-const specialTurn = ({ down, leads }) => down ? { turn: 'first' } : leads ? { turn: 'last' } : {};
+const firstOrLastTurn = ({ down, leads }) => down ? { turn: 'first' } : leads ? { turn: 'last' } : {};
 const prune = {
 	kind: 'prune',
 	description: 'Deletes old releases from the hosts, except those in `keep` (X.Y.Z) and those in use.',
-	words: { mark: '-', action: 'delete older releases on', noun: 'host', housekeeping: true },
+	label: { mark: '-', action: 'delete older releases on', noun: 'host', housekeeping: true },
 	writes: true,
 	incidental: true,
 	plan: ({ desired, upgrade }) => {
@@ -28160,15 +28184,15 @@ const prune = {
 const verify = {
 	kind: 'verify',
 	description: 'Checks that every endpoint is healthy and that all members agree.',
-	words: { mark: ' ', action: 'check', noun: 'member', housekeeping: true },
+	label: { mark: ' ', action: 'check', noun: 'member', housekeeping: true },
 	writes: false,
-	closes: true,
+	finishesEarlierWork: true,
 	digest: 'nothing',
-	plan: ({ desired, observed, skipsVerdict: first }) => {
+	plan: ({ desired, observed, skipsVerdict }) => {
 		// The check does not hash large databases.
 		const isHashed = (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_0__/* .hashPaceFor */ .FG)(observed.cluster?.statuses ?? []) === 'together';
 		const reason = `every endpoint is healthy${isHashed ? ', and all hold the same data' : ''}`;
-		return first ? [] : desired.members.map(({ name }) => ({ member: name, reason }));
+		return skipsVerdict ? [] : desired.members.map(({ name }) => ({ member: name, reason }));
 	},
 };
 
@@ -28192,7 +28216,7 @@ const describeThreshold = ({ unusedShare, unusedBytes }) => `${Math.round(unused
 const compact = {
 	kind: 'compact',
 	description: 'Deletes the history of a full database. Every key keeps its newest value.',
-	words: { mark: '-', action: 'compact the history of', noun: 'member', irreversible: true },
+	label: { mark: '-', action: 'compact the history of', noun: 'member', irreversible: true },
 	writes: true,
 	plan: ({ desired, observed }) => {
 		if (!(0,_state_database_js__WEBPACK_IMPORTED_MODULE_1__/* .recoversFromNoSpace */ .zy)(desired, observed))
@@ -28204,19 +28228,22 @@ const compact = {
 const defragment = {
 	kind: 'defragment',
 	description: 'Rewrites the database of one member at a time without its unused space, the leader last.',
-	words: { mark: '~', action: 'defragment', noun: 'member', oneAtATime: true },
+	label: { mark: '~', action: 'defragment', noun: 'member', oneAtATime: true },
 	writes: true,
 	plan: ({ desired, observed }) => {
-		const all = (0,_state_database_js__WEBPACK_IMPORTED_MODULE_1__/* .recoversFromNoSpace */ .zy)(desired, observed);
-		const worth = (observed.cluster?.statuses ?? [])
+		const isAfterCompaction = (0,_state_database_js__WEBPACK_IMPORTED_MODULE_1__/* .recoversFromNoSpace */ .zy)(desired, observed);
+		const selected = (observed.cluster?.statuses ?? [])
 			.map((status) => (0,_state_database_js__WEBPACK_IMPORTED_MODULE_1__/* .estimateDefragGain */ .R9)(desired.defrag.threshold, status))
 			.map((gain) => observed.hosts.some(({ member, deleted }) => member === gain.member && deleted?.isRewritable)
 			? { ...gain, isWorthwhile: true, clause: 'its database file was deleted' }
 			: gain)
-			.filter(({ isWorthwhile }) => isWorthwhile || all);
-		return [...worth.filter(({ isLeader }) => !isLeader), ...worth.filter(({ isLeader }) => isLeader)].map(({ member, clause, isLeader }) => ({
+			.filter(({ isWorthwhile }) => isWorthwhile || isAfterCompaction);
+		return [
+			...selected.filter(({ isLeader }) => !isLeader),
+			...selected.filter(({ isLeader }) => isLeader),
+		].map(({ member, clause, isLeader }) => ({
 			member,
-			reason: `${clause}${all ? ' before the compaction' : ''}`,
+			reason: `${clause}${isAfterCompaction ? ' before the compaction' : ''}`,
 			...(isLeader && { turn: 'last' }),
 		}));
 	},
@@ -28224,18 +28251,18 @@ const defragment = {
 const disarm = {
 	kind: 'disarm',
 	description: 'Disarms the NOSPACE alarm, and verifies that writes succeed.',
-	words: { mark: '~', action: 'disarm the alarm on', noun: 'member' },
+	label: { mark: '~', action: 'disarm the alarm on', noun: 'member' },
 	writes: true,
 	plan: ({ desired, observed }) => {
 		const { cluster } = observed;
 		if (!(0,_state_database_js__WEBPACK_IMPORTED_MODULE_1__/* .recoversFromNoSpace */ .zy)(desired, observed))
 			return [];
-		const raisers = (cluster?.alarms ?? []).map(({ memberId }) => ({
+		const alarmedMembers = (cluster?.alarms ?? []).map(({ memberId }) => ({
 			memberId,
 			name: cluster?.members.find(({ id }) => id === memberId)?.name,
 		}));
 		// etcd keeps the alarm of a removed member (etcd issue 14379). Any member can disarm it.
-		return raisers.map(({ memberId, name }) => ({
+		return alarmedMembers.map(({ memberId, name }) => ({
 			member: name || desired.members[0].name,
 			reason: `the alarm NOSPACE${name ? '' : ` of member ${memberId || 0}, which no longer exists`}; then a key is written to check that writes work`,
 		}));
@@ -28278,7 +28305,7 @@ const membersWithTurn = (facts) => {
 		? [_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .restart */ .S8]
 		: operation === 'defrag'
 			? [_defrag_js__WEBPACK_IMPORTED_MODULE_3__/* .defragment */ .w]
-			: [_members_js__WEBPACK_IMPORTED_MODULE_4__/* .takeOut */ .gu, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .join */ .fj, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .remove */ .TF, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .relocate */ .sU, _change_js__WEBPACK_IMPORTED_MODULE_2__/* .roll */ .CL];
+			: [_members_js__WEBPACK_IMPORTED_MODULE_4__/* .takeOut */ .gu, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .join */ .fj, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .remove */ .TF, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .relocate */ .sU, _change_js__WEBPACK_IMPORTED_MODULE_2__/* .rollingRestart */ .TR];
 	return stages.flatMap(({ plan }) => plan(facts).map(({ member }) => member));
 };
 const revivesMembers = ({ observed, stopped = [], force, changes }) => observed.cluster === undefined ||
@@ -28286,7 +28313,7 @@ const revivesMembers = ({ observed, stopped = [], force, changes }) => observed.
 	force !== undefined ||
 	changes.some(({ cutOff }) => cutOff) ||
 	(0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__/* .frozenHosts */ .c6)(observed).length > 0;
-const recordedItems = (facts) => {
+const recordedTurnItems = (facts) => {
 	const { desired, observed } = facts;
 	const serves = (name) => observed.cluster?.statuses?.some(({ member }) => member === name);
 	return (0,_state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedTurns */ .d)(observed)
@@ -28294,7 +28321,7 @@ const recordedItems = (facts) => {
 		.filter(({ member, act }) => act === 'remove' || (serves(member) && !membersWithTurn(facts).includes(member)))
 		.map((turn) => ({ member: turn.member, reason: (0,_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_8__/* .describeUnfinishedTurn */ .CJ)(turn) }));
 };
-const restartItems = ({ desired, observed }) => desired.members
+const openRestartItems = ({ desired, observed }) => desired.members
 	.filter(({ name }) => (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(desired.operation) && (0,_restart_turns_js__WEBPACK_IMPORTED_MODULE_5__/* .hasOpenRestartTurn */ .pK)(observed, name))
 	.map(({ name }) => ({
 	member: name,
@@ -28303,15 +28330,15 @@ const restartItems = ({ desired, observed }) => desired.members
 const finishTurns = {
 	kind: 'finish-turns',
 	description: 'Completes the soak, `after-member` and unit checks of turns that an earlier run left unfinished.',
-	words: { mark: '~', action: 'finish the remaining steps for', noun: 'member' },
+	label: { mark: '~', action: 'finish the remaining steps for', noun: 'member' },
 	writes: true,
-	closes: true,
+	finishesEarlierWork: true,
 	digest: 'nothing',
 	plan: (facts) => {
-		const own = restartItems(facts);
+		const restarts = openRestartItems(facts);
 		return [
-			...own,
-			...recordedItems(facts).filter((item) => !own.some(({ member }) => member === item.member)),
+			...restarts,
+			...recordedTurnItems(facts).filter((item) => !restarts.some(({ member }) => member === item.member)),
 		];
 	},
 };
@@ -28346,7 +28373,7 @@ const summariseEarlierTurns = (stages) => `finish the turn of ${(0,_stage_js__WE
 const disband = {
 	kind: 'disband',
 	description: 'After a loss of quorum, stops and disables all members but one, and renames their data.',
-	words: { mark: '-', action: 'stop and disable etcd, and rename its data directory, on', noun: 'host' },
+	label: { mark: '-', action: 'stop and disable etcd, and rename its data directory, on', noun: 'host' },
 	writes: true,
 	plan: ({ observed, force }) => force === undefined
 		? []
@@ -28364,7 +28391,7 @@ const disband = {
 const force = {
 	kind: 'force',
 	description: "Copies the remaining member's data, then makes it the only member (`--force-new-cluster`).",
-	words: { mark: '~', action: 'rebuild the cluster from', noun: 'member' },
+	label: { mark: '~', action: 'rebuild the cluster from', noun: 'member' },
 	writes: true,
 	plan: ({ force, observed }) => {
 		const id = observed.offlineData?.find(({ member }) => member === force?.survivor)?.of.memberId;
@@ -28376,7 +28403,7 @@ const force = {
 const memberRows = {
 	kind: 'member-rows',
 	description: 'Completes the member list that an older release left in the database, before etcd 3.6 starts from it.',
-	words: {
+	label: {
 		mark: '~',
 		action: 'complete the member list in the database on',
 		noun: 'host',
@@ -28394,7 +28421,7 @@ const memberRows = {
 const takeOut = {
 	kind: 'take-out',
 	description: 'Removes members that are down, or that use an outdated member list.',
-	words: { mark: '-', action: 'remove from the member list', noun: 'member', oneAtATime: true },
+	label: { mark: '-', action: 'remove from the member list', noun: 'member', oneAtATime: true },
 	writes: true,
 	plan: ({ membership }) => [
 		...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) => replaces?.listed ? [{ member: member.name, id: replaces.id, reason }] : []),
@@ -28404,36 +28431,36 @@ const takeOut = {
 const makeReady = {
 	kind: 'make-ready',
 	description: 'Prepares the hosts of new members, and renames any old data.',
-	words: {
+	label: {
 		mark: '+',
-		action: ({ act }) => (act === 'clear' ? 'rename and keep old data on' : _bootstrap_js__WEBPACK_IMPORTED_MODULE_1__/* .PREPARATION_WORDS */ .Iv[act]),
+		action: ({ act }) => (act === 'clear' ? 'rename and keep old data on' : _bootstrap_js__WEBPACK_IMPORTED_MODULE_1__/* .PREPARATION_LABELS */ .mK[act]),
 		noun: 'host',
 	},
 	writes: true,
 	certifies: ({ act }) => act === 'place-certificates',
 	plan: ({ desired: { layout }, membership }) => [
 		...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) => replaces ? [{ member: member.name, act: 'clear', id: replaces.id, reason }] : []),
-		...(membership?.firstStarts ?? []).flatMap((host) => (0,_bootstrap_js__WEBPACK_IMPORTED_MODULE_1__/* .preparations */ .TU)(layout, host)),
+		...(membership?.firstStarts ?? []).flatMap((host) => (0,_bootstrap_js__WEBPACK_IMPORTED_MODULE_1__/* .preparationItems */ .MQ)(layout, host)),
 	],
 };
 const join = {
 	kind: 'join',
 	description: 'Adds one member at a time as a learner, starts it, and promotes it once it has caught up.',
-	words: { mark: '+', action: 'add', noun: 'member', oneAtATime: true },
+	label: { mark: '+', action: 'add', noun: 'member', oneAtATime: true },
 	writes: true,
 	plan: ({ membership }) => (membership?.joining ?? []).map(({ member, reason }) => ({ member: member.name, reason })),
 };
 const remove = {
 	kind: 'remove',
 	description: 'Removes one running member at a time. A leader transfers leadership first.',
-	words: takeOut.words,
+	label: takeOut.label,
 	writes: true,
 	plan: ({ membership }) => (membership?.leaving ?? []).flatMap(({ member, id, listed, up, reason }) => listed && up ? [{ member: member.name, id, reason }] : []),
 };
 const retire = {
 	kind: 'retire',
 	description: 'Stops and disables the service of a removed member, and renames its data.',
-	words: { mark: '-', action: 'stop and disable etcd on', noun: 'host' },
+	label: { mark: '-', action: 'stop and disable etcd on', noun: 'host' },
 	writes: true,
 	plan: ({ membership }) => (membership?.leaving ?? [])
 		.filter(({ reached }) => reached)
@@ -28446,7 +28473,7 @@ const retire = {
 const readdress = {
 	kind: 'readdress',
 	description: 'Updates the member list for a member that already serves at its new address.',
-	words: { mark: '~', action: 'correct the address in the member list of', noun: 'member' },
+	label: { mark: '~', action: 'correct the address in the member list of', noun: 'member' },
 	writes: true,
 	plan: ({ unlisted = [] }) => unlisted.map(({ member, row }) => ({
 		member: member.name,
@@ -28457,7 +28484,7 @@ const readdress = {
 const relocate = {
 	kind: 'relocate',
 	description: 'Stops one member at a time and moves its data or WAL. The host rolls the move back if the member does not start.',
-	words: { mark: '~', action: 'move the data of', noun: 'member', oneAtATime: true },
+	label: { mark: '~', action: 'move the data of', noun: 'member', oneAtATime: true },
 	writes: true,
 	stagesFiles: true,
 	plan: ({ relocated = [] }) => relocated.map(({ member, moves }) => ({
@@ -28490,18 +28517,18 @@ const changesWithRestart = ({ changes }) => changes.filter(({ parts }) => parts.
 
 /***/ }),
 
-/***/ 87452:
+/***/ 27191:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   an: function() { return /* binding */ STAGES; },
-  p8: function() { return /* binding */ certifiedIn; },
-  cy: function() { return /* binding */ chaptersOf; },
-  r$: function() { return /* binding */ stageKindsOf; },
-  vP: function() { return /* binding */ stagesFor; },
-  Oq: function() { return /* binding */ touchedBy; }
+  zx: function() { return /* binding */ membersChangedBy; },
+  pw: function() { return /* binding */ membersWithNewCertificate; },
+  VC: function() { return /* binding */ planStages; },
+  O: function() { return /* binding */ stageGroupsOf; },
+  r$: function() { return /* binding */ stageKindsOf; }
 });
 
 // EXTERNAL MODULE: ./src/text.ts
@@ -28516,13 +28543,13 @@ var defrag = __webpack_require__(53728);
 const resume = {
 	kind: 'resume',
 	description: 'Starts dependent units that an interrupted run left stopped.',
-	words: { mark: '~', action: 'start the units that depend on etcd on', noun: 'host' },
+	label: { mark: '~', action: 'start the units that depend on etcd on', noun: 'host' },
 	writes: true,
-	closes: true,
+	finishesEarlierWork: true,
 	digest: 'nothing',
 	plan: ({ observed: { hosts, cluster } }) => hosts
 		.filter(({ service }) => service.notedDependents && service.activeState === 'active')
-		// They may need a cluster that serves, and a change that is confirmed or reverted starts them itself.
+		// The units may need a working cluster. Confirming or rolling back a change starts them anyway.
 		.filter(({ unconfirmed }) => cluster !== undefined && !unconfirmed)
 		.map(({ member }) => ({
 		member,
@@ -28534,7 +28561,7 @@ const resume = {
 const shutDown = {
 	kind: 'shut-down',
 	description: 'Stops and disables all members at once.',
-	words: { mark: '-', action: ({ home }) => `stop and disable ${home.serviceName}.service on`, noun: 'host' },
+	label: { mark: '-', action: ({ home }) => `stop and disable ${home.serviceName}.service on`, noun: 'host' },
 	writes: true,
 	plan: ({ destructions = [] }) => destructions.map(({ member, home }) => ({
 		member,
@@ -28545,7 +28572,7 @@ const shutDown = {
 const dispose = {
 	kind: 'dispose',
 	description: "Renames the members' data, or deletes it with `remove-data`. Removes this action's unit and drop-ins.",
-	words: {
+	label: {
 		mark: '-',
 		action: ({ act, isOurUnit }) => `${isOurUnit ? 'remove the unit and ' : ''}${act === 'delete' ? 'permanently delete' : 'rename and keep'} the data of`,
 		noun: 'member',
@@ -28568,11 +28595,11 @@ var downgrade = __webpack_require__(59854);
 const cancelDowngrade = {
 	kind: 'cancel-downgrade',
 	description: 'Cancels a downgrade that an earlier run left enabled, unless this step continues it.',
-	words: { mark: '~', action: 'cancel the downgrade of the cluster' },
+	label: { mark: '~', action: 'cancel the downgrade of the cluster' },
 	writes: true,
-	closes: true,
+	finishesEarlierWork: true,
 	digest: 'nothing',
-	plan: ({ observed, upgrade }) => observed.cluster === undefined || (0,downgrade/* goesBackAMinor */.Mp)(upgrade)
+	plan: ({ observed, upgrade }) => observed.cluster === undefined || (0,downgrade/* isMinorDowngrade */.ps)(upgrade)
 		? []
 		: observed.hosts
 			.filter(({ downgradeNote }) => downgradeNote)
@@ -28584,7 +28611,7 @@ const cancelDowngrade = {
 const enableDowngrade = {
 	kind: 'enable-downgrade',
 	description: "Enables etcd's downgrade, and waits until every member has its data in the format of the older minor.",
-	words: { mark: '~', action: 'enable the downgrade on', noun: 'member' },
+	label: { mark: '~', action: 'enable the downgrade on', noun: 'member' },
 	writes: true,
 	stagesFiles: true,
 	plan: ({ desired: { members, release }, enablesDowngrade }) => (enablesDowngrade ? members : []).map(({ name }) => ({
@@ -28595,7 +28622,7 @@ const enableDowngrade = {
 const endDowngrade = {
 	kind: 'end-downgrade',
 	description: 'Ends any enabled downgrade once all members run the same minor version.',
-	words: { mark: '~', action: 'end the downgrade of the cluster' },
+	label: { mark: '~', action: 'end the downgrade of the cluster' },
 	writes: true,
 	digest: 'nothing',
 	plan: ({ desired, observed, upgrade, enablesDowngrade }) => {
@@ -28619,7 +28646,7 @@ var keys = __webpack_require__(56447);
 const writeKeys = {
 	kind: 'write-keys',
 	description: 'Writes keys of a snapshot into the running cluster, each only if it has not changed since the plan.',
-	words: {
+	label: {
 		mark: '+',
 		action: ({ prefix, among }) => `restore keys below ${among ? `${among} more prefixes` : (0,keys/* showPrefix */.a0)(prefix)}`,
 	},
@@ -28629,22 +28656,22 @@ const writeKeys = {
 
 // EXTERNAL MODULE: ./src/plan/stages/members.ts
 var members = __webpack_require__(62368);
-;// CONCATENATED MODULE: ./src/plan/stages/new-places.ts
+;// CONCATENATED MODULE: ./src/plan/stages/new-layout.ts
 
-const newPlaces = {
+const prepareNewLayout = {
 	kind: 'new-places',
 	description: 'Creates the user, binaries and certificates of a new layout alongside those in use.',
-	words: { mark: '+', action: ({ act }) => bootstrap/* PREPARATION_WORDS */.Iv[act], noun: 'host' },
+	label: { mark: '+', action: ({ act }) => bootstrap/* PREPARATION_LABELS */.mK[act], noun: 'host' },
 	writes: true,
 	certifies: ({ act }) => act === 'place-certificates',
-	plan: ({ desired: { layout }, destinations = [] }) => destinations.flatMap((host) => (0,bootstrap/* preparations */.TU)({ ...layout, dataDir: '', walDir: '' }, host)),
+	plan: ({ desired: { layout }, destinations = [] }) => destinations.flatMap((host) => (0,bootstrap/* preparationItems */.MQ)({ ...layout, dataDir: '', walDir: '' }, host)),
 };
 
 ;// CONCATENATED MODULE: ./src/plan/stages/old-data.ts
 const removeOldData = {
 	kind: 'remove-old-data',
 	description: 'Deletes old data directories that have been kept for longer than `remove-old-data`.',
-	words: {
+	label: {
 		mark: '-',
 		action: 'once the snapshot is verified, remove old data from',
 		noun: 'host',
@@ -28670,14 +28697,14 @@ var member_list = __webpack_require__(98872);
 const saveSnapshots = {
 	kind: 'save-snapshots',
 	description: 'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members, and 3.7 can read the log.',
-	words: { mark: '+', action: 'save a raft snapshot of', noun: 'member', housekeeping: true },
+	label: { mark: '+', action: 'save a raft snapshot of', noun: 'member', housekeeping: true },
 	writes: true,
 	digest: 'nothing',
 	plan: (facts) => {
 		const { desired, observed, membership, unlisted } = facts;
-		const owed = facts.enablesDowngrade ? undefined : (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
-		const reason = owed?.reason ?? ((0,raft_snapshots/* oldLogPrecaution */.EM)(desired, observed, facts.upgrade) === 'save' && BEFORE_37);
-		if (!reason || unlisted || changesList(membership) || (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed))
+		const need = facts.enablesDowngrade ? undefined : (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
+		const reason = need?.reason ?? ((0,raft_snapshots/* oldLogPrecaution */.EM)(desired, observed, facts.upgrade) === 'save' && BEFORE_37);
+		if (!reason || unlisted || changesMemberList(membership) || (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed))
 			return [];
 		return desired.members.map(({ name }) => ({ member: name, reason }));
 	},
@@ -28685,7 +28712,7 @@ const saveSnapshots = {
 const lateSaveSnapshots = {
 	kind: 'late-save-snapshots',
 	description: 'Saves raft snapshots after a change of members or an upgrade to 3.6.',
-	words: saveSnapshots.words,
+	label: saveSnapshots.label,
 	writes: true,
 	digest: 'nothing',
 	plan: (facts) => {
@@ -28697,18 +28724,18 @@ const lateSaveSnapshots = {
 			return desired.members.map(({ name }) => ({ member: name, reason: AFTER_UPGRADE }));
 		}
 		const { cluster } = observed;
-		if (membership === undefined || cluster === undefined || !changesList(membership))
+		if (membership === undefined || cluster === undefined || !changesMemberList(membership))
 			return [];
 		// Between the stages of an upgrade to 3.7, the members run different minor versions.
 		if (cluster.statuses?.some((status) => !(0,raft_snapshots/* canLoseMembers */.Jf)(status.version)))
 			return [];
 		const joining = membership.joining.map(({ member }) => member.name);
 		return desired.members
-			.filter(({ name, peerUrl }) => joining.includes(name) || (0,member_list/* listedAt */.PL)(cluster, peerUrl))
+			.filter(({ name, peerUrl }) => joining.includes(name) || (0,member_list/* findListedMember */.TB)(cluster, peerUrl))
 			.map(({ name }) => ({ member: name, reason: AFTER_CHANGE }));
 	},
 };
-const changesList = (membership) => membership !== undefined &&
+const changesMemberList = (membership) => membership !== undefined &&
 	(membership.joining.length > 0 || membership.leaving.some(({ listed }) => listed));
 const BEFORE_37 = 'a precaution, because this 3.7 release cannot read what 3.5 may have left in the log';
 const AFTER_UPGRADE = 'a precaution, because etcd 3.6 can restart with an outdated member list';
@@ -28727,33 +28754,33 @@ var adopted = __webpack_require__(56266);
 const tlsFiles = {
 	kind: 'tls-files',
 	description: 'Gives members that serve plain HTTP their first CA file, key and certificate.',
-	words: { mark: '+', action: 'install certificates on', noun: 'host' },
+	label: { mark: '+', action: 'install certificates on', noun: 'host' },
 	writes: true,
 	certifies: true,
 	plan: ({ desired, changes }) => changes.flatMap(({ member, host }) => {
 		if (desired.tlsStep !== 'listen' || !(0,adopted/* isAdopted */.YP)(host) || !(0,added_tls/* needsTlsFiles */.g0)(host))
 			return [];
 		const { dns, ips } = (0,added_tls/* firstCertificateRequest */.R_)(desired, member, host).sans;
-		const folder = (0,paths/* addedTlsDir */.Tz)(host.adopted.layout.serviceName);
-		return { member: member.name, reason: `in ${folder}, for ${[...dns, ...ips].join(', ')}` };
+		const directory = (0,paths/* addedTlsDir */.Tz)(host.adopted.layout.serviceName);
+		return { member: member.name, reason: `in ${directory}, for ${[...dns, ...ips].join(', ')}` };
 	}),
 };
 
 ;// CONCATENATED MODULE: ./src/plan/stages/users.ts
-const revertAuthentication = {
+const rollBackAuthentication = {
 	kind: 'revert-authentication',
 	description: 'Disables authentication if an earlier run enabled it without verifying the logins.',
-	words: {
+	label: {
 		mark: '~',
 		action: ({ isOutdated }) => (isOutdated ? 'remove a timer of an earlier run' : 'disable authentication'),
 	},
 	writes: true,
-	plan: ({ usersWork }) => usersWork?.unproven ?? [],
+	plan: ({ usersWork }) => usersWork?.unverified ?? [],
 };
 const users = {
 	kind: 'users',
 	description: 'Adds users and sets their passwords and permissions. Never deletes a user.',
-	words: {
+	label: {
 		mark: '~',
 		action: ({ user, account }) => `${account?.startsWith('add') ? 'add' : 'change'} the user ${user}`,
 	},
@@ -28763,16 +28790,16 @@ const users = {
 const authentication = {
 	kind: 'authentication',
 	description: 'Enables or disables authentication. After enabling, a timer on a host disables it again unless the logins are verified.',
-	words: { mark: '~', action: ({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication` },
+	label: { mark: '~', action: ({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication` },
 	writes: true,
 	plan: ({ usersWork }) => usersWork?.switches ?? [],
 };
 const logins = {
 	kind: 'logins',
 	description: 'Logs in as each declared user on each member and tests allowed and forbidden requests.',
-	words: { mark: ' ', action: 'test the logins on', noun: 'member' },
+	label: { mark: ' ', action: 'test the logins on', noun: 'member' },
 	writes: false,
-	closes: true,
+	finishesEarlierWork: true,
 	digest: 'nothing',
 	plan: ({ usersWork }) => usersWork?.logins ?? [],
 };
@@ -28796,26 +28823,26 @@ const logins = {
 
 
 const raftSnapshotTitle = (n) => `Save a raft snapshot of ${(0,src_text/* count */.U9)(n, 'member')}`;
-const EARLIER_TURNS = {
+const FINISH_TURNS = {
 	title: (n) => `Finish ${(0,src_text/* count */.U9)(n, 'turn')} of an earlier run`,
 	stages: [finish_turns/* finishTurns */.c],
 };
-const BEFORE_TURNS = [
+const BEFORE_RESTARTS = [
 	{ title: () => 'Cancel the downgrade of an earlier run', stages: [cancelDowngrade] },
-	EARLIER_TURNS,
+	FINISH_TURNS,
 	{ title: raftSnapshotTitle, stages: [saveSnapshots] },
 ];
-const CONTENTS = {
+const STAGE_GROUPS = {
 	deploy: [
 		{ title: () => 'Cancel the restore', stages: [restore/* cancel */.ZT] },
 		{
 			title: (n) => `Confirm or roll back ${(0,src_text/* count */.U9)(n, 'member')} of an earlier run`,
-			stages: [change/* revertLeftovers */.l8],
+			stages: [change/* resolveUnconfirmed */.pu],
 		},
 		{ stages: [resume] },
 		{
 			title: () => 'Roll back the authentication change of an earlier run',
-			stages: [revertAuthentication],
+			stages: [rollBackAuthentication],
 		},
 		{ title: () => 'Rebuild the cluster from one member', stages: [members/* disband */.Ep, members/* force */.s$] },
 		{ title: () => 'Fetch the release', stages: [bootstrap/* fetch */.hd] },
@@ -28823,10 +28850,10 @@ const CONTENTS = {
 			title: () => 'Bootstrap the cluster',
 			stages: [bootstrap/* prepare */.iA, bootstrap/* firstStart */.z, bootstrap/* guard */.ah],
 		},
-		{ title: () => 'Prepare the new layout', stages: [newPlaces] },
+		{ title: () => 'Prepare the new layout', stages: [prepareNewLayout] },
 		{ title: (n) => `Give ${(0,src_text/* count */.U9)(n, 'member')} a certificate`, stages: [tlsFiles] },
 		{ title: () => 'Correct the hosts', stages: [change/* correct */.d4, change/* tools */.Yl] },
-		EARLIER_TURNS,
+		FINISH_TURNS,
 		{ title: (n) => `Renew the certificate of ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [change/* certificates */.$H] },
 		{
 			title: (n) => `Start ${(0,src_text/* count */.U9)(n, 'member')} that ${n === 1 ? 'is' : 'are'} stopped`,
@@ -28835,7 +28862,7 @@ const CONTENTS = {
 		{ title: () => 'Cancel the downgrade of an earlier run', stages: [cancelDowngrade] },
 		{ title: raftSnapshotTitle, stages: [saveSnapshots] },
 		{ title: (n) => `Complete the member list on ${(0,src_text/* count */.U9)(n, 'host')}`, stages: [members/* memberRows */.yZ] },
-		// Both take long.
+		// Both are slow, so they run in parallel.
 		{ title: () => 'Prepare the change', stages: [change/* snapshot */.P9, change/* staging */.mr], parallel: true },
 		{ title: (n) => `Take ${(0,src_text/* count */.U9)(n, 'member')} out of the member list`, stages: [members/* takeOut */.gu] },
 		{ title: () => 'Prepare the hosts of new members', stages: [members/* makeReady */.wE] },
@@ -28845,7 +28872,7 @@ const CONTENTS = {
 		{ title: (n) => `Correct the address of ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [members/* readdress */._Y] },
 		{ title: (n) => `Move the data of ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [members/* relocate */.sU] },
 		{ title: () => 'Prepare the data for the downgrade', stages: [enableDowngrade] },
-		{ title: (n) => `Roll ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [change/* roll */.CL, change/* prune */.R3] },
+		{ title: (n) => `Roll ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [change/* rollingRestart */.TR, change/* prune */.R3] },
 		{ title: () => 'End the downgrade', stages: [endDowngrade] },
 		{ title: raftSnapshotTitle, stages: [lateSaveSnapshots] },
 		{ title: (n) => `Renew the certificate of ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [change/* lateCertificates */.ZU] },
@@ -28860,7 +28887,7 @@ const CONTENTS = {
 		{ title: () => 'Remove old data', stages: [removeOldData] },
 	],
 	defrag: [
-		EARLIER_TURNS,
+		FINISH_TURNS,
 		{ title: () => 'Compact the history', stages: [defrag/* compact */.oE] },
 		{ title: (n) => `Defragment ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [defrag/* defragment */.w] },
 		{ title: () => 'Disarm the alarm NOSPACE', stages: [defrag/* disarm */.Jt] },
@@ -28868,20 +28895,20 @@ const CONTENTS = {
 	],
 	restart: [
 		{ title: (n) => `Resume ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [restart/* thaw */.JI] },
-		...BEFORE_TURNS,
+		...BEFORE_RESTARTS,
 		{ title: (n) => `Restart ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [restart/* restart */.S8] },
 		{ stages: [change/* verify */.MX, restart/* forgetTurns */._k] },
 	],
 	reboot: [
-		...BEFORE_TURNS,
+		...BEFORE_RESTARTS,
 		{ title: (n) => `Reboot ${(0,src_text/* count */.U9)(n, 'host')}`, stages: [restart/* reboot */.Eh] },
 		{ stages: [change/* verify */.MX, restart/* forgetTurns */._k] },
 	],
 	restore: [
 		{ title: () => 'Fetch the release', stages: [bootstrap/* fetch */.hd] },
 		{ title: () => 'Build the new data', stages: [restore/* prepare */.iA, restore/* build */.jq] },
-		{ title: () => 'Stop the old cluster', stages: [restore/* stop */.ds, restore/* setAside */.Fi] },
-		{ title: (n) => `Check ${(0,src_text/* count */.U9)(n, 'member')} without clients`, stages: [restore/* prove */.zn] },
+		{ title: () => 'Stop the old cluster', stages: [restore/* stop */.ds, restore/* keepOldData */.F0] },
+		{ title: (n) => `Check ${(0,src_text/* count */.U9)(n, 'member')} without clients`, stages: [restore/* verify */.MX] },
 		{ title: () => 'Start the restored cluster', stages: [restore/* commit */.cd, restore/* install */.ai, restore/* open */.ho] },
 		{ stages: [change/* verify */.MX] },
 		{ title: () => 'Finish the restore', stages: [change/* snapshot */.P9, restore/* finish */.O9] },
@@ -28890,19 +28917,19 @@ const CONTENTS = {
 	'restore-keys': [{ title: () => 'Restore the keys', stages: [writeKeys] }, { stages: [change/* verify */.MX] }],
 	destroy: [{ title: () => 'Destroy the cluster', stages: [shutDown, dispose] }],
 };
-const chaptersOf = (operation) => CONTENTS[operation];
-const stageKindsOf = (operation) => chaptersOf(operation).flatMap(({ stages }) => stages.map(({ kind }) => kind));
-const STAGES = Object.fromEntries(Object.values(CONTENTS)
+const stageGroupsOf = (operation) => STAGE_GROUPS[operation];
+const stageKindsOf = (operation) => stageGroupsOf(operation).flatMap(({ stages }) => stages.map(({ kind }) => kind));
+const STAGES = Object.fromEntries(Object.values(STAGE_GROUPS)
 	.flat()
-	.flatMap(({ stages }) => stages.map((record) => [record.kind, record])));
-const stagesFor = (facts) => {
+	.flatMap(({ stages }) => stages.map((stage) => [stage.kind, stage])));
+const planStages = (facts) => {
 	const stages = stageKindsOf(facts.desired.operation)
 		.map((kind) => ({ kind, items: STAGES[kind].plan(facts) }))
 		.filter(({ items }) => items.length > 0);
 	return stages.every(({ kind }) => kind === 'verify') ? [] : stages;
 };
-const touchedBy = (stage) => membersWithEffect('writes', stage);
-const certifiedIn = (stages) => [
+const membersChangedBy = (stage) => membersWithEffect('writes', stage);
+const membersWithNewCertificate = (stages) => [
 	...new Set(stages.flatMap((stage) => membersWithEffect('certifies', stage))),
 ];
 const membersWithEffect = (effect, { kind, items }) => {
@@ -28918,12 +28945,12 @@ const membersWithEffect = (effect, { kind, items }) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ab: function() { return /* binding */ restartTurns; },
+/* harmony export */   FV: function() { return /* binding */ recentRestartMarker; },
 /* harmony export */   J4: function() { return /* binding */ pendingRelease; },
 /* harmony export */   Js: function() { return /* binding */ bootFactsOf; },
+/* harmony export */   QF: function() { return /* binding */ unknownRebootNeedWarning; },
 /* harmony export */   X3: function() { return /* binding */ frozenMembersIn; },
 /* harmony export */   XP: function() { return /* binding */ describeEdits; },
-/* harmony export */   Xu: function() { return /* binding */ unknownNeedWarning; },
-/* harmony export */   an: function() { return /* binding */ recentNote; },
 /* harmony export */   pK: function() { return /* binding */ hasOpenRestartTurn; }
 /* harmony export */ });
 /* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(9568);
@@ -28940,10 +28967,10 @@ const bootFactsOf = ({ boots = [] }, name) => {
 		throw new Error(`the boot of ${name} was not read`);
 	return facts;
 };
-const NOTE_COUNTS_MS = 20 * 3_600_000;
-const recentNote = ({ note }) => note && note.ageMs > -60_000 && note.ageMs < NOTE_COUNTS_MS ? note : undefined;
-const hasOpenRestartTurn = ({ boots = [] }, name) => boots.some((facts) => facts.member === name && recentNote(facts)?.hadEffect && facts.note?.isOpen);
-const unknownNeedWarning = ({ member, need }) => (0,_message_js__WEBPACK_IMPORTED_MODULE_2__/* .ofMember */ .mB)(member, `cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'no reason was reported'}; install needs-restarting there, or set reboot-when to always`);
+const MAX_MARKER_AGE_MS = 20 * 3_600_000;
+const recentRestartMarker = ({ note }) => note && note.ageMs > -60_000 && note.ageMs < MAX_MARKER_AGE_MS ? note : undefined;
+const hasOpenRestartTurn = ({ boots = [] }, name) => boots.some((facts) => facts.member === name && recentRestartMarker(facts)?.hadEffect && facts.note?.isOpen);
+const unknownRebootNeedWarning = ({ member, need }) => (0,_message_js__WEBPACK_IMPORTED_MODULE_2__/* .ofMember */ .mB)(member, `cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'no reason was reported'}; install needs-restarting there, or set reboot-when to always`);
 const describeEdits = (member, edits) => (0,_message_js__WEBPACK_IMPORTED_MODULE_2__/* .ofMember */ .mB)(member, `will start with edited settings, which no run can roll back: ${edits.join(', ')}`);
 const pendingRelease = ({ cluster }, { member, binaries }) => {
 	const from = cluster?.statuses?.find((status) => status.member === member)?.version;
@@ -28964,8 +28991,8 @@ const turnOf = (desired, observed, member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(observed, member);
 	if (!reboot && (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__/* .hostsToRevive */ .Ml)(desired, observed).includes(host))
 		return { turn: 'first', reason: (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFrozen */ .Gb)(host) };
-	// After a restart that failed, people correct the files of all members, also of those that were done.
-	const isDone = recentNote(facts)?.hadEffect === true &&
+	// After a failed restart, people may edit the files of all members, including those already restarted.
+	const isDone = recentRestartMarker(facts)?.hadEffect === true &&
 		(reboot !== undefined || !hasNewerFiles(desired, observed, member));
 	if (reboot?.when !== 'needed')
 		return isDone
@@ -28973,14 +29000,20 @@ const turnOf = (desired, observed, member) => {
 			: { reason: reboot ? 'reboot-when is always' : 'with its current configuration' };
 	if (isDone && need?.answer !== 'yes')
 		return undefined;
-	// The hook may install what makes a reboot needed.
+	// The hook may install updates that require a reboot.
 	if (roll.beforeMember !== '')
 		return { ifNeeded: true, reason: 'if it needs that after before-member, which runs in any case' };
 	return need?.answer === 'yes' ? { reason: need.reason } : undefined;
 };
 const restartTurns = (desired, observed) => {
 	const leader = observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member;
-	const rank = ({ member, turn }) => turn === 'first' ? -1 : member === leader ? 2 : recentNote(bootFactsOf(observed, member))?.isOpen ? 0 : 1;
+	const rank = ({ member, turn }) => turn === 'first'
+		? -1
+		: member === leader
+			? 2
+			: recentRestartMarker(bootFactsOf(observed, member))?.isOpen
+				? 0
+				: 1;
 	return desired.members
 		.flatMap((one) => {
 		const [member, turn] = [one.name, turnOf(desired, observed, one)];
@@ -29019,14 +29052,14 @@ const frozenMembersIn = (turns) => turns.filter(({ turn }) => turn === 'first').
 const thaw = {
 	kind: 'thaw',
 	description: 'Resumes suspended members if the cluster has no quorum without them.',
-	words: { mark: '~', action: 'resume', noun: 'member' },
+	label: { mark: '~', action: 'resume', noun: 'member' },
 	writes: true,
 	plan: ({ desired, observed }) => (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_0__/* .hostsToThaw */ .nh)(desired, observed).map((host) => ({ member: host.member, reason: (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_0__/* .describeFrozen */ .Gb)(host) })),
 };
 const restart = {
 	kind: 'restart',
 	description: 'Restarts one member at a time with its current configuration, the leader last.',
-	words: { mark: '~', action: 'restart', noun: 'member', oneAtATime: true },
+	label: { mark: '~', action: 'restart', noun: 'member', oneAtATime: true },
 	writes: true,
 	affectsMember: true,
 	plan: ({ desired, observed }) => (0,_restart_turns_js__WEBPACK_IMPORTED_MODULE_1__/* .restartTurns */ .Ab)(desired, observed),
@@ -29035,19 +29068,19 @@ const reboot = {
 	...restart,
 	kind: 'reboot',
 	description: "Reboots one host at a time, the leader's last, and locks it again when it is back.",
-	words: { mark: '~', action: 'reboot', noun: 'host', oneAtATime: true },
+	label: { mark: '~', action: 'reboot', noun: 'host', oneAtATime: true },
 };
 const forgetTurns = {
 	kind: 'forget-turns',
 	description: 'Deletes the marker files that record which members have been restarted.',
-	words: { mark: ' ', action: 'delete the progress marker on', noun: 'host', housekeeping: true },
+	label: { mark: ' ', action: 'delete the progress marker on', noun: 'host', housekeeping: true },
 	writes: false,
-	closes: true,
+	finishesEarlierWork: true,
 	digest: 'nothing',
 	plan: ({ desired, observed }) => {
 		const turns = (0,_restart_turns_js__WEBPACK_IMPORTED_MODULE_1__/* .restartTurns */ .Ab)(desired, observed).map(({ member }) => member);
 		return desired.members
-			.filter(({ name }) => turns.includes(name) || (0,_restart_turns_js__WEBPACK_IMPORTED_MODULE_1__/* .recentNote */ .an)((0,_restart_turns_js__WEBPACK_IMPORTED_MODULE_1__/* .bootFactsOf */ .Js)(observed, name)))
+			.filter(({ name }) => turns.includes(name) || (0,_restart_turns_js__WEBPACK_IMPORTED_MODULE_1__/* .recentRestartMarker */ .FV)((0,_restart_turns_js__WEBPACK_IMPORTED_MODULE_1__/* .bootFactsOf */ .Js)(observed, name)))
 			.map(({ name }) => ({ member: name, reason: 'the next run starts from the beginning' }));
 	},
 };
@@ -29059,7 +29092,8 @@ const forgetTurns = {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fi: function() { return /* binding */ setAside; },
+/* harmony export */   F0: function() { return /* binding */ keepOldData; },
+/* harmony export */   MX: function() { return /* binding */ verify; },
 /* harmony export */   O9: function() { return /* binding */ finish; },
 /* harmony export */   ZT: function() { return /* binding */ cancel; },
 /* harmony export */   ai: function() { return /* binding */ install; },
@@ -29068,8 +29102,7 @@ const forgetTurns = {
 /* harmony export */   ho: function() { return /* binding */ open; },
 /* harmony export */   iA: function() { return /* binding */ prepare; },
 /* harmony export */   jq: function() { return /* binding */ build; },
-/* harmony export */   kd: function() { return /* binding */ REVERSIBLE_STAGES; },
-/* harmony export */   zn: function() { return /* binding */ prove; }
+/* harmony export */   kd: function() { return /* binding */ REVERSIBLE_STAGES; }
 /* harmony export */ });
 /* harmony import */ var _bootstrap_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(54533);
 
@@ -29085,7 +29118,7 @@ const itemsForGroup = (group, reason) => ({ restore }) => (restore?.[group] ?? [
 const prepare = {
 	kind: 'restore-prepare',
 	description: 'Creates the user and directories if needed, and validates a new release, unit or certificate with etcd.',
-	words: { mark: '+', action: 'prepare', noun: 'host' },
+	label: { mark: '+', action: 'prepare', noun: 'host' },
 	writes: true,
 	digest: 'nothing',
 	plan: itemsForGroup('unprepared', 'the user and directories if missing; new files are checked before anything stops'),
@@ -29093,28 +29126,28 @@ const prepare = {
 const build = {
 	kind: 'restore-build',
 	description: "Copies the snapshot to each host, and builds the member's new data beside the old.",
-	words: { mark: '+', action: 'build the new data on', noun: 'host' },
+	label: { mark: '+', action: 'build the new data on', noun: 'host' },
 	writes: true,
 	plan: (facts) => itemsForGroup('building', 'from one file, with a new cluster ID and a revision above all old ones')(facts).map((item) => ({ ...item, sha256: facts.restore?.sha256 ?? '' })),
 };
 const stop = {
 	kind: 'restore-stop',
 	description: 'Records the restore on each host, stops etcd, and keeps it from starting, also after a reboot.',
-	words: { mark: '~', action: 'stop etcd on', noun: 'host' },
+	label: { mark: '~', action: 'stop etcd on', noun: 'host' },
 	writes: true,
 	plan: itemsForGroup('stopping', 'if it runs; no client is served until the restored members start'),
 };
-const setAside = {
+const keepOldData = {
 	kind: 'restore-set-aside',
 	description: 'Renames the old data and reads its revision. Rebuilds the new data if the revision bump was too small.',
-	words: { mark: '~', action: 'rename and keep old data on', noun: 'host' },
+	label: { mark: '~', action: 'rename and keep old data on', noun: 'host' },
 	writes: true,
 	plan: itemsForGroup('stopping', 'if there is any, it is renamed to member.removed-..., from which a restore can bring it back'),
 };
-const prove = {
+const verify = {
 	kind: 'restore-prove',
 	description: 'Runs the new members closed to clients, compares their data, clears alarms and writes a key.',
-	words: { mark: ' ', action: 'start without clients, and compare', noun: 'member' },
+	label: { mark: ' ', action: 'start without clients, and compare', noun: 'member' },
 	writes: true,
 	plan: (facts) => itemsForGroup('building', 'if anything fails up to here, the restore is rolled back')(facts).map((item) => facts.restore?.revokesLeases
 		? { ...item, leases: 'revoke', reason: `the snapshot's leases are revoked; ${item.reason}` }
@@ -29123,24 +29156,24 @@ const prove = {
 const commit = {
 	kind: 'restore-commit',
 	description: 'Commits the restore on each host. After this point, it can no longer be cancelled.',
-	words: { mark: '~', action: 'commit the restore on', noun: 'host' },
+	label: { mark: '~', action: 'commit the restore on', noun: 'host' },
 	writes: true,
 	plan: itemsForGroup('closed', 'from here on, the restore cannot be rolled back'),
 };
 const install = {
 	kind: 'restore-install',
 	description: 'Installs the release, certificates and unit that a restored member lacks.',
-	words: { mark: '+', action: ({ act }) => _bootstrap_js__WEBPACK_IMPORTED_MODULE_0__/* .PREPARATION_WORDS */ .Iv[act], noun: 'host' },
+	label: { mark: '+', action: ({ act }) => _bootstrap_js__WEBPACK_IMPORTED_MODULE_0__/* .PREPARATION_LABELS */ .mK[act], noun: 'host' },
 	writes: true,
 	certifies: ({ act }) => act === 'place-certificates',
 	plan: ({ desired, firstStarts }) => firstStarts
-		.flatMap((host) => (0,_bootstrap_js__WEBPACK_IMPORTED_MODULE_0__/* .preparations */ .TU)(desired.layout, host))
+		.flatMap((host) => (0,_bootstrap_js__WEBPACK_IMPORTED_MODULE_0__/* .preparationItems */ .MQ)(desired.layout, host))
 		.filter(({ act }) => act !== 'create-user' && act !== 'make-directories'),
 };
 const open = {
 	kind: 'restore-open',
 	description: 'Moves the new data into place and starts all members. Disables etcd on hosts that leave.',
-	words: { mark: '+', action: 'switch to the restored cluster on', noun: 'host' },
+	label: { mark: '+', action: 'switch to the restored cluster on', noun: 'host' },
 	writes: true,
 	affectsMember: true,
 	plan: ({ desired, restore }) => (restore?.opening ?? []).map((member) => ({
@@ -29153,15 +29186,15 @@ const open = {
 const finish = {
 	kind: 'restore-finish',
 	description: 'Records the restore as done.',
-	words: { mark: ' ', action: 'record the restore as done on', noun: 'host', housekeeping: true },
+	label: { mark: ' ', action: 'record the restore as done on', noun: 'host', housekeeping: true },
 	writes: false,
-	closes: true,
+	finishesEarlierWork: true,
 	plan: itemsForGroup('opening', 'another run with these inputs changes nothing'),
 };
 const cancel = {
 	kind: 'restore-cancel',
 	description: 'Deletes the new data of an uncommitted restore and rolls back to the old cluster.',
-	words: { mark: '~', action: 'cancel the restore on', noun: 'host' },
+	label: { mark: '~', action: 'cancel the restore on', noun: 'host' },
 	writes: true,
 	affectsMember: true,
 	plan: ({ desired, observed }) => observed.hosts
@@ -29207,36 +29240,36 @@ const planRetention = ({ operation, snapshot }, { snapshots, cluster }, member) 
 		.slice(rule.keep - 1)
 		.filter(({ inUse }) => !inUse)
 		.reverse();
-	// While members differ, an older snapshot may be the only right one. A host that could not be read may
-	// have recorded a larger number, so the number of snapshots is not lowered without it.
-	const unrecorded = snapshot.isKeepOmitted ? lostRecord(own, keeps) : undefined;
+	// While members have diverged, an older snapshot may be the only correct one. A host that could not be read
+	// may have recorded a larger `snapshot-keep`, so the number of snapshots is then not reduced.
+	const unrecorded = snapshot.isKeepOmitted ? snapshotWithLostRecord(own, keeps) : undefined;
 	const isUnsure = unrecorded !== undefined || (snapshot.isKeepOmitted && snapshots.hostsRead < snapshots.hosts);
 	const reason = unrecorded
 		? `${rule.reason} (the record of ${unrecorded.name} is lost; if that run changed snapshot-keep, set it again)`
 		: rule.reason;
-	const doomed = cluster.divergence ? [] : isUnsure ? surplus.slice(0, 1) : surplus;
+	const toDelete = cluster.divergence ? [] : isUnsure ? surplus.slice(0, 1) : surplus;
 	return {
-		...(doomed.length > 0 && { deletes: doomed.map(({ path }) => ({ path, reason })) }),
+		...(toDelete.length > 0 && { deletes: toDelete.map(({ path }) => ({ path, reason })) }),
 		...(keeps && { keeps }),
 	};
 };
-const lostRecord = (own, keeps) => {
+const snapshotWithLostRecord = (own, keeps) => {
 	const since = keeps?.time ?? own.findLast(({ release }) => release !== '')?.time;
 	if (since === undefined)
 		return undefined;
 	return own.find(({ release, time }) => release === '' && Date.parse(time) > Date.parse(since));
 };
 const lastGivenSnapshotKeep = (snapshots) => snapshots.flatMap(({ keep }) => keep ?? []).sort((a, b) => Date.parse(b.time) - Date.parse(a.time))[0];
-const defaultKeepForBackup = (all, own, usual) => {
+const defaultKeepForBackup = (all, own, defaultKeep) => {
 	const since = own.at(-1)?.time ?? '';
-	const living = new Set(all.filter(({ time }) => time > since).map(({ clusterId }) => clusterId));
-	const former = lastGivenSnapshotKeep(all.filter(({ clusterId }) => !living.has(clusterId)));
-	return former !== undefined && former.count > usual
+	const currentIds = new Set(all.filter(({ time }) => time > since).map(({ clusterId }) => clusterId));
+	const former = lastGivenSnapshotKeep(all.filter(({ clusterId }) => !currentIds.has(clusterId)));
+	return former !== undefined && former.count > defaultKeep
 		? {
 			keep: former.count,
 			reason: `snapshot-keep was last set to ${former.count}, for a former cluster ID`,
 		}
-		: { keep: usual, reason: `snapshot-keep was never set, so ${usual} are kept` };
+		: { keep: defaultKeep, reason: `snapshot-keep was never set, so ${defaultKeep} are kept` };
 };
 const otherClustersNotes = ({ snapshots, cluster }) => {
 	const others = snapshots?.found.filter(({ clusterId }) => clusterId !== cluster?.clusterId) ?? [];
@@ -29257,7 +29290,7 @@ const otherClustersNotes = ({ snapshots, cluster }) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   E8: function() { return /* binding */ tlsRequestFor; },
 /* harmony export */   R_: function() { return /* binding */ firstCertificateRequest; },
-/* harmony export */   VP: function() { return /* binding */ startFlagsOf; },
+/* harmony export */   VP: function() { return /* binding */ nextStartFlags; },
 /* harmony export */   dw: function() { return /* binding */ addedTlsFiles; },
 /* harmony export */   g0: function() { return /* binding */ needsTlsFiles; },
 /* harmony export */   iE: function() { return /* binding */ withoutAddedTls; },
@@ -29283,14 +29316,14 @@ const otherClustersNotes = ({ snapshots, cluster }) => {
 
 
 
-const startFlagsOf = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .memoizeByObject */ .jH)((host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host)).known);
+const nextStartFlags = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .memoizeByObject */ .jH)((host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host)).known);
 const addedTlsFiles = ({ adopted }) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)({ caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .addedTlsDir */ .Tz)(adopted.layout.serviceName) });
-const usesAddedTlsFiles = (host) => startFlagsOf(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate);
-const needsTlsFiles = (host) => !usesAddedTlsFiles(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)(startFlagsOf(host)).length > 0;
+const usesAddedTlsFiles = (host) => nextStartFlags(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate);
+const needsTlsFiles = (host) => !usesAddedTlsFiles(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)(nextStartFlags(host)).length > 0;
 const tlsRequestFor = ({ tlsStep: step, etcdUser }, host) => {
 	if (step === undefined)
 		return undefined;
-	const settings = startFlagsOf(host);
+	const settings = nextStartFlags(host);
 	if (!(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .servesPlainClients */ .p_)(settings) && !(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .servesPlainPeers */ .ys)(settings))
 		return undefined;
 	const { ca, serverCertificate, serverKey } = addedTlsFiles(host);
@@ -29300,29 +29333,39 @@ const tlsRequestFor = ({ tlsStep: step, etcdUser }, host) => {
 		{ name: `${prefix}trusted-ca-file`, value: ca },
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(prefix === 'peer-', { name: 'peer-client-cert-auth', value: 'true' }),
 	]);
-	// The trusted CA alone makes etcd demand a certificate. This flag also makes its name a user. Beside plain
-	// HTTP, the JSON gateway would lend the member's name to anybody. With passwords, it would reject every
-	// client whose certificate has a name (server/embed/serve.go, ServeHTTP).
-	const namesUsers = step === 'close' && etcdUser === undefined && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(settings, 'cert-file') === serverCertificate;
-	return { step, flags: [...files, ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(namesUsers, { name: 'client-cert-auth', value: 'true' })] };
+	// A trusted CA is enough to make etcd require a client certificate. `client-cert-auth` also makes the
+	// certificate's common name the etcd user. While plain HTTP is served, the JSON gateway would then let
+	// anybody act under the member's name. With passwords, it would reject every client whose certificate has a
+	// common name (server/embed/serve.go, ServeHTTP).
+	const usesCertificateAuth = step === 'close' && etcdUser === undefined && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(settings, 'cert-file') === serverCertificate;
+	return {
+		step,
+		flags: [...files, ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(usesCertificateAuth, { name: 'client-cert-auth', value: 'true' })],
+	};
 };
 const withoutAddedTls = (model, flags) => {
 	if (!usesAddedTlsFiles(model))
 		return flags;
-	const start = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(model);
-	const theirs = ({ path }) => !(0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurOverrideFile */ .bA)({ path });
-	const files = { units: start.units.filter(theirs), configs: start.configs?.filter(theirs) };
+	const start = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(model);
+	const isOtherToolFile = ({ path }) => !(0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurOverrideFile */ .bA)({ path });
+	const files = {
+		units: start.units.filter(isOtherToolFile),
+		configs: start.configs?.filter(isOtherToolFile),
+	};
 	const ports = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)(start, files).known);
 	const names = ports.flatMap((prefix) => prefix === ''
 		? ['listen-client-urls', 'advertise-client-urls']
 		: ['listen-peer-urls', 'initial-advertise-peer-urls']);
-	const plain = (urls) => [...new Set(urls.split(',').map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .withScheme */ .GV)(url, 'http')))].join();
-	return flags.map(({ name, value }) => ({ name, value: names.includes(name) ? plain(value) : value }));
+	const withPlainHttp = (urls) => [...new Set(urls.split(',').map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .withScheme */ .GV)(url, 'http')))].join();
+	return flags.map(({ name, value }) => ({
+		name,
+		value: names.includes(name) ? withPlainHttp(value) : value,
+	}));
 };
 const firstCertificateRequest = ({ certificates }, member, host) => {
-	const urls = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .urlsInEffect */ .bv)(startFlagsOf(host), 'advertise-client-urls', 'initial-advertise-peer-urls', 'listen-client-urls', 'listen-peer-urls');
-	const own = (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .socketsIn */ .GJ)(urls.join()).flatMap(({ address }) => ((0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .isEveryAddress */ .SW)(address) ? [] : address));
-	const sans = [...own, ...certificates.sans];
+	const urls = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .urlsInEffect */ .bv)(nextStartFlags(host), 'advertise-client-urls', 'initial-advertise-peer-urls', 'listen-client-urls', 'listen-peer-urls');
+	const urlAddresses = (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .socketsIn */ .GJ)(urls.join()).flatMap(({ address }) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .isEveryAddress */ .SW)(address) ? [] : address);
+	const sans = [...urlAddresses, ...certificates.sans];
 	return (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_5__/* .memberCertificateRequest */ .vK)({
 		member,
 		members: [member],
@@ -29337,7 +29380,7 @@ const withAddedTlsFiles = (host, { certificates }) => {
 	const ca = file(paths.ca, caPem);
 	const certificate = { ...file(paths.serverCertificate, issuerPem), names: '', subject };
 	const key = { ...file(paths.serverKey, ''), mode: '600', owner: layout.serviceUser };
-	const ports = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)(startFlagsOf(host));
+	const ports = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)(nextStartFlags(host));
 	const forPeers = ports.includes('peer-');
 	const added = {
 		...(ports.includes('') && { ca, serverCertificate: certificate, serverKey: key }),
@@ -29363,12 +29406,12 @@ const withAddedTlsFiles = (host, { certificates }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   GH: function() { return /* binding */ startOf; },
 /* harmony export */   N: function() { return /* binding */ fitsOwnLayout; },
 /* harmony export */   PZ: function() { return /* binding */ runsWithoutCa; },
 /* harmony export */   Xg: function() { return /* binding */ allFitOwnLayout; },
 /* harmony export */   YP: function() { return /* binding */ isAdopted; },
-/* harmony export */   o4: function() { return /* binding */ orOwnLayout; }
+/* harmony export */   o4: function() { return /* binding */ orOwnLayout; },
+/* harmony export */   uk: function() { return /* binding */ startConfigOf; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
@@ -29377,7 +29420,7 @@ const withAddedTlsFiles = (host, { certificates }) => {
 
 
 const isAdopted = (host) => host.adopted !== undefined;
-const startOf = ({ adopted, environment, process }) => {
+const startConfigOf = ({ adopted, environment, process }) => {
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
 	const { unitText, config: copy } = adopted.override;
 	const units = [...adopted.units, ...(unitText === undefined ? [] : [{ path: dropIn, unitText }])];
@@ -29390,9 +29433,9 @@ const startOf = ({ adopted, environment, process }) => {
 };
 const runsWithoutCa = (hosts) => hosts.some(({ adopted, runBy }) => adopted ?? runBy) &&
 	hosts.every(({ adopted, runBy, files }) => {
-		// A file that is named counts even if it cannot be read.
-		const named = Object.values(adopted?.layout.adopted?.files ?? {}).filter(({ path }) => path !== '');
-		return (adopted ?? runBy) === undefined || (!files.ca?.text && named.length === 0);
+		// A configured file counts even if it cannot be read.
+		const configured = Object.values(adopted?.layout.adopted?.files ?? {}).filter(({ path }) => path !== '');
+		return (adopted ?? runBy) === undefined || (!files.ca?.text && configured.length === 0);
 	});
 const fitsOwnLayout = ({ files, adopted }) => Boolean(files.ca?.text) && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', adopted?.peerCaPem ?? '');
 const allFitOwnLayout = (hosts) => hosts.filter(isAdopted).every(fitsOwnLayout);
@@ -29408,7 +29451,7 @@ const orOwnLayout = (host) => fitsOwnLayout(host) ? ', or set layout to own' : '
 /* harmony export */   Pv: function() { return /* binding */ currentMemberOn; },
 /* harmony export */   X7: function() { return /* binding */ unitTextOf; },
 /* harmony export */   dM: function() { return /* binding */ managerOf; },
-/* harmony export */   g8: function() { return /* binding */ holdsDataOfUnit; }
+/* harmony export */   fm: function() { return /* binding */ ourMemberHoldsData; }
 /* harmony export */ });
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
@@ -29426,15 +29469,15 @@ const currentMemberOn = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1
 	return {
 		managedBy: runBy ? 'container' : (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)(unitTextOf(host)) ? 'etcd-deploy' : 'other-tool',
 		holdsData: process !== undefined || (adopted ? host.hasMemberData : unitHolds.length > 0),
-		...(placesOf(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW),
+		...(pathsAndPortsOf(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW),
 	};
 });
 const managerOf = (host) => currentMemberOn(host)?.managedBy;
-const holdsDataOfUnit = (host) => {
+const ourMemberHoldsData = (host) => {
 	const current = currentMemberOn(host);
 	return current?.managedBy === 'etcd-deploy' && current.holdsData;
 };
-const placesOf = (host) => {
+const pathsAndPortsOf = (host) => {
 	const { adopted, process, service, environment } = host;
 	if (adopted) {
 		const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceSettings */ .xw)(host);
@@ -29464,17 +29507,17 @@ const byName = (variables = []) => Object.fromEntries(variables.map(({ name, val
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   PG: function() { return /* binding */ hasNoSpaceAlarm; },
 /* harmony export */   R9: function() { return /* binding */ estimateDefragGain; },
 /* harmony export */   d: function() { return /* binding */ newestReportedRevision; },
-/* harmony export */   uq: function() { return /* binding */ isFull; },
 /* harmony export */   zy: function() { return /* binding */ recoversFromNoSpace; }
 /* harmony export */ });
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
 /* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78663);
 
 
-const isFull = ({ cluster }) => cluster?.alarms?.some(({ alarm }) => alarm === 'NOSPACE') === true;
-const recoversFromNoSpace = ({ defrag }, observed) => defrag.recoverSpace && isFull(observed);
+const hasNoSpaceAlarm = ({ cluster }) => cluster?.alarms?.some(({ alarm }) => alarm === 'NOSPACE') === true;
+const recoversFromNoSpace = ({ defrag }, observed) => defrag.recoverSpace && hasNoSpaceAlarm(observed);
 const newestReportedRevision = ({ cluster }) => BigInt((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__/* .highestRevision */ .se)((cluster?.statuses ?? []).flatMap(({ revision }) => revision ?? [])));
 const estimateDefragGain = ({ unusedShare, unusedBytes }, { member, isLeader, dbSize, dbSizeInUse }) => {
 	if (dbSize === undefined || dbSizeInUse === undefined) {
@@ -29523,10 +29566,10 @@ const peerCaOn = ({ adopted, files }) => adopted?.peerCaPem ?? files.ca?.text ??
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   PL: function() { return /* binding */ listedAt; },
-/* harmony export */   Wd: function() { return /* binding */ remedyAtOldPort; },
+/* harmony export */   Nu: function() { return /* binding */ oldPortAdvice; },
+/* harmony export */   TB: function() { return /* binding */ findListedMember; },
 /* harmony export */   j6: function() { return /* binding */ membershipDifferences; },
-/* harmony export */   u5: function() { return /* binding */ seemsMeantBy; }
+/* harmony export */   uW: function() { return /* binding */ matchesNameOrAddress; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
@@ -29543,7 +29586,7 @@ const membershipDifferences = (desired, cluster) => {
 	const extra = cluster.members.filter((listed) => !members.some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .hasPeerUrl */ .Wc)(listed, peerUrl)));
 	return [
 		...members.flatMap((member) => {
-			const listed = listedAt(cluster, member.peerUrl);
+			const listed = findListedMember(cluster, member.peerUrl);
 			if (listed !== undefined) {
 				return entryDifferences(desired, listed, member).map((difference) => ({
 					...difference,
@@ -29565,7 +29608,7 @@ const membershipDifferences = (desired, cluster) => {
 		})),
 	];
 };
-const listedAt = ({ members }, peerUrl) => members.find((listed) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .hasPeerUrl */ .Wc)(listed, peerUrl));
+const findListedMember = ({ members }, peerUrl) => members.find((listed) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .hasPeerUrl */ .Wc)(listed, peerUrl));
 const entryDifferences = (desired, { id, name, isLearner, peerUrls }, member) => [
 	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(name === '', { kind: 'never-started', detail: `was added as member ${id} but has never started` }),
 	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(name !== '' && name !== member.name, {
@@ -29579,8 +29622,8 @@ const entryDifferences = (desired, { id, name, isLearner, peerUrls }, member) =>
 		next: `this action's layout has one: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl member update ${id} --peer-urls=${member.peerUrl}`}`,
 	}),
 ];
-const seemsMeantBy = ({ name, peerUrl }, row) => row.name === name || row.peerUrls.map(_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .urlHostname */ .ry).includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .urlHostname */ .ry)(peerUrl));
-const remedyAtOldPort = (desired, { peerUrls: [url = ''] }) => {
+const matchesNameOrAddress = ({ name, peerUrl }, row) => row.name === name || row.peerUrls.map(_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .urlHostname */ .ry).includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .urlHostname */ .ry)(peerUrl));
+const oldPortAdvice = (desired, { peerUrls: [url = ''] }) => {
 	const withoutPort = (text) => text.slice(0, text.lastIndexOf(':') + 1);
 	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ peerUrl }) => withoutPort(peerUrl) === withoutPort(url)))
 		return undefined;
@@ -29598,9 +29641,9 @@ const remedyAtOldPort = (desired, { peerUrls: [url = ''] }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Aj: function() { return /* binding */ describeOurUnit; },
 /* harmony export */   P6: function() { return /* binding */ presentMembers; },
-/* harmony export */   dn: function() { return /* binding */ maybeSecret; },
+/* harmony export */   QR: function() { return /* binding */ parseOurUnit; },
+/* harmony export */   dV: function() { return /* binding */ mayHoldSecret; },
 /* harmony export */   es: function() { return /* binding */ flagsToInherit; },
 /* harmony export */   fA: function() { return /* binding */ mostCommon; },
 /* harmony export */   pX: function() { return /* binding */ presentMemberOn; },
@@ -29609,7 +29652,7 @@ const remedyAtOldPort = (desired, { peerUrls: [url = ''] }) => {
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79277);
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
 /* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39876);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
@@ -29624,16 +29667,16 @@ const remedyAtOldPort = (desired, { peerUrls: [url = ''] }) => {
 
 
 
-const LEFT_BEHIND = /^(?:config-file|discovery.*|client-cert-auth|(?:peer-)?(?:client-(?:cert|key)-file|auto-tls))$/;
+const NOT_INHERITED_FLAGS = /^(?:config-file|discovery.*|client-cert-auth|(?:peer-)?(?:client-(?:cert|key)-file|auto-tls))$/;
 const flagsToInherit = (host) => {
-	const { all } = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host));
+	const { all } = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host));
 	const flags = all.map(({ name, value = '' }) => ({ name, value }));
-	return all.filter(({ name, value = '' }) => !LEFT_BEHIND.test(name) && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeFlag */ .GV)('', { name, value }, flags)?.verdict !== 'refused');
+	return all.filter(({ name, value = '' }) => !NOT_INHERITED_FLAGS.test(name) && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', { name, value }, flags)?.verdict !== 'refused');
 };
-const maybeSecret = ({ name, value }) => value === undefined || (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__/* .redactValue */ .FI)(`--${name}`, value) !== value;
-const describeOurUnit = (text) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(text) ? { ...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(text), isOurs: true, inherited: (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inheritedFromUnit */ .Fx)(text) } : undefined;
+const mayHoldSecret = ({ name, value }) => value === undefined || (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__/* .redactValue */ .FI)(`--${name}`, value) !== value;
+const parseOurUnit = (text) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(text) ? { ...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(text), isOurs: true, inherited: (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inheritedFromUnit */ .Fx)(text) } : undefined;
 const memberFromOurUnit = (host, text) => {
-	const unit = describeOurUnit(text);
+	const unit = parseOurUnit(text);
 	return unit && { ...unit, host };
 };
 const presentMemberOn = ({ ownLayout }, host) => {
@@ -29641,10 +29684,10 @@ const presentMemberOn = ({ ownLayout }, host) => {
 	if (ours || !ownLayout || !(0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .isAdopted */ .YP)(host))
 		return ours;
 	const { layout } = host.adopted;
-	const settings = { ...(0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host)), program: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd') };
+	const settings = { ...(0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host)), program: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd') };
 	const withDropIns = host.service.unit?.text ?? '';
 	const names = flagsToInherit(host)
-		.filter((flag) => !maybeSecret(flag))
+		.filter((flag) => !mayHoldSecret(flag))
 		.map(({ name }) => name);
 	return {
 		...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(withDropIns, settings),
@@ -29666,13 +29709,13 @@ const presentMembers = (desired, hosts) => {
 const destroyedMembers = (hosts) => hosts.some(({ process, service }) => process ?? service.unit ?? service.unitFileState === 'enabled')
 	? []
 	: hosts.flatMap((host) => memberFromOurUnit(host, host.destroyed?.unitText ?? '') ?? []);
-const mostCommon = (values, usual) => {
+const mostCommon = (values, fallback) => {
 	const known = values.filter((value) => value !== undefined);
 	const texts = known.map((value) => JSON.stringify(value));
 	const votes = (value) => texts.filter((text) => text === JSON.stringify(value)).length;
-	return known.reduce((best, value) => (votes(value) > votes(best) ? value : best), usual);
+	return known.reduce((best, value) => (votes(value) > votes(best) ? value : best), fallback);
 };
-const inputChooser = (asked) => (input, value, found, usual = value) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isGiven */ .qR)(asked, input) ? value : mostCommon(found, usual);
+const inputChooser = (request) => (input, value, found, fallback = value) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isGiven */ .qR)(request, input) ? value : mostCommon(found, fallback);
 
 
 /***/ }),
@@ -29690,7 +29733,7 @@ const recordedTurns = ({ hosts, cluster }) => {
 		const hasLeft = removal && cluster?.members.every(({ id }) => id !== removal.id);
 		return { ...turn, host, act: hasLeft ? 'remove' : act === 'remove' ? 'roll' : act };
 	}));
-	// A member with two markers had its own before its removal began.
+	// If a member has two markers, the marker of its removal is the newer one.
 	return all.filter((turn) => turn.removal || !all.some(({ member, removal }) => removal && member === turn.member));
 };
 const hasAfterHook = ({ roll }) => roll.afterMember !== '';
@@ -29729,40 +29772,40 @@ const versionAtJoin = (host, release) => (host.adopted && host.binaries.etcd?.ve
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Q6: function() { return /* binding */ withWayToListeners; },
-/* harmony export */   VH: function() { return /* binding */ withAddressesInForce; },
-/* harmony export */   l5: function() { return /* binding */ withKeptAddresses; }
+/* harmony export */   $7: function() { return /* binding */ withUsableDetours; },
+/* harmony export */   l5: function() { return /* binding */ withKeptAddresses; },
+/* harmony export */   oE: function() { return /* binding */ withCurrentAddresses; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87357);
-/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75480);
+/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51394);
 
 
 
 
 
-const withKeptAddresses = (asked, units, cluster) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .withMembersReplaced */ .U7)(asked, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .stayingAndLeavingMembers */ .KB)(asked).map((member, index) => {
+const withKeptAddresses = (inputs, units, cluster) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .withMembersReplaced */ .U7)(inputs, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .stayingAndLeavingMembers */ .KB)(inputs).map((member, index) => {
 	const unit = units[index];
 	if (unit?.isOurs)
 		return withAddressesOfUnit(member, unit);
 	const listed = (cluster?.members ?? []).map(({ clientUrls, peerUrls }) => [clientUrls, peerUrls]);
 	const advertised = unit && [unit.settings.urls(CLIENT_URLS), unit.settings.urls(PEER_URLS)];
 	const peer = (advertised ? [advertised] : listed)
-		.map((urls) => separatePeer(member, ...urls))
+		.map((urls) => separatePeerAddress(member, ...urls))
 		.find(Boolean);
-	return withWayToListeners(withPeer(member, member.peer ?? peer), unit?.settings);
+	return withUsableDetours(withPeer(member, member.peer ?? peer), unit?.settings);
 }));
-const withWayToListeners = (member, settings) => {
+const withUsableDetours = (member, settings) => {
 	const { detours, ...direct } = member;
 	const bound = (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_0__/* .socketsIn */ .GJ)(settings?.urls('listen-client-urls').join() ?? '');
 	const bindsAddress = bound.some(({ address }) => address === member.address);
 	return bindsAddress && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .substituteAddress */ .fm)(member) === _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .EVERY_ADDRESS */ .rI ? direct : member;
 };
 const [CLIENT_URLS, PEER_URLS] = ['advertise-client-urls', 'initial-advertise-peer-urls'];
-const separatePeer = ({ address }, clientUrls, peerUrls) => {
-	const addressesIn = (urls) => urls.filter((url) => URL.canParse(url) && !(0,_locate_places_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr)(url)).map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .urlHostname */ .ry)(url)));
+const separatePeerAddress = ({ address }, clientUrls, peerUrls) => {
+	const addressesIn = (urls) => urls.filter((url) => URL.canParse(url) && !(0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr)(url)).map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .urlHostname */ .ry)(url)));
 	const peers = addressesIn(peerUrls);
 	return addressesIn(clientUrls).includes(address) && !peers.includes(address) ? peers[0] : undefined;
 };
@@ -29786,9 +29829,9 @@ const detoursDuringChange = (now, next) => {
 		return to === _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .EVERY_ADDRESS */ .rI ? {} : (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .detoursTo */ .Wg)(next);
 	return to === undefined ? {} : { detours: [viaLoopback] };
 };
-const withAddressesInForce = (asked, units) => ({
-	...asked,
-	members: asked.members.map((given) => {
+const withCurrentAddresses = (inputs, units) => ({
+	...inputs,
+	members: inputs.members.map((given) => {
 		const unit = units.get(given.name);
 		const { listen, ...member } = given;
 		return unit?.address === given.address ? withAddressesOfUnit(member, unit) : given;
@@ -30070,15 +30113,15 @@ const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ membe
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ge: function() { return /* binding */ otherEtcdNotes; },
-/* harmony export */   MA: function() { return /* binding */ fullDatabases; },
 /* harmony export */   e8: function() { return /* binding */ riskySettings; },
 /* harmony export */   f0: function() { return /* binding */ riskWarnings; },
-/* harmony export */   i: function() { return /* binding */ quotaOfMember; }
+/* harmony export */   i: function() { return /* binding */ quotaOfMember; },
+/* harmony export */   oq: function() { return /* binding */ membersNearQuota; }
 /* harmony export */ });
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
 /* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
 /* harmony import */ var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(97918);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
@@ -30098,10 +30141,10 @@ const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ membe
 
 
 const riskySettings = (desired, host, keepsUnit = false) => [
-	...flagRisks(desired, host).map(({ name, flag, danger, isAsked }) => ({
+	...flagRisks(desired, host).map(({ name, flag, danger, isInEtcdArgs }) => ({
 		name,
 		text: `its etcd runs with ${flag}, which ${danger}; ` +
-			(isAsked
+			(isInEtcdArgs
 				? 'it stays until you remove it from etcd-args, which restarts the members'
 				: keepsUnit
 					? 'remove it where it is set, then run the restart operation'
@@ -30115,11 +30158,11 @@ const flagRisks = ({ etcd }, host) => ((0,_etcd_settings_settings_js__WEBPACK_IM
 	if (value === undefined || from === 'variable' || isNeededForTls(host, name))
 		return [];
 	const dashed = `--${name}`;
-	const isAsked = etcd.args.some((flag) => flag.name === name);
-	const danger = describeRisk({ name, value }, isAsked);
+	const isInEtcdArgs = etcd.args.some((flag) => flag.name === name);
+	const danger = describeRisk({ name, value }, isInEtcdArgs);
 	return danger === undefined
 		? []
-		: [{ name, flag: `${dashed}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_3__/* .redactValue */ .FI)(dashed, value)}`, danger, isAsked }];
+		: [{ name, flag: `${dashed}=${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__/* .redactValue */ .FI)(dashed, value)}`, danger, isInEtcdArgs }];
 });
 const variableRisks = (desired, host) => {
 	const next = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartOf */ .fp)(desired, host)?.variables ?? [];
@@ -30134,24 +30177,24 @@ const variableRisks = (desired, host) => {
 		return danger === undefined ? [] : [{ name, text }];
 	});
 };
-const describeRisk = (flag, isAsked = false) => {
+const describeRisk = (flag, isInEtcdArgs = false) => {
 	if (flag.value === '')
 		return undefined;
-	const rule = (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .matchingRules */ .vB)(flag).find(({ risk, verdict }) => risk === true || (isAsked && verdict === 'kept'));
+	const rule = (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .matchingRules */ .vB)(flag).find(({ risk, verdict }) => risk === true || (isInEtcdArgs && verdict === 'kept'));
 	return rule && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .clauseWithFix */ .T2)(rule);
 };
 const otherEtcdNotes = (desired, observed) => desired.members.flatMap((member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member);
 	const others = [
 		...(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__/* .runningOtherEtcds */ .T1)(desired, member, host).filter((other) => !(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__/* .conflictsWithMember */ ._r)(other)),
-		...(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__/* .dormantOthers */ .n$)(desired, member, host),
+		...(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__/* .dormantOtherEtcds */ .VB)(desired, member, host),
 	];
 	return [
 		...others.map(({ name }) => `also on this host: ${name}; left alone`),
 		...(host.unsearched ?? []).map((what) => `another etcd may be here, because reading its ${what} took too long`),
 	].map((note) => (0,_message_js__WEBPACK_IMPORTED_MODULE_8__/* .ofMember */ .mB)(member.name, note));
 });
-const fullDatabases = (observed) => (observed.cluster?.statuses ?? [])
+const membersNearQuota = (observed) => (observed.cluster?.statuses ?? [])
 	.filter(({ member, dbSize = 0 }) => (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .isNearQuota */ .Bw)(dbSize, quotaOfMember(observed, member)))
 	.map(({ member }) => member);
 const quotaOfMember = ({ hosts }, member) => {
@@ -30167,13 +30210,13 @@ const quotaOfMember = ({ hosts }, member) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   GV: function() { return /* binding */ unprovenSwitchWarning; },
+/* harmony export */   KF: function() { return /* binding */ unverifiedAuthenticationWarning; },
 /* harmony export */   Y5: function() { return /* binding */ sandboxWarning; },
 /* harmony export */   YI: function() { return /* binding */ settingWarnings; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
 /* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
 /* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
 /* harmony import */ var _adopted_remarks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(58070);
@@ -30193,7 +30236,7 @@ const settingWarnings = (settings, isInContainer = false) => {
 	const canClose = !isInContainer && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .servesClientsWithTls */ .YR)(settings);
 	const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '');
 	const hasAutoTls = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .servesWithAutoTls */ .d1)(settings);
-	const wayOut = isInContainer || hasAutoTls
+	const advice = isInContainer || hasAutoTls
 		? `no input changes that ${isInContainer ? 'in a container' : 'beside auto-tls'}`
 		: !canClose
 			? 'tls: both adds TLS without locking a client out, and tls: only then disables plain HTTP'
@@ -30204,7 +30247,7 @@ const settingWarnings = (settings, isInContainer = false) => {
 	return [
 		...(isOpen
 			? [
-				`etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; ${wayOut}`,
+				`etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; ${advice}`,
 			]
 			: local
 				? [
@@ -30217,16 +30260,20 @@ const settingWarnings = (settings, isInContainer = false) => {
 			const { clause, setsFlags } = (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .weaknessOf */ .v0)({ name, value }) ?? {};
 			return clause === undefined
 				? []
-				: { text: `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(`--${name}`, value)} ${clause}`, setsFlags };
+				: { text: `--${name}=${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(`--${name}`, value)} ${clause}`, setsFlags };
 		}),
 	];
 };
 const sandboxWarning = (isOurs, settings = []) => {
 	const hasCas = ['trusted-ca-file', 'peer-trusted-ca-file'].every((flag) => settings.some(({ name, value }) => name === flag && value !== ''));
-	const advice = isOurs ? 'hardening: true gives it one' : hasCas ? 'layout: own gives it one' : _adopted_remarks_js__WEBPACK_IMPORTED_MODULE_4__/* .UNIT_SANDBOX */ .Tu;
+	const advice = isOurs
+		? 'hardening: true gives it one'
+		: hasCas
+			? 'layout: own gives it one'
+			: _adopted_remarks_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL_SANDBOX_ADVICE */ .m_;
 	return `etcd runs without a sandbox; ${advice}`;
 };
-const unprovenSwitchWarning = (timer) => `a deploy has enabled authentication, and has not verified the logins; ${timer === 'runs' ? 'unless that deploy is still running, a timer on this host disables it again' : 'its timer is gone, so the next deploy disables it'}; deploy with authentication set to true to finish that`;
+const unverifiedAuthenticationWarning = (timer) => `a deploy has enabled authentication, and has not verified the logins; ${timer === 'runs' ? 'unless that deploy is still running, a timer on this host disables it again' : 'its timer is gone, so the next deploy disables it'}; deploy with authentication set to true to finish that`;
 
 
 /***/ }),
@@ -30703,7 +30750,7 @@ const listItemLines = (item, commandFor) => [
 const findingJson = ({ about, ...finding }) => ({
 	member: (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .subjectName */ .wn)(about),
 	...finding,
-	remedy: (0,_plan_finding_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .S)(finding),
+	remedy: (0,_plan_finding_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyKindOf */ .e)(finding),
 });
 const KIND_IN_REPORT = {
 	none: 'none',
@@ -30737,7 +30784,7 @@ const reportedSteps = ({ steps, ...plan }) => ({
 });
 const reportedStep = (step) => ({
 	...step,
-	stages: step.stages.map(_plan_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .asReported */ .Kl),
+	stages: step.stages.map(_plan_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .toReportedStage */ .FF),
 	...(step.clientEffects && { clientEffects: step.clientEffects.map(_message_js__WEBPACK_IMPORTED_MODULE_9__/* .renderMessage */ .e4) }),
 	...(step.notes && { notes: step.notes.map(_message_js__WEBPACK_IMPORTED_MODULE_9__/* .renderMessage */ .e4) }),
 	...(step.warnings && { warnings: step.warnings.map(_message_js__WEBPACK_IMPORTED_MODULE_9__/* .renderMessage */ .e4) }),
@@ -31654,7 +31701,7 @@ const describePhase = ({ member, phase }) => `${member === '' ? '' : `${member}:
 /* harmony import */ var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(93095);
 /* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
 /* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74445);
-/* harmony import */ var _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87452);
+/* harmony import */ var _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27191);
 
 
 
@@ -31684,7 +31731,7 @@ const allMemberNames = (stages) => [
 	...new Set((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)(stages, 'guard', 'verify')),
 ];
 const linesOfStage = ({ kind, items }, allMembers) => {
-	const { mark, action, noun, oneAtATime, detail, reason, deletions, ...rest } = _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__/* .STAGES */ .an[kind].words;
+	const { mark, action, noun, oneAtATime, detail, reason, deletions, ...rest } = _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__/* .STAGES */ .an[kind].label;
 	const described = items.map((item) => ({
 		member: item.member,
 		action: typeof action === 'string' ? action : action(item),
@@ -32621,7 +32668,7 @@ var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
-var planners = __webpack_require__(87452);
+var planners = __webpack_require__(27191);
 ;// CONCATENATED MODULE: ./src/report/summary/members.ts
 
 
@@ -32741,7 +32788,7 @@ const describeChange = (outcome, name) => {
 		.filter(({ member }) => member === name);
 	const parts = [...new Set(rolling.flatMap((item) => item.parts))].join(', ');
 	// Unused releases are pruned on all hosts, which changes no member.
-	const isTouched = stages.some((stage) => stage.kind !== 'prune' && (0,planners/* touchedBy */.Oq)(stage).includes(name));
+	const isTouched = stages.some((stage) => stage.kind !== 'prune' && (0,planners/* membersChangedBy */.zx)(stage).includes(name));
 	if (roll?.rolled.includes(name))
 		return `updated: ${parts}`;
 	if (roll?.reverted === name)
@@ -33975,7 +34022,7 @@ const describeChanges = (stages, undone) => {
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
 /* harmony import */ var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(6193);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
 /* harmony import */ var _health_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16888);
 /* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5565);
@@ -34033,7 +34080,7 @@ const whyServiceIsDown = async (site) => {
 			journal,
 		};
 	}
-	const logged = exit.lastWarning ?? exit.said;
+	const logged = exit.lastWarning ?? exit.fatalMessage;
 	return {
 		member,
 		site,
@@ -34143,7 +34190,7 @@ const showLastStart = async (run, site) => {
 };
 const logService = (run, { member, layout: { serviceName } }, [status, journal], isOfCrash = false) => {
 	// A hand-written unit may pass a password as a flag, which both the status and the journal would show.
-	const lines = (0,_report_annotations_js__WEBPACK_IMPORTED_MODULE_8__/* .failureDetails */ .J)({ member, serviceName, status, journal, isOfCrash }).map(_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_3__/* .redactWords */ .X7);
+	const lines = (0,_report_annotations_js__WEBPACK_IMPORTED_MODULE_8__/* .failureDetails */ .J)({ member, serviceName, status, journal, isOfCrash }).map(_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__/* .redactText */ .Rd);
 	for (const line of lines)
 		run.ci.info(line);
 	run.progress.service = { member, lines };
@@ -35544,7 +35591,7 @@ const runningWarnings = (desired, host, discovery) => {
 	const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer];
 	const isOurs = (0,unit/* isOurUnit */.ru)(host.heading);
 	const settings = (0,settings_settings/* knownSettings */.Xd)(host, config);
-	const { faults } = (0,in_force/* judgeInForce */._1)({ settings, sockets: host.sockets, quotaBytes: undefined });
+	const { mismatches } = (0,in_force/* judgeInForce */._1)({ settings, sockets: host.sockets, quotaBytes: undefined });
 	const service = host.signals.service.ok ? host.signals.service.value : undefined;
 	const risks = (0,warnings_risks/* riskySettings */.e8)(desired, { ...host, config }, !isOurs);
 	const advice = [
@@ -35556,10 +35603,12 @@ const runningWarnings = (desired, host, discovery) => {
 		...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? text : [])),
 		...(host.startedAt && (0,certificate_expiry/* hasUnloadedCa */.P9)(discovery?.pems ?? host.pems, host.startedAt) ? [outdated_ca/* CA_NOT_LOADED */.hq] : []),
 		// A member opens some of its ports only at the end of its start.
-		...(service?.activeState === 'activating' ? [] : faults.map(({ problem }) => problem)),
+		...(service?.activeState === 'activating' ? [] : mismatches.map(({ problem }) => problem)),
 		...(0,in_force/* misadvertisedUrls */.pY)(settings ?? []).map((url) => `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'the deploy operation corrects the unit' : 'correct --advertise-client-urls, then restart it'}`),
 		...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
-		...(host.switchTimer && desired.operation !== 'deploy' ? [(0,weak_settings/* unprovenSwitchWarning */.GV)(host.switchTimer)] : []),
+		...(host.switchTimer && desired.operation !== 'deploy'
+			? [(0,weak_settings/* unverifiedAuthenticationWarning */.KF)(host.switchTimer)]
+			: []),
 		// While a run holds the lock, the turn may be in progress.
 		...(!host.lockHolder && host.turns.some(turn/* waitsForHook */.ju) ? [MAY_BE_DRAINED] : []),
 	];
@@ -35660,7 +35709,7 @@ const isClusterStopped = async ({ inputs: { desired } }, sites) => {
 /* harmony export */ });
 // The bundler puts the planner into files of its own, which a health check does not load. A static import
 // from the code that loads it would undo that.
-const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
+const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
 
 
 /***/ }),
@@ -35673,7 +35722,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
 // to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 38467));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 38467));
 
 
 /***/ }),
@@ -35692,7 +35741,7 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 /* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2831);
 /* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63869);
 /* harmony import */ var _observe_ask_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(33309);
-/* harmony import */ var _plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(75480);
+/* harmony import */ var _plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51394);
 /* harmony import */ var _plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(78332);
 /* harmony import */ var _plan_unset_inputs_kept_addresses_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(1260);
 /* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19240);
@@ -35720,7 +35769,7 @@ const findMembers = async (initialRun, sessions, unitDir = _cluster_paths_js__WE
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(requested.layout, unitDir);
 	const unitsIn = async (layout) => (await (0,_units_js__WEBPACK_IMPORTED_MODULE_14__/* .readUnits */ .g9)(sessions, { layout }, unitDir)).flatMap((reply, index) => reply ? { member: (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(requested, sessions[index]), ...reply } : []);
 	const units = await unitsIn(requested.layout);
-	const desired = (0,_plan_unset_inputs_kept_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .withAddressesInForce */ .VH)(requested, new Map(units.map(({ member, unit }) => [member.name, (0,_plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__/* .describeOurUnit */ .Aj)(unit)])));
+	const desired = (0,_plan_unset_inputs_kept_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .withCurrentAddresses */ .oE)(requested, new Map(units.map(({ member, unit }) => [member.name, (0,_plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__/* .parseOurUnit */ .QR)(unit)])));
 	const run = (0,_run_js__WEBPACK_IMPORTED_MODULE_11__/* .withDesired */ .Be)(initialRun, desired);
 	if (units.length === 0)
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
@@ -35728,7 +35777,7 @@ const findMembers = async (initialRun, sessions, unitDir = _cluster_paths_js__WE
 	// Our drop-in may start a different release from the one in the unit.
 	const inUnits = units.some((reply) => !reply.missing.includes(dropIn))
 		? 'other'
-		: (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutInUnits */ .dv)(desired, units);
+		: (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutInUnits */ .dv)(desired, units);
 	if (typeof inUnits === 'object') {
 		const layout = mergeLayout(run, inUnits, missing);
 		// The default `bin-dir` comes last: it may have an older release, from before the binaries were moved.
@@ -35765,7 +35814,7 @@ const searchHosts = async (run, sessions, hasCopies) => {
 	const hosts = await Promise.all(sessions.map((session) => (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .searchHost */ .r0)(session, (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(desired, session))));
 	// A health check reports why each member has stopped.
 	const state = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isHealthCheck */ .v9)(desired.operation) ? 'running or stopped' : 'running';
-	const choice = (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .chooseCluster */ .mV)(hosts, givenPlaces, state);
+	const choice = (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .chooseCluster */ .mV)(hosts, givenPlaces, state);
 	if (choice.kind === 'none' && hasCopies)
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
 	if (choice.kind !== 'found')
@@ -35774,13 +35823,13 @@ const searchHosts = async (run, sessions, hasCopies) => {
 	const etcdOf = (member) => etcds[hosts.findIndex((host) => host.member === member)];
 	const atUrls = {
 		...desired,
-		members: desired.members.map((one) => (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .withAdvertisedUrls */ .ew)(one, etcdOf(one), model)),
+		members: desired.members.map((one) => (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .withAdvertisedUrls */ .ew)(one, etcdOf(one), model)),
 	};
 	const unnamed = await Promise.all(sessions.map(async (session, index) => (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .makeSite */ .KK)(session, desired, await (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .discoverMember */ .An)(run, session, (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(atUrls, session), etcds[index]))));
 	if (hasCopies && model.running && !unnamed.some(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt))
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
 	(0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .requireClientTools */ .mt)(run, unnamed);
-	const members = (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .withListedNames */ .aU)(atUrls.members, await requireMemberList(atUrls, unnamed.filter(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt)));
+	const members = (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .withListedNames */ .aU)(atUrls.members, await requireMemberList(atUrls, unnamed.filter(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt)));
 	const found = withDataOf((0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .withPortsOf */ .yl)({ ...desired, members }, model), model, givenPlaces.dataDir);
 	const sites = unnamed.map((site, index) => {
 		const { name } = members[desired.members.indexOf(hosts[index].member)];
@@ -35794,7 +35843,7 @@ const searchHosts = async (run, sessions, hasCopies) => {
 };
 const describeQueryAccess = ({ owner, toolkit }, { clientUrl }) => typeof toolkit === 'string' ? toolkit : `${owner} at ${clientUrl}, queried with ${toolkit.programs.etcdctl}`;
 const withDataOf = (desired, model, dataDir = model.running?.dataDir ?? '') => {
-	const quota = { name: 'quota-backend-bytes', value: String((0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .quotaOf */ .Ot)(model)) };
+	const quota = { name: 'quota-backend-bytes', value: String((0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .quotaOf */ .Ot)(model)) };
 	return {
 		...desired,
 		layout: { ...desired.layout, dataDir },
@@ -35807,7 +35856,7 @@ const requireMemberList = async (desired, sites) => {
 		return (0,_observe_ask_js__WEBPACK_IMPORTED_MODULE_7__/* .runAndParse */ ._P)((0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__/* .etcdctlOn */ .z$)(site), command, (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .toAnswer */ .Gl)(result, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseMemberList */ .Gv));
 	}));
 	const lists = answers.flatMap((answer) => (answer.ok ? [answer.value.members] : []));
-	const each = [...new Set(lists.flatMap((list) => (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .listMismatches */ .rx)(desired.members, list)))];
+	const each = [...new Set(lists.flatMap((list) => (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .listMismatches */ .rx)(desired.members, list)))];
 	if (each.length > 0) {
 		throw (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .failureBeforeAnyChange */ .IZ)({
 			what: 'the member list does not match hosts',
@@ -35849,8 +35898,8 @@ const requireMemberList = async (desired, sites) => {
 /* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63869);
 /* harmony import */ var _host_find_etcds_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(30277);
 /* harmony import */ var _host_network_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(26256);
-/* harmony import */ var _plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(75480);
-/* harmony import */ var _plan_locate_toolkit_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(25700);
+/* harmony import */ var _plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51394);
+/* harmony import */ var _plan_locate_client_tools_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(26261);
 /* harmony import */ var _sites_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(33680);
 
 
@@ -35872,11 +35921,11 @@ const searchHost = async (session, member, { withDestroyed = false } = {}) => {
 		(0,_host_find_etcds_js__WEBPACK_IMPORTED_MODULE_6__/* .findEtcds */ .h0)(session),
 		withDestroyed ? (0,_host_destroy_js__WEBPACK_IMPORTED_MODULE_4__/* .findDestroyed */ .zX)(session) : [],
 	]);
-	const aliases = await Promise.all((0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .possibleAliases */ .KP)({ member, etcds }).map(async (name) => (await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_7__/* .addressesOfName */ .TZ)(session, name)).includes(member.address) ? name : []));
+	const aliases = await Promise.all((0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .possibleAliases */ .KP)({ member, etcds }).map(async (name) => (await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_7__/* .addressesOfName */ .TZ)(session, name)).includes(member.address) ? name : []));
 	return { session, member, etcds, destroyed, aliases: aliases.flat() };
 };
 const withPortsOf = (desired, model) => {
-	const peerPort = (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .peerPortOf */ .ri)(model);
+	const peerPort = (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .peerPortOf */ .ri)(model);
 	// The lock needs a stable name, and a container's own name changes when it is created again.
 	const serviceName = model.serviceName ?? (peerPort === _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .DEFAULT_PEER_PORT */ .ll ? 'etcd' : `etcd-${peerPort}`);
 	return {
@@ -35887,9 +35936,9 @@ const withPortsOf = (desired, model) => {
 };
 const discoverMember = async ({ inputs: { desired, givenPlaces } }, session, member, etcd) => {
 	const files = etcd?.running
-		? await (0,_host_find_etcds_js__WEBPACK_IMPORTED_MODULE_6__/* .checkMemberFiles */ .CM)(session, etcd.running.process, (0,_plan_locate_toolkit_js__WEBPACK_IMPORTED_MODULE_9__/* .wantedFiles */ .l0)(etcd, givenPlaces))
+		? await (0,_host_find_etcds_js__WEBPACK_IMPORTED_MODULE_6__/* .checkMemberFiles */ .CM)(session, etcd.running.process, (0,_plan_locate_client_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .filesToCheckForDiscovery */ .CY)(etcd, givenPlaces))
 		: [];
-	const discovery = (0,_plan_locate_toolkit_js__WEBPACK_IMPORTED_MODULE_9__/* .decideDiscovery */ .tC)(member, etcd, givenPlaces, files);
+	const discovery = (0,_plan_locate_client_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .decideDiscovery */ .tC)(member, etcd, givenPlaces, files);
 	if (desired.operation !== 'backup')
 		return discovery;
 	return { ...discovery, toolkit: await withSnapshotTool((0,_sites_js__WEBPACK_IMPORTED_MODULE_10__/* .makeSite */ .KK)(session, desired, discovery), discovery) };
@@ -36219,7 +36268,7 @@ const withLostQuorumAdvice = async (run, sites, check) => {
 		// The advice needs the members' data, which is not read at the paths that a search has found.
 		if (sites.some(({ discovery }) => discovery))
 			throw error;
-		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
+		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
 		throw error.withFacts(await lostQuorumAdvice(run, sites, error.facts).catch(() => ({})));
 	}
 };
@@ -37853,7 +37902,7 @@ const verifyLocalArchive = async ({ release, arch, isForTools, warn, signal, }) 
 	return { path, sha256, origin: 'archive' };
 };
 const requireRelease = async (path, version, arch) => {
-	const found = (0,releases_release/* releaseOfFolder */.N3)(await firstEntryOf(path));
+	const found = (0,releases_release/* releaseOfDirectory */.uD)(await firstEntryOf(path));
 	if (found && found.version !== version)
 		throw new failure/* Failure */.HR({
 			what: `archive: ${path} contains etcd ${found.version}, but this run needs ${version}`,
@@ -42289,4 +42338,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1398,7 +1398,7 @@ var new_ca = __webpack_require__(9731);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(79827);
+var make_plan = __webpack_require__(59526);
 // EXTERNAL MODULE: ./src/plan/other-etcds/advice.ts
 var advice = __webpack_require__(92982);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
@@ -1439,8 +1439,8 @@ const withoutSshAlias = async (member, all, { findRoute, dialog }) => {
 var check_flag = __webpack_require__(78766);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags_flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/settings/hidden.ts
-var settings_hidden = __webpack_require__(45084);
+// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
+var settings_redact = __webpack_require__(79277);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
 // EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
@@ -1550,7 +1550,7 @@ const inputsForMember = (desired, member, host, settings) => {
 };
 const etcdArgsInput = (desired, member, settings) => {
 	const plain = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } };
-	const standard = new Set([flags_flags/* TOKEN */.CV, ...(0,flags_flags/* memberFlags */.mR)(plain, member).map(({ name }) => name)]);
+	const standard = new Set([flags_flags/* TOKEN_FLAG */.TL, ...(0,flags_flags/* memberFlags */.mR)(plain, member).map(({ name }) => name)]);
 	const flags = settings.configFile
 		? [{ name: 'config-file', value: settings.configFile.path }]
 		: settings.known.filter(({ name }) => settings.get(name).from === 'flag');
@@ -1561,9 +1561,9 @@ const etcdArgsInput = (desired, member, settings) => {
 	for (const flag of extra) {
 		const name = `--${flag.name}`;
 		const line = `${name}=${flag.value}`;
-		if ((0,settings_hidden/* redactValue */.FI)(name, flag.value) !== flag.value)
+		if ((0,settings_redact/* redactValue */.FI)(name, flag.value) !== flag.value)
 			gaps.push(`${name} may contain a secret`);
-		else if (/\p{Cc}/u.test(line) || (0,check_flag/* judgeFlag */.GV)('', flag, extra)?.verdict === 'refused')
+		else if (/\p{Cc}/u.test(line) || (0,check_flag/* checkFlag */.hw)('', flag, extra)?.verdict === 'refused')
 			gaps.push(`etcd-args does not accept ${name}`);
 		else
 			lines.push(line);
@@ -2107,4 +2107,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -21,7 +21,7 @@ var source = __webpack_require__(70756);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(79827);
+var make_plan = __webpack_require__(59526);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -120,7 +120,10 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
 	// With `expect-plan`, the run may have deleted only some of what it could: those that the digest approved.
 	const approved = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined;
 	const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(approved ?? replanned.plan, requested, observed));
-	const newDigest = (0,steps_digest/* planDigest */.Gb)(replanned.plan, replanned.target, { asked: requested, hosts: observed.hosts });
+	const newDigest = (0,steps_digest/* planDigest */.Gb)(replanned.plan, replanned.target, {
+		request: requested,
+		hosts: observed.hosts,
+	});
 	const { differences, unreported } = comparePlans(plan, (0,json/* planJson */.iY)(shown));
 	const same = differences.length === 0;
 	return {
@@ -144,7 +147,7 @@ const limitedByDigest = (digest, { plan, target }, requested, observed) => {
 	if (plan.kind === 'blocked')
 		return undefined;
 	const deletions = (0,approval/* approvedDeletions */.n)(digest, { plan, target }, requested, observed);
-	return deletions && (0,steps_deletions/* limitedTo */.sp)(plan, deletions);
+	return deletions && (0,steps_deletions/* limitDeletions */.bY)(plan, deletions);
 };
 const parseReport = (text) => {
 	let report;
@@ -250,7 +253,7 @@ var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
-var planners = __webpack_require__(87452);
+var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/hosts.ts
@@ -329,7 +332,9 @@ const requireCaInputs = ({ inputs, progress }, { hosts }, stages = []) => {
 };
 const needsSigner = (inputs, hosts, stages) => {
 	const hasAdoptedMember = hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(inputs.desired, host));
-	return !hasAdoptedMember || (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,credentials/* testsCertificateLogins */.n)({ inputs }, stages);
+	return (!hasAdoptedMember ||
+		(0,planners/* membersWithNewCertificate */.pw)(stages).length > 0 ||
+		(0,credentials/* testsCertificateLogins */.n)({ inputs }, stages));
 };
 const MAX_ATTEMPTS = 3;
 const progressGuard = () => {
@@ -348,7 +353,7 @@ const progressGuard = () => {
 };
 
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(79827);
+var make_plan = __webpack_require__(59526);
 // EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
 ;// CONCATENATED MODULE: ./src/run/deploy/settle.ts
@@ -486,8 +491,8 @@ const withHistories = async (observed, sites, previous, next) => {
 const dependsOnHistories = (plan) => plan.kind === 'ready' &&
 	[
 		...(plan.remaining ?? []),
-		...(0,staged_settings/* membersGetting */.kj)((0,plan_plan/* allStages */.Dk)(plan), 'release'),
-		...(0,staged_settings/* membersGetting */.kj)((0,plan_plan/* allStages */.Dk)(plan), 'unit'),
+		...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(plan), 'release'),
+		...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(plan), 'unit'),
 		...(0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), 'remove'),
 	].length > 0;
 const readOrExplain = (site, version) => (0,start_history/* readMemberHistory */.D3)(site, version).catch((error) => {
@@ -496,7 +501,7 @@ const readOrExplain = (site, version) => (0,start_history/* readMemberHistory */
 });
 const memberVersions = ({ hosts, cluster }) => hosts.map((host) => ({ member: host.member, version: (0,versions/* servedVersion */.aw)(host, cluster) }));
 const showUpgradeEvidence = async (run, sites, observed, next) => {
-	const lacking = next.kind === 'ready' ? [...(0,staged_settings/* membersGetting */.kj)((0,plan_plan/* allStages */.Dk)(next), 'unit'), ...(next.remaining ?? [])] : [];
+	const lacking = next.kind === 'ready' ? [...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(next), 'unit'), ...(next.remaining ?? [])] : [];
 	const histories = observed.histories ?? (0,staged_settings/* membersAhead */.Fs)(observed, lacking);
 	if (histories.length === 0)
 		return;
@@ -802,4 +807,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -631,14 +631,14 @@ const readEtcdctlCall = (typed, beforeDashes = []) => {
 	if (typed.length === 0)
 		throw new failure/* Failure */.HR({
 			what: 'etcdctl gets only the arguments after --, and there are none',
-			next: `write it as: ${withDashes(beforeDashes) ?? 'etcd-deploy etcdctl [CLUSTER] -- member list'}`,
+			next: `write it as: ${suggestCommandWithDashes(beforeDashes) ?? 'etcd-deploy etcdctl [CLUSTER] -- member list'}`,
 		});
-	const [endpoints, words] = [[], []];
+	const [endpoints, args] = [[], []];
 	const rest = [...typed];
 	// After its own `--`, etcdctl reads no flags.
 	while (rest.length > 0 && rest[0] !== '--') {
-		const word = rest.shift();
-		const [flag, value] = (0,src_text/* splitOnce */.E2)(word, '=');
+		const arg = rest.shift();
+		const [flag, value] = (0,src_text/* splitOnce */.E2)(arg, '=');
 		if (flag === '--user' || flag === '--password') {
 			throw new failure/* Failure */.HR({
 				what: `etcdctl does not get ${flag}`,
@@ -647,22 +647,22 @@ const readEtcdctlCall = (typed, beforeDashes = []) => {
 			});
 		}
 		if (flag !== '--endpoints')
-			words.push(word);
+			args.push(arg);
 		else
-			endpoints.push(word === flag ? (rest.shift() ?? '') : value);
+			endpoints.push(arg === flag ? (rest.shift() ?? '') : value);
 	}
 	// An empty variable must not send a command to the default.
 	if (endpoints.includes(''))
 		throw new failure/* Failure */.HR({ what: '--endpoints has no value', next: 'give it a URL, or leave it out' });
-	return { endpoints: endpoints.join(',') || undefined, words: [...words, ...rest] };
+	return { endpoints: endpoints.join(',') || undefined, args: [...args, ...rest] };
 };
 const SAFE_SUBCOMMAND = /^(?:get|watch|del|member|endpoint|alarm|lease|compaction|defrag)$/;
 const SAFE_FLAG = /^(?:-w|--(?:prefix|keys-only|print-value-only|cluster|limit|rev|write-out))(?:=|$)/;
-const withDashes = (words) => {
-	const at = words.slice(0, 2).findIndex((word) => SAFE_SUBCOMMAND.test(word));
-	if (at < 0 || words.some((word) => word.startsWith('-') && !SAFE_FLAG.test(word)))
+const suggestCommandWithDashes = (args) => {
+	const at = args.slice(0, 2).findIndex((arg) => SAFE_SUBCOMMAND.test(arg));
+	if (at < 0 || args.some((arg) => arg.startsWith('-') && !SAFE_FLAG.test(arg)))
 		return undefined;
-	return (0,advised_command/* shell */.vf) `etcd-deploy etcdctl ${[...words.slice(0, at), '--', ...words.slice(at)]}`;
+	return (0,advised_command/* shell */.vf) `etcd-deploy etcdctl ${[...args.slice(0, at), '--', ...args.slice(at)]}`;
 };
 
 // EXTERNAL MODULE: ./src/inputs/read.ts + 6 modules
@@ -716,7 +716,7 @@ const runUsersEtcdctl = async (run, call, streams) => {
 		return (0,runner_tools/* withRunnerTools */.c)(run, async ({ etcdctl, attach }) => {
 			const endpoint = call.endpoints ?? endpoints.join(',');
 			await requireExpectedCluster(run, etcdctl, endpoint);
-			return attach([`--endpoints=${endpoint}`, ...call.words]);
+			return attach([`--endpoints=${endpoint}`, ...call.args]);
 		});
 	}
 	return (0,sessions/* withReachable */.kB)(run, async (sessions) => {
@@ -727,9 +727,9 @@ const runUsersEtcdctl = async (run, call, streams) => {
 		const { site, endpoint } = candidates.find((one) => one.endpoint === call.endpoints) ?? (await firstServing(run, candidates));
 		await requireExpectedCluster(run, (0,etcdctl/* etcdctlOn */.z$)(site), call.endpoints ?? endpoint);
 		run.ci.debug(`etcdctl runs on ${site.member}`);
-		if (call.words.join(' ').includes('snapshot save '))
+		if (call.args.join(' ').includes('snapshot save '))
 			run.ci.warning(`the snapshot is saved on ${site.member}, and stays there; backup --snapshot-download DIR brings one here`);
-		return (0,etcdctl/* attachEtcdctl */.f6)(site, call.endpoints ?? endpoint, call.words, streams);
+		return (0,etcdctl/* attachEtcdctl */.f6)(site, call.endpoints ?? endpoint, call.args, streams);
 	});
 };
 const firstServing = async ({ ci }, candidates) => {
@@ -1866,4 +1866,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -126,7 +126,7 @@ const askWithoutTls = async (session, sockets) => {
 /* harmony export */   rO: function() { return /* binding */ recordFacts; }
 /* harmony export */ });
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
 
 
 const recordFacts = (desired, observed, now) => {
@@ -139,7 +139,7 @@ const recordFacts = (desired, observed, now) => {
 		},
 		observed: withoutSecrets(observed),
 	};
-	// Hooks are in no plan, so hiding them changes none.
+	// No plan contains the hooks, so hiding them cannot change a replayed plan.
 	const hides = JSON.stringify([shown.observed, shown.desired.etcd]) !== JSON.stringify([observed, desired.etcd]);
 	return { now: now.toISOString(), ...shown, observed: toRecordedObservation(shown.observed), hides };
 };
@@ -157,7 +157,7 @@ const fromRecordedObservation = ({ hosts, remains, ...others }) => ({
 	hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
 	...(remains && { offlineData: remains }),
 });
-const hideHook = (command) => (command === '' ? '' : _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6);
+const hideHook = (command) => (command === '' ? '' : _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6);
 const withoutSecrets = (value) => hideSecretsIn(value, []);
 const hideSecretsIn = (value, path) => {
 	if (typeof value === 'string')
@@ -176,15 +176,15 @@ const hideSecretsInText = (text, path) => {
 	if (text.startsWith('-----BEGIN CERTIFICATE-----'))
 		return text;
 	if (path.at(-1) === 'lines' && path.at(-2) === 'config')
-		return (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactConfigLines */ .Lt)(text);
+		return (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactConfigLines */ .Lt)(text);
 	const isUnit = path.at(-1) === 'unitText' || (path.at(-1) === 'text' && path.at(-2) === 'unit');
-	return isUnit ? (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactUnitLines */ .x)(text.split('\n')).join('\n') : (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactWords */ .X7)(text);
+	return isUnit ? (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactUnitLines */ .x)(text.split('\n')).join('\n') : (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactText */ .Rd)(text);
 };
-const hideSecretsInArguments = (words) => words.map((word, at) => {
-	if (at === 0 || word.startsWith('-'))
-		return (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactWords */ .X7)(word);
-	const before = words[at - 1] ?? '';
-	return before.startsWith('-') && !before.includes('=') ? (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(before, word) : _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6;
+const hideSecretsInArguments = (args) => args.map((arg, index) => {
+	if (index === 0 || arg.startsWith('-'))
+		return (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactText */ .Rd)(arg);
+	const previous = args[index - 1] ?? '';
+	return previous.startsWith('-') && !previous.includes('=') ? (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(previous, arg) : _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6;
 });
 
 
@@ -221,11 +221,11 @@ const MAX_DELETIONS = 1000;
 const USUAL_DELETIONS = 10;
 const deletionsInPlainDigest = (digest, plan, facts, observed) => {
 	const planned = (0,deletions/* deletionsOf */.Ne)(plan);
-	const upTo = (most) => (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot').length > 0
+	const candidateCounts = (most) => (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot').length > 0
 		? [planned.snapshots, ...Array(most + 1).keys()]
 		: [0];
 	for (const [index, members] of memberRowsChoices(plan, observed).entries()) {
-		const counts = upTo(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS);
+		const counts = candidateCounts(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS);
 		for (const oldData of (0,deletions/* earlierRemovals */.gW)(planned.oldData, observed)) {
 			const stages = (0,steps_digest/* workFingerprint */.Y3)(withHousekeeping((0,steps_digest/* digestedStages */.ns)(plan), members, oldData));
 			const [head, tail] = (0,canonical_json/* canonicalJson */.d)({ ...facts, stages, deletions: 0 }).split('"deletions":0,');
@@ -259,14 +259,14 @@ const withHousekeeping = (work, members, oldData) => {
 
 
 
-const approvedDeletions = (digest, { plan, target }, asked, observed) => {
-	const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { asked, hosts: observed.hosts });
-	const work = (0,steps_digest/* workHash */.uc)(facts, asked);
-	// One plain digest in 65,536 has a valid checksum by chance.
+const approvedDeletions = (digest, { plan, target }, request, observed) => {
+	const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { request, hosts: observed.hosts });
+	const work = (0,steps_digest/* workHash */.uc)(facts, request);
+	// A legacy digest (plain-digest.ts) has a valid checksum by chance once in 65,536 times.
 	const parts = digest === work ? undefined : (0,digest_format/* parseDigest */.m)(digest);
-	if (parts?.work !== (0,digest_format/* fitted */.$5)('work', work))
+	if (parts?.work !== (0,digest_format/* fitToWidth */.Ti)('work', work))
 		return deletionsInPlainDigest(digest, plan, facts, observed);
-	const oldData = (0,deletions/* earlierRemovals */.gW)((0,deletions/* deletionsOf */.Ne)(plan).oldData, observed).find((removals) => (0,digest_format/* fitted */.$5)('oldData', (0,deletions/* oldDataHash */.gu)(removals)) === parts.oldData);
+	const oldData = (0,deletions/* earlierRemovals */.gW)((0,deletions/* deletionsOf */.Ne)(plan).oldData, observed).find((removals) => (0,digest_format/* fitToWidth */.Ti)('oldData', (0,deletions/* oldDataHash */.gu)(removals)) === parts.oldData);
 	// Nothing matches if another backup has deleted some of the approved directories.
 	return { snapshots: parseInt(parts.snapshots, 16), oldData: oldData ?? [] };
 };
@@ -288,25 +288,25 @@ const approvedDeletions = (digest, { plan, target }, asked, observed) => {
 
 
 
-const refusedDigestFailure = (plan, digest, asked) => {
-	const [approved, present] = [(0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(asked.expectPlan), (0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(digest)];
+const refusedDigestFailure = (plan, digest, request) => {
+	const [approved, present] = [(0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(request.expectPlan), (0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(digest)];
 	const isDone = (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan).every(({ kind }) => kind === 'verify');
 	const inputs = approved && present ? changedInputs(approved, present) : [];
 	const cause = approved === undefined || present === undefined
 		? UNKNOWN_CAUSE
-		: describeCause(inputs, approved.release !== present.release, asked);
-	const again = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .planAgain */ .Gj)(asked.operation);
+		: describeCause(inputs, approved.release !== present.release, request);
+	const advice = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .planAgainAdvice */ .Ug)(request.operation);
 	const condition = inputs.length > 0 ? "use the approved plan's inputs, or " : isDone ? 'if you expected changes, ' : '';
 	return new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
 		what: 'the plan is not the one that expect-plan names',
 		why: [
 			...(isDone ? ['nothing is left to do with these inputs'] : []),
 			cause,
-			`this plan has the digest ${digest}, expect-plan is ${asked.expectPlan}`,
+			`this plan has the digest ${digest}, expect-plan is ${request.expectPlan}`,
 		].join('; '),
 		..._failure_js__WEBPACK_IMPORTED_MODULE_0__/* .NOTHING_CHANGED */ .Dh,
-		...again,
-		next: `${condition}${again.next}`,
+		...advice,
+		next: `${condition}${advice.next}`,
 		kinds: [_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .PLAN_NOT_APPROVED */ .mB],
 	});
 };
@@ -317,14 +317,14 @@ const INPUT_PARTS = [
 	['otherInputs', 'an input other than version and hosts'],
 ];
 const changedInputs = (approved, present) => INPUT_PARTS.filter(([part]) => approved[part] !== present[part]).map(([, name]) => name);
-const describeCause = (inputs, isOtherRelease, asked) => {
+const describeCause = (inputs, isOtherRelease, request) => {
 	const release = 'another release of etcd-deploy made the approved plan';
 	if (inputs.length > 0)
 		return `the inputs differ from those of the approved plan (${inputs.join(', ')})${isOtherRelease ? `, and ${release}` : ''}`;
 	// The digest has no hash of these, although they affect the plan.
-	const changed = asked.restore
+	const changed = request.restore
 		? 'the cluster or the snapshot'
-		: asked.users?.some(({ usesPassword }) => usesPassword)
+		: request.users?.some(({ usesPassword }) => usesPassword)
 			? 'the cluster or user-passwords'
 			: 'the cluster';
 	return isOtherRelease
@@ -363,11 +363,11 @@ const healthBaselineWarnings = (stages, hosts) => {
 		? (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(member, `an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `rm ${healthBaselineFile}`}`)
 		: []);
 };
-const withMarkerWarnings = (plan, asked, observed) => {
+const withMarkerWarnings = (plan, request, observed) => {
 	if (plan.kind === 'blocked')
 		return plan;
 	const warnings = [
-		...(0,_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .unfinishedTurnWarnings */ .g)(asked, observed),
+		...(0,_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .unfinishedTurnWarnings */ .g)(request, observed),
 		...healthBaselineWarnings((0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .allStages */ .Dk)(plan), observed.hosts),
 	];
 	if (warnings.length === 0)
@@ -375,7 +375,7 @@ const withMarkerWarnings = (plan, asked, observed) => {
 	const warnInFirst = (step, index = 0) => index === 0 ? { ...step, warnings: [...(step.warnings ?? []), ...warnings] } : step;
 	return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) };
 };
-const withHostNotices = (plan, asked, observed) => withMarkerWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_2__/* .withDependentEffects */ .QI)(plan, observed.hosts), asked, observed);
+const withHostNotices = (plan, request, observed) => withMarkerWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_2__/* .withDependentEffects */ .QI)(plan, observed.hosts), request, observed);
 
 
 /***/ }),
@@ -387,7 +387,7 @@ const withHostNotices = (plan, asked, observed) => withMarkerWarnings((0,_depend
 /* harmony export */   g: function() { return /* binding */ unfinishedTurnWarnings; }
 /* harmony export */ });
 /* harmony import */ var _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(61077);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87452);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27191);
 /* harmony import */ var _state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57341);
 
 
@@ -468,7 +468,7 @@ var external_node_crypto_ = __webpack_require__(77598);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(79827);
+var make_plan = __webpack_require__(59526);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -537,58 +537,72 @@ const VALUE_OF = {
 	'certificate-key': ({ certificates }) => certificates.key,
 };
 const SET_BY_DROP_IN = ['local-http-listener', 'metrics-urls'];
-const keptInputsThatDiffer = (asked, observed) => {
-	const kept = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...asked, leftOut: desired/* KEPT_INPUTS */.fe, ownLayout: true }, observed);
-	const isTheirs = observed.hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(asked, host));
-	return desired/* KEPT_INPUTS */.fe.filter((input) => (0,desired/* isGiven */.qR)(asked, input) &&
-		(!isTheirs || SET_BY_DROP_IN.includes(input)) &&
-		JSON.stringify(VALUE_OF[input](asked)) !== JSON.stringify(VALUE_OF[input](kept)));
+const keptInputsThatDiffer = (request, observed) => {
+	const kept = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...request, leftOut: desired/* KEPT_INPUTS */.fe, ownLayout: true }, observed);
+	const keepsOtherUnit = observed.hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(request, host));
+	return desired/* KEPT_INPUTS */.fe.filter((input) => (0,desired/* isGiven */.qR)(request, input) &&
+		(!keepsOtherUnit || SET_BY_DROP_IN.includes(input)) &&
+		JSON.stringify(VALUE_OF[input](request)) !== JSON.stringify(VALUE_OF[input](kept)));
 };
-const argsDiffer = (asked, observed) => asked.members.some((member) => (0,dropped_flags/* flagsDroppedFrom */.E)(asked, observed, member).length > 0) ||
+const argsDiffer = (request, observed) => request.members.some((member) => (0,dropped_flags/* flagsDroppedFrom */.E)(request, observed, member).length > 0) ||
 	observed.hosts.some((host) => {
 		const running = (0,settings/* runningSettings */.t)(host);
-		return running !== undefined && asked.etcd.args.some(({ name, value }) => running.value(name) !== value);
+		return running !== undefined && request.etcd.args.some(({ name, value }) => running.value(name) !== value);
 	});
-const SHAPING = ['hosts', 'version', 'ca-cert', 'etcd-args', 'keep-proxy', 'cluster-token', ...desired/* KEPT_INPUTS */.fe];
-const inputsThatDiffer = (asked, observed) => {
+const BOOTSTRAP_INPUTS = [
+	'hosts',
+	'version',
+	'ca-cert',
+	'etcd-args',
+	'keep-proxy',
+	'cluster-token',
+	...desired/* KEPT_INPUTS */.fe,
+];
+const inputsThatDiffer = (request, observed) => {
 	const { cluster, hosts } = observed;
-	const { caPem } = asked.certificates;
-	const { version } = asked.release;
+	const { caPem } = request.certificates;
+	const { version } = request.release;
 	const isOtherCa = hosts.some(({ files: { ca } }) => ca && caPem !== '' && !(0,trust/* sameCaBundle */.L6)(ca.text, caPem));
-	const isOtherProxy = (0,present_members/* presentMembers */.P6)(asked, hosts).some(({ keepProxy }) => keepProxy !== asked.etcd.keepProxy);
-	const isOtherListen = (0,present_members/* presentMembers */.P6)(asked, hosts).some(({ host, words }) => asked.members.some((one) => one.name === host.member && (0,addresses/* nonDefaultAddresses */.PA)(one).listen?.join() !== words.listen?.join()));
+	const isOtherProxy = (0,present_members/* presentMembers */.P6)(request, hosts).some(({ keepProxy }) => keepProxy !== request.etcd.keepProxy);
+	const isOtherListen = (0,present_members/* presentMembers */.P6)(request, hosts).some(({ host, words }) => request.members.some((one) => one.name === host.member && (0,addresses/* nonDefaultAddresses */.PA)(one).listen?.join() !== words.listen?.join()));
 	return [
-		...(0,findings/* when */.z)(isOtherListen || (cluster !== undefined && (0,member_list/* membershipDifferences */.j6)(asked, cluster).length > 0), 'hosts'),
+		...(0,findings/* when */.z)(isOtherListen || (cluster !== undefined && (0,member_list/* membershipDifferences */.j6)(request, cluster).length > 0), 'hosts'),
 		...(0,findings/* when */.z)(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
 		...(0,findings/* when */.z)(isOtherCa, 'ca-cert'),
-		...(0,findings/* when */.z)(asked.ownLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
-		...(0,findings/* when */.z)(argsDiffer(asked, observed), 'etcd-args'),
+		...(0,findings/* when */.z)(request.ownLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
+		...(0,findings/* when */.z)(argsDiffer(request, observed), 'etcd-args'),
 		...(0,findings/* when */.z)(isOtherProxy, 'keep-proxy'),
-		...keptInputsThatDiffer(asked, observed),
+		...keptInputsThatDiffer(request, observed),
 	];
 };
 const bootstrapOriginNotes = (origins) => {
-	const sources = new Set(SHAPING.flatMap((input) => origins[input]?.replace(/:\d+$/, '') ?? []));
+	const sources = new Set(BOOTSTRAP_INPUTS.flatMap((input) => origins[input]?.replace(/:\d+$/, '') ?? []));
 	return (0,findings/* when */.z)(sources.size > 0, `the settings come from ${[...sources].join(' and ')}`);
 };
-const originNotes = (plan, asked, observed, origins) => {
+const originNotes = (plan, request, observed, origins) => {
 	if ((0,plan_kind/* planKind */.yM)(plan) === 'bootstrap')
 		return bootstrapOriginNotes(origins);
-	return inputsThatDiffer(asked, observed).flatMap((input) => {
+	return inputsThatDiffer(request, observed).flatMap((input) => {
 		if (origins[input] !== undefined)
 			return `${input} comes from ${origins[input]}`;
 		return (0,findings/* when */.z)(input === 'etcd-args', `${input} is not set`);
 	});
 };
-const withOrigins = (plan, { asked, observed, origins }) => {
-	if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || asked.operation !== 'deploy')
+const withOriginNotes = (plan, { asked: request, observed, origins }) => {
+	if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || request.operation !== 'deploy')
 		return plan;
-	const notes = originNotes(plan, asked, observed, origins);
+	const notes = originNotes(plan, request, observed, origins);
 	if (notes.length === 0)
 		return plan;
-	const noted = (step) => ({ ...step, notes: [...notes, ...(step.notes ?? [])] });
+	const withNotes = (step) => ({
+		...step,
+		notes: [...notes, ...(step.notes ?? [])],
+	});
 	const { steps } = plan;
-	return { ...noted(plan), ...(steps && { steps: steps.map((step, at) => (at === 0 ? noted(step) : step)) }) };
+	return {
+		...withNotes(plan),
+		...(steps && { steps: steps.map((step, at) => (at === 0 ? withNotes(step) : step)) }),
+	};
 };
 
 // EXTERNAL MODULE: ./src/plan/warnings/unfinished-turns.ts
@@ -630,7 +644,7 @@ const describeMissingFixes = (version) => {
 	const fixed = fixes
 		.map((fix) => fix.in[(0,cluster_version/* minorOf */.Hs)(version)])
 		.reduce((newest, patch) => ((0,cluster_version/* isDowngrade */.qk)([patch], newest) ? patch : newest));
-	return (`etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ fault }) => fault).join('; ')}. ` +
+	return (`etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ bug }) => bug).join('; ')}. ` +
 		`To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
 		`https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`);
 };
@@ -683,7 +697,7 @@ const decideNextStep = (run, observed, previous, planned = planFrom(run, observe
 	}
 	const comparison = (0,compare/* compareWithShown */.X)((0,make_plan/* firstStep */.VB)(plan, target), previous.remaining);
 	if (comparison.kind === 'as-shown') {
-		const limited = (0,deletions/* limitedToShown */.PR)(plan, comparison.match);
+		const limited = (0,deletions/* limitDeletionsToShown */.r0)(plan, comparison.match);
 		printNextStep(run, (0,make_plan/* firstStep */.VB)(limited, target));
 		return { plan: limited, target, remaining: comparison.remaining };
 	}
@@ -708,7 +722,7 @@ const printNextStep = ({ ci }, step) => {
 const publishPlan = (run, observed, planned) => {
 	const { ci, inputs, progress, startedAt } = run;
 	const [{ target }, { desired: requested, origins }] = [planned, inputs];
-	const plan = withOrigins((0,host_notices/* withHostNotices */.m)(planned.plan, requested, observed), {
+	const plan = withOriginNotes((0,host_notices/* withHostNotices */.m)(planned.plan, requested, observed), {
 		asked: requested,
 		observed,
 		origins,
@@ -763,7 +777,7 @@ __webpack_require__.d(__webpack_exports__, {
 // EXTERNAL MODULE: ./package.json
 var package_0 = __webpack_require__(8330);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(79827);
+var make_plan = __webpack_require__(59526);
 // EXTERNAL MODULE: ./src/plan/steps/approval.ts + 1 modules
 var approval = __webpack_require__(51610);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
@@ -812,14 +826,14 @@ var plan_users = __webpack_require__(28112);
 
 
 
-const digestOfRun = ({ inputs, given }, { hosts }, { plan, target }) => (0,digest/* planDigest */.Gb)(plan, target, { asked: inputs.desired, hosts }, digestOrigin(given, package_0/* version */.rE));
+const digestOfRun = ({ inputs, given }, { hosts }, { plan, target }) => (0,digest/* planDigest */.Gb)(plan, target, { request: inputs.desired, hosts }, digestOrigin(given, package_0/* version */.rE));
 const approvedPlan = (run, observed, planned) => {
 	const { desired } = run.inputs;
 	if (desired.mode === 'plan' || desired.expectPlan === '')
 		return planned.plan;
 	const deletions = (0,approval/* approvedDeletions */.n)(desired.expectPlan, planned, desired, observed) ??
 		approvedWithoutPasswords(run, observed);
-	return deletions && (0,steps_deletions/* limitedTo */.sp)(planned.plan, deletions);
+	return deletions && (0,steps_deletions/* limitDeletions */.bY)(planned.plan, deletions);
 };
 const approvedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) => {
 	const withoutPasswords = (0,plan_users/* withoutComparedPasswords */.MH)(observed);
@@ -852,7 +866,7 @@ var plan_kind = __webpack_require__(93095);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
-var planners = __webpack_require__(87452);
+var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/run/certificates/expiry.ts
 var expiry = __webpack_require__(26615);
 // EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
@@ -990,17 +1004,17 @@ const requireSettingsInEffect = ({ ci, progress }, results) => {
 		progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] };
 	for (const warning of merged(({ warnings }) => warnings))
 		ci.warning(warning);
-	const failed = results.filter(({ faults }) => faults.length > 0);
+	const failed = results.filter(({ mismatches }) => mismatches.length > 0);
 	if (failed.length === 0)
 		return;
 	throw new failure/* Failure */.HR({
 		what: 'a setting is not in effect',
-		why: merged(({ faults }) => faults.map(({ problem }) => problem))
+		why: merged(({ mismatches }) => mismatches.map(({ problem }) => problem))
 			.map(message/* renderMessage */.e4)
 			.join('; '),
 		state: 'the changes were made, and every endpoint is healthy',
 		next: 'find what else sets it, in systemctl cat of the service and in the first lines that etcd logs, and remove that',
-		kinds: (0,failure/* kindsOf */.tG)(failed.flatMap(({ faults }) => faults)),
+		kinds: (0,failure/* kindsOf */.tG)(failed.flatMap(({ mismatches }) => mismatches)),
 		member: failed[0]?.member,
 	});
 };
@@ -1027,7 +1041,7 @@ const comparisonAfterRestarts = ({ progress, inputs }, { stages }) => {
 		? { matching: inputs.desired.members.map(({ name }) => name) }
 		: undefined;
 };
-const changesTlsFiles = ({ stages }) => (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,stage/* replacesCa */.AD)(stages);
+const changesTlsFiles = ({ stages }) => (0,planners/* membersWithNewCertificate */.pw)(stages).length > 0 || (0,stage/* replacesCa */.AD)(stages);
 const finalChecks = (run, { plan, observed, sites: all }) => {
 	const isMember = ({ member }) => run.inputs.desired.members.some(({ name }) => name === member);
 	const sites = all.filter(isMember);
@@ -1209,7 +1223,7 @@ const clusterLines = ({ cluster, silent = [], }) => {
 };
 const describeMissingData = (host) => host.moving
 	? 'its data is being moved'
-	: (0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .holdsDataOfUnit */ .g8)(host)
+	: (0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .ourMemberHoldsData */ .fm)(host)
 		? `its unit has the data in ${(0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMemberOn */ .Pv)(host)?.dataDir}`
 		: 'no data';
 const summarizeHost = (host) => {
@@ -1230,4 +1244,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');

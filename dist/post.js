@@ -4112,7 +4112,7 @@ const release_releaseArchive = (baseUrl, version, arch) => {
 	};
 };
 const release_publicUrl = (url) => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1');
-const release_releaseOfFolder = (name) => {
+const release_releaseOfDirectory = (name) => {
 	const [, version, given] = /^(?:\.\/)?etcd-v(\d+\.\d+\.\d+)-linux-(\w+)\//.exec(name) ?? [];
 	const arch = ARCHITECTURES.find((known) => known === given);
 	return version === undefined || arch === undefined ? undefined : { version, arch };
@@ -4594,7 +4594,7 @@ const verifyLocalArchive = async ({ release, arch, isForTools, warn, signal, }) 
 	return { path, sha256, origin: 'archive' };
 };
 const requireRelease = async (path, version, arch) => {
-	const found = releaseOfFolder(await firstEntryOf(path));
+	const found = releaseOfDirectory(await firstEntryOf(path));
 	if (found && found.version !== version)
 		throw new Failure({
 			what: `archive: ${path} contains etcd ${found.version}, but this run needs ${version}`,

@@ -7,7 +7,7 @@ import { readInputs } from '../../src/inputs/read.js'
 import { DEFAULTS } from '../../src/inputs/table.js'
 import { withUsersSeen } from '../../src/observe/users.js'
 import { blockedFailure } from '../../src/plan/blocked.js'
-import { remedyOf } from '../../src/plan/finding-kind.js'
+import { remedyKindOf } from '../../src/plan/finding-kind.js'
 import { planRun } from '../../src/plan/make-plan.js'
 import { type ReadyPlan, stepsIn } from '../../src/plan/plan.js'
 import { type CurrentMember, currentMemberOn } from '../../src/plan/state/current-member.js'
@@ -85,14 +85,14 @@ const planRequest = async (texts: Texts, recording: Recording, hosts: RecordedSe
   const { plan, target } = planRun(desired, observed, { now })
   if (plan.kind === 'blocked') {
     const { kinds = [], advice, what } = blockedFailure(plan).facts
-    const remedies = [...new Set(plan.findings.map(remedyOf))].join()
+    const remedies = [...new Set(plan.findings.map(remedyKindOf))].join()
     return {
       members,
       text: `refused: ${kinds.join(' ')}${advice ? '' : ` (${remedies})`}`,
       advised: advisedRunOf({ what, advice }),
     }
   }
-  const digest = planDigest(plan, target, { asked: desired, hosts: observed.hosts })
+  const digest = planDigest(plan, target, { request: desired, hosts: observed.hosts })
   return { members, text: `${digest.slice(0, 12)} ${outline(plan, desired, recording)}` }
 }
 

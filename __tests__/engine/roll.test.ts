@@ -35,7 +35,9 @@ describe('a rolling change', () => {
     ])
   })
 
-  const words = (ended: string, said: string) => ({ readExitReason: () => Promise.resolve({ ended, said }) })
+  const words = (ended: string, fatalMessage: string) => ({
+    readExitReason: () => Promise.resolve({ ended, fatalMessage }),
+  })
 
   it('reports the error with which etcd exited on a failed member', async () => {
     const { go } = setUp(['good', 'good', 'no-start'])

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { EtcdFlag } from '../../src/cluster/desired.js'
-import { judgeUpgrade } from '../../src/etcd/releases/upgrade.js'
+import { checkUpgrade } from '../../src/etcd/releases/upgrade.js'
 
 describe('the check of flags against the target release of an upgrade', () => {
   const flag = (text: string): EtcdFlag => {
@@ -36,7 +36,7 @@ describe('the check of flags against the target release of an upgrade', () => {
     ['3.6.14', '3.6.14', 'feature-gates=X=true', undefined],
     ['3.6.14', '3.6.14', 'constructor=1', undefined],
   ])('from %s to %s gives the expected result for --%s', (from, to, text, says) => {
-    const judgement = judgeUpgrade({
+    const judgement = checkUpgrade({
       from: [{ member: 'm1', version: from }],
       to,
       flags: [{ name: 'name', value: 'm1' }, flag(text)],

@@ -1,8 +1,8 @@
-import { TABLED_FLAGS } from '../../src/etcd/flags/check-flag.js'
+import { KNOWN_FLAGS } from '../../src/etcd/flags/check-flag.js'
 import { whyNotInConfigFile } from '../../src/etcd/settings/config-keys.js'
 
 /** Every flag that can be put into a config file, with a value of its type. A string gets "text". */
-export const SAMPLES = TABLED_FLAGS.flatMap(
+export const SAMPLES = KNOWN_FLAGS.flatMap(
   (name) =>
     ['text', 'true', '5s', '7']
       .map((value) => ({ name, value }))

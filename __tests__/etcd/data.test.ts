@@ -1,6 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { endpointHashKv, moveLeader, snapshotSave, statusAsStranger } from '../../src/etcd/api/etcdctl.js'
+import {
+  endpointHashKv,
+  moveLeader,
+  snapshotSave,
+  statusWithUnknownUser,
+} from '../../src/etcd/api/etcdctl.js'
 import { parseAuthenticationStatus, hashKvAnswer, parseEndpointHashKv } from '../../src/etcd/api/replies.js'
 import { exitReasonInJournal } from '../../src/etcd/exit-reason.js'
 import {
@@ -221,7 +226,7 @@ describe('etcdutl check v2store', () => {
 
 describe('detecting whether authentication is enabled', () => {
   it('queries the status as a nonexistent user', () => {
-    const { argv } = statusAsStranger({ endpoint: 'https://h:2379' })
+    const { argv } = statusWithUnknownUser({ endpoint: 'https://h:2379' })
     expect(argv.slice(-3)).toEqual(['--user=etcd-deploy-nobody:nothing', 'endpoint', 'status'])
   })
 
@@ -243,5 +248,5 @@ it('recognizes a truncated database by the exit reason that is taken from the jo
     'etcd[71]: [signal SIGBUS: bus error code=0x2 addr=0x7f3c1c0ca000 pc=0x9c5d0e]',
     'systemd[1]: etcd.service: Main process exited, code=exited, status=2/INVALIDARGUMENT',
   ].map((line) => `2026-11-24T21:15:57+0000 host ${line}`)
-  expect(showsDamagedData(exitReasonInJournal(journal.join('\n')).said)).toBe(true)
+  expect(showsDamagedData(exitReasonInJournal(journal.join('\n')).fatalMessage)).toBe(true)
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { flagAsArgument } from '../../src/etcd/drop-in/text.js'
-import { TABLED_FLAGS, whyFlagUnknown } from '../../src/etcd/flags/check-flag.js'
-import { isTooNew, translateBack } from '../../src/etcd/releases/downgrade-flags.js'
+import { KNOWN_FLAGS, whyFlagUnknown } from '../../src/etcd/flags/check-flag.js'
+import { isTooNew, translateForDowngrade } from '../../src/etcd/releases/downgrade-flags.js'
 
 const flagOf = (text: string) => ({ name: text.split('=')[0]!, value: text.slice(text.indexOf('=') + 1) })
 
@@ -34,7 +34,7 @@ describe('translating flags for a downgrade', () => {
     ['3.5.33', 'warning-unary-request-duration=1s', undefined],
   ])('to %s, --%s becomes %j', (version, text, older) => {
     expect(isTooNew(version, flagOf(text))).toBe(true)
-    expect(translateBack(version, flagOf(text))?.map(flagAsArgument).join(' ')).toBe(older)
+    expect(translateForDowngrade(version, flagOf(text))?.map(flagAsArgument).join(' ')).toBe(older)
   })
 
   it.each([
@@ -45,9 +45,9 @@ describe('translating flags for a downgrade', () => {
   ])('to %j, --%s is unchanged', (version, text) => expect(isTooNew(version, flagOf(text))).toBe(false))
 
   it('never produces a flag that the older release lacks', () => {
-    const older = TABLED_FLAGS.map((name) => ({ name, value: '7' }))
+    const older = KNOWN_FLAGS.map((name) => ({ name, value: '7' }))
       .filter((flag) => isTooNew('3.5.33', flag))
-      .flatMap((flag) => translateBack('3.5.33', flag) ?? [])
+      .flatMap((flag) => translateForDowngrade('3.5.33', flag) ?? [])
     expect(older.length).toBeGreaterThan(14)
     expect(older.filter((flag) => whyFlagUnknown('3.5.33', flag))).toEqual([])
   })

@@ -8,8 +8,8 @@ it.each([
   [['defrag', '--endpoints', 'a,b', '--endpoints=c'], 'a,b,c', ['defrag']],
   [['put', '--', '--user', '--endpoints=a'], undefined, ['put', '--', '--user', '--endpoints=a']],
   [['user', 'add', 'app', '--no-password'], undefined, ['user', 'add', 'app', '--no-password']],
-])('the etcdctl subcommand separates endpoints from other arguments in %j', (typed, endpoints, words) =>
-  expect(readEtcdctlCall(typed)).toEqual({ endpoints, words }),
+])('the etcdctl subcommand separates endpoints from other arguments in %j', (typed, endpoints, args) =>
+  expect(readEtcdctlCall(typed)).toEqual({ endpoints, args }),
 )
 
 it.each([

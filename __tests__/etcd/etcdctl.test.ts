@@ -7,7 +7,7 @@ import {
   memberList,
   putLeased,
   requestTimeoutMs,
-  USUAL_REQUEST_MS,
+  DEFAULT_REQUEST_MS,
 } from '../../src/etcd/api/etcdctl.js'
 import { commandAt } from '../../src/host/as-member.js'
 import { siteOf } from '../host/site.js'
@@ -62,8 +62,8 @@ const runs = (...argv: readonly string[]) => ({
 })
 
 it.each([
-  ['is the default if no election timeout is set', asks(), [runs()], USUAL_REQUEST_MS],
-  ['is the default if no member is running', asks(), [{}], USUAL_REQUEST_MS],
+  ['is the default if no election timeout is set', asks(), [runs()], DEFAULT_REQUEST_MS],
+  ['is the default if no member is running', asks(), [{}], DEFAULT_REQUEST_MS],
   [
     'follows the election timeout of running members',
     asks(),
@@ -82,13 +82,13 @@ it.each([
     'is the default for a short election timeout',
     asks('500'),
     [runs('--election-timeout=500')],
-    USUAL_REQUEST_MS,
+    DEFAULT_REQUEST_MS,
   ],
   [
     'is the default if the election timeout is not a number',
     asks('soon'),
     [runs('--election-timeout=')],
-    USUAL_REQUEST_MS,
+    DEFAULT_REQUEST_MS,
   ],
 ])('the assumed etcd request timeout %s', (_, desired, hosts, ms) => {
   expect(requestTimeoutMs(desired, hosts)).toBe(ms)

@@ -28,12 +28,12 @@ describe('finding why etcd exited in its journal', () => {
       '{"level":"panic","msg":"illegal v2store content","error":"detected disallowed custom content in v2store for stage --v2-deprecation=write-only"}',
     ],
   ])('explains an exit caused by v2 API data: %s', (...lines) => {
-    expect(read(lines, exited('1/FAILURE')).said).toMatch(
+    expect(read(lines, exited('1/FAILURE')).fatalMessage).toMatch(
       /^(?:illegal v2store content: )?detected disallowed .*: this is data of the old v2 API, see "Before 3\.6" in docs\/upgrading\.md$/,
     )
   })
 
-  const recorded: readonly [keyof typeof RECORDED_ENDS, said: string][] = [
+  const recorded: readonly [keyof typeof RECORDED_ENDS, fatalMessage: string][] = [
     ['3.4.23 flag value', 'panic: unknown level "loud"'],
     ['3.4.23 unknown flag', 'flag provided but not defined: -no-such-flag'],
     ['3.4.23 port (capnslog)', 'listen tcp 127.0.0.1:24790: bind: address already in use'],
@@ -80,15 +80,18 @@ describe('finding why etcd exited in its journal', () => {
       'problem loading JWT options: open /nonexistent/p.pem: no such file or directory / auth: invalid auth options',
     ],
   ]
-  it.each(recorded)('finds the exit reason in the recorded log: %s', (name, said) => {
-    expect(read(RECORDED_ENDS[name], exited('1/FAILURE'))).toEqual({ ended: 'exited with status 1', said })
+  it.each(recorded)('finds the exit reason in the recorded log: %s', (name, fatalMessage) => {
+    expect(read(RECORDED_ENDS[name], exited('1/FAILURE'))).toEqual({
+      ended: 'exited with status 1',
+      fatalMessage,
+    })
   })
 
   it('has a case for each recording', () => {
     expect(recorded.map(([name]) => name).sort()).toEqual(Object.keys(RECORDED_ENDS).sort())
   })
 
-  const ends: readonly [name: string, systemd: readonly string[], ended: string, said: string][] = [
+  const ends: readonly [name: string, systemd: readonly string[], ended: string, fatalMessage: string][] = [
     ['an exit status', exited('2/INVALIDARGUMENT'), 'exited with status 2', ''],
     [
       'a signal',
@@ -152,8 +155,8 @@ describe('finding why etcd exited in its journal', () => {
     ],
     ['no exit', [], '', ''],
   ]
-  it.each(ends)("reads %s from systemd's messages", (_, systemd, ended, said) => {
-    expect(read([], systemd)).toEqual({ ended, said })
+  it.each(ends)("reads %s from systemd's messages", (_, systemd, ended, fatalMessage) => {
+    expect(read([], systemd)).toEqual({ ended, fatalMessage })
   })
 
   // capnslog writes to the journal directly, without a time or a level.
@@ -164,24 +167,24 @@ describe('finding why etcd exited in its journal', () => {
   ]
   it('falls back to the last line without a log level', () => {
     const loader = "/opt/kube/bin/etcd: /lib/x86_64-linux-gnu/libc.so.6: version `GLIBC_2.38' not found"
-    expect(read([loader], exited('1/FAILURE')).said).toBe(loader)
-    expect(read(BY_3_4, exited('1/FAILURE')).said).toBe(BY_3_4[2])
-    expect(read([BY_3_4[2]!, BY_3_4[1]!], exited('1/FAILURE')).said).toBe(BY_3_4[2])
+    expect(read([loader], exited('1/FAILURE')).fatalMessage).toBe(loader)
+    expect(read(BY_3_4, exited('1/FAILURE')).fatalMessage).toBe(BY_3_4[2])
+    expect(read([BY_3_4[2]!, BY_3_4[1]!], exited('1/FAILURE')).fatalMessage).toBe(BY_3_4[2])
   })
 
   it('does not use a line without a log level if the process was killed', () => {
     const killed = ['etcd.service: Main process exited, code=killed, status=9/KILL']
-    expect(read(BY_3_4, killed)).toEqual({ ended: 'was killed by SIGKILL', said: '' })
+    expect(read(BY_3_4, killed)).toEqual({ ended: 'was killed by SIGKILL', fatalMessage: '' })
   })
 
   it.each([
     ['warn', ''],
     ['error', ''],
     ['fatal', 'refused: tls: unsupported SSLv2 handshake received'],
-  ])("uses a killed process's log line as the reason only if it is fatal: %s", (level, said) => {
+  ])("uses a killed process's log line as the reason only if it is fatal: %s", (level, fatalMessage) => {
     const line = JSON.stringify({ level, msg: 'refused', error: 'tls: unsupported SSLv2 handshake received' })
     const killed = ['etcd.service: Main process exited, code=killed, status=9/KILL']
-    expect(read([line], killed).said).toBe(said)
+    expect(read([line], killed).fatalMessage).toBe(fatalMessage)
   })
 
   it.each([
@@ -192,7 +195,11 @@ describe('finding why etcd exited in its journal', () => {
     ['3.5.30', 'rejected connection on peer endpoint: remote error: tls: bad certificate'],
     ['3.6.14', 'rejected connection on peer endpoint: remote error: tls: bad certificate'],
   ] as const)('reports the last warning of an etcd %s that is still running', (version, lastWarning) => {
-    expect(read([...RECORDED_COMPLAINTS[version], 'plain'], [])).toEqual({ ended: '', said: '', lastWarning })
+    expect(read([...RECORDED_COMPLAINTS[version], 'plain'], [])).toEqual({
+      ended: '',
+      fatalMessage: '',
+      lastWarning,
+    })
   })
 
   const NOISE = [
@@ -204,8 +211,10 @@ describe('finding why etcd exited in its journal', () => {
   it('finds no reason in warnings, errors, or routine lines without a level', () => {
     const rejected = 'rejected connection from "10.0.0.9:4711" (error "tls: oversized record received")'
     for (const line of [...NOISE, rejected, '{"level":"info","msg":"closed etcd server"}'])
-      expect(read(['starting etcd', line], exited('1/FAILURE')).said, line).toBe('')
-    expect(read(['stopped peer 3e63'], ["etcd.service: Failed with result 'protocol'."]).said).toBe('')
+      expect(read(['starting etcd', line], exited('1/FAILURE')).fatalMessage, line).toBe('')
+    expect(read(['stopped peer 3e63'], ["etcd.service: Failed with result 'protocol'."]).fatalMessage).toBe(
+      '',
+    )
   })
 
   // The log formats of etcd 3.4 to 3.6. journalctl replaces a tab with eight spaces.
@@ -219,9 +228,13 @@ describe('finding why etcd exited in its journal', () => {
       '2026-12-30T08:17:45.252173Z        warn        etcdmain/etcd.go:66        failed to verify flags        {"error": "no"}',
       'no',
     ],
-  ])('finds the fatal line among unrelated errors, with or without an exit status: %s', (line, said) => {
-    for (const end of [exited('1/FAILURE'), []]) expect(read([...NOISE, line, ...NOISE], end).said).toBe(said)
-  })
+  ])(
+    'finds the fatal line among unrelated errors, with or without an exit status: %s',
+    (line, fatalMessage) => {
+      for (const end of [exited('1/FAILURE'), []])
+        expect(read([...NOISE, line, ...NOISE], end).fatalMessage).toBe(fatalMessage)
+    },
+  )
 
   it.each([
     ['an empty journal', ''],
@@ -229,14 +242,17 @@ describe('finding why etcd exited in its journal', () => {
     ['a truncated line', `${AT} etcd[812]: {"level":"fatal","msg":"cut in the mid`],
     ['malformed lines', `${AT} etcd[812]: {"level":7}\n${AT} etcd[812]: null\n-- Boot 1 --`],
   ])('finds nothing in %s', (_, journal) => {
-    expect(exitReasonInJournal(journal)).toEqual({ ended: '', said: '' })
+    expect(exitReasonInJournal(journal)).toEqual({ ended: '', fatalMessage: '' })
   })
 
   it('returns one short line without semicolons, control characters or workflow commands', () => {
     const error = `a; b\u001b[1m\n##[add-mask]c ${'x'.repeat(1000)}`
-    const { said } = read([JSON.stringify({ level: 'fatal', msg: 'died', error })], exited('1/FAILURE'))
-    expect(said).toMatch(/^died: a, b \[1m ## \[add-mask\]c x+…$/)
-    expect(said).toHaveLength(300)
+    const { fatalMessage } = read(
+      [JSON.stringify({ level: 'fatal', msg: 'died', error })],
+      exited('1/FAILURE'),
+    )
+    expect(fatalMessage).toMatch(/^died: a, b \[1m ## \[add-mask\]c x+…$/)
+    expect(fatalMessage).toHaveLength(300)
   })
 })
 

@@ -3,11 +3,11 @@ import { minorOf } from '../../src/cluster/version.js'
 import { FLAG_CATALOGUE } from '../../src/etcd/flags/catalogue.js'
 import {
   findRemoval,
-  judgeFlag,
-  TABLED_FLAGS,
-  TABLED_RELEASES,
+  checkFlag,
+  KNOWN_FLAGS,
+  KNOWN_RELEASES,
   whyFlagUnknown,
-  whyNoFlag,
+  whyFlagNotInTable,
 } from '../../src/etcd/flags/check-flag.js'
 import { BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
 
@@ -17,29 +17,30 @@ describe('the catalog of etcd flags', () => {
   it('classifies every flag of every minor version once, and no nonexistent flag', () =>
     expect(sorted(FLAG_CATALOGUE.keys())).toEqual(
       // The last flag exists only in 3.4 patch releases that are newer than the table.
-      sorted([...TABLED_FLAGS, 'next-cluster-version-compatible']),
+      sorted([...KNOWN_FLAGS, 'next-cluster-version-compatible']),
     ))
 
   it('repeats no removal that the binaries already show, and has replacements only for removed flags', () => {
     for (const [name, { removed, instead }] of FLAG_CATALOGUE) {
       if (instead !== undefined) expect(findRemoval(name), name).toMatchObject({ instead })
-      if (removed !== undefined && TABLED_FLAGS.includes(name))
-        expect(whyNoFlag(TABLED_RELEASES.at(-1)!, name), name).toBeUndefined()
+      if (removed !== undefined && KNOWN_FLAGS.includes(name))
+        expect(whyFlagNotInTable(KNOWN_RELEASES.at(-1)!, name), name).toBeUndefined()
     }
   })
 
   it('was generated from a release of each supported minor version', () =>
-    expect([...new Set(TABLED_RELEASES.map(minorOf))]).toEqual(Object.keys(BEST_PATCH)))
+    expect([...new Set(KNOWN_RELEASES.map(minorOf))]).toEqual(Object.keys(BEST_PATCH)))
 
   it('suggests only replacement flags that exist', () => {
-    const instead = TABLED_FLAGS.flatMap((name) => {
+    const instead = KNOWN_FLAGS.flatMap((name) => {
       const { since = '', instead: text = '' } = findRemoval(name) ?? {}
       const [, flag] = /^--([a-z0-9-]+)/.exec(text) ?? []
       return flag === undefined || since === '3.8' ? [] : [[name, BEST_PATCH[since] ?? '', flag] as const]
     })
     expect(instead.length).toBeGreaterThan(8)
-    for (const [name, release, flag] of instead) expect(whyNoFlag(release, flag), name).toBeUndefined()
-    const renamed = TABLED_FLAGS.filter((name) => name.startsWith('experimental-'))
+    for (const [name, release, flag] of instead)
+      expect(whyFlagNotInTable(release, flag), name).toBeUndefined()
+    const renamed = KNOWN_FLAGS.filter((name) => name.startsWith('experimental-'))
     for (const name of renamed)
       expect(whyFlagUnknown('3.7.1', { name, value: '1' }), name).toMatch(/: (use --|leave)/)
   })
@@ -48,7 +49,7 @@ describe('the catalog of etcd flags', () => {
 describe('a flag in etcd-args', () => {
   const say = (version: string, text: string): string => {
     const [name = '', ...rest] = text.split('=')
-    const judgement = judgeFlag(version, { name, value: text.includes('=') ? rest.join('=') : 'true' })
+    const judgement = checkFlag(version, { name, value: text.includes('=') ? rest.join('=') : 'true' })
     return judgement === undefined ? 'free' : `${judgement.verdict}: ${judgement.clause}`
   }
   it.each([
@@ -76,7 +77,7 @@ describe('a flag in etcd-args', () => {
     'log-outputs=stderr,systemd/journal',
   ])('--%s is refused for every release', (flag) => {
     expect(say('', flag)).toMatch(/^refused: /)
-    for (const release of TABLED_RELEASES) expect(say(release, flag)).toMatch(/^refused: /)
+    for (const release of KNOWN_RELEASES) expect(say(release, flag)).toMatch(/^refused: /)
   })
 
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { redactUnitLines, redactValue, redactWords } from '../../src/etcd/settings/hidden.js'
+import { redactUnitLines, redactValue, redactText } from '../../src/etcd/settings/redact.js'
 
 const SECRET = 'hunter2'
 
@@ -61,7 +61,7 @@ describe('redacting a hand-written unit', () => {
   })
 
   it('hides secrets in the command line of systemctl status', () =>
-    expect(redactWords(`  |  └─42 /usr/bin/etcd --discovery-password ${SECRET} --name=a`)).toBe(
+    expect(redactText(`  |  └─42 /usr/bin/etcd --discovery-password ${SECRET} --name=a`)).toBe(
       '  |  └─42 /usr/bin/etcd --discovery-password (not shown) --name=a',
     ))
 })

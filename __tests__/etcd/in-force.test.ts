@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { judgeInForce, type Seen, socketsIn } from '../../src/etcd/settings/in-force.js'
+import { judgeInForce, type ObservedEtcd, socketsIn } from '../../src/etcd/settings/in-force.js'
 
 const GIB = 1024 ** 3
 const SETTINGS = {
@@ -8,13 +8,13 @@ const SETTINGS = {
 }
 const BOTH = '10.0.0.1:2379 10.0.0.1:2380'
 
-const seen = (more: Record<string, string>, sockets: string, quotaBytes = 2 * GIB): Seen => ({
+const seen = (more: Record<string, string>, sockets: string, quotaBytes = 2 * GIB): ObservedEtcd => ({
   settings: Object.entries({ ...SETTINGS, ...more }).map(([name, value]) => ({ name, value })),
   sockets: sockets.split(' ').flatMap((socket) => socketsIn(`http://${socket}`)),
   quotaBytes,
 })
 
-it.each<[string, Seen, string[]]>([
+it.each<[string, ObservedEtcd, string[]]>([
   ['exactly the configured sockets', seen({}, BOTH), []],
   ['an extra loopback socket on the same port', seen({}, `${BOTH} 127.0.0.1:2379`), ['port-still-open']],
   [
@@ -42,17 +42,17 @@ it.each<[string, Seen, string[]]>([
   ['a different quota', seen({ 'quota-backend-bytes': `${8 * GIB}` }, BOTH), ['quota-not-in-force']],
   ['a quota that is no longer configured', seen({}, BOTH, 8 * GIB), ['quota-not-in-force']],
 ])('configured settings are compared with a running etcd that has %s', (_, facts, kinds) => {
-  const { faults, unchecked } = judgeInForce(facts)
-  expect([faults.map(({ kind }) => kind), unchecked]).toEqual([kinds, []])
+  const { mismatches, unchecked } = judgeInForce(facts)
+  expect([mismatches.map(({ kind }) => kind), unchecked]).toEqual([kinds, []])
 })
 
 it.each(['settings', 'sockets', 'quotaBytes'] as const)(
   "a setting is reported as unchecked, not as wrong, if the running etcd's %s cannot be read",
   (fact) => {
-    const { faults, unchecked } = judgeInForce({
+    const { mismatches, unchecked } = judgeInForce({
       ...seen({ 'quota-backend-bytes': `${2 * GIB}` }, BOTH),
       [fact]: undefined,
     })
-    expect([faults, unchecked.length]).toEqual([[], 1])
+    expect([mismatches, unchecked.length]).toEqual([[], 1])
   },
 )

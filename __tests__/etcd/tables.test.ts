@@ -73,7 +73,7 @@ describe('the default etcd tuning values', () => {
     'include every released value of %s, so that members keep their current one',
     (name, values) => {
       const flag = TUNING.find((candidate) => candidate.name === name)
-      expect([flag?.value, ...(flag?.before ?? [])].sort()).toEqual([...values].sort())
+      expect([flag?.value, ...(flag?.formerDefaults ?? [])].sort()).toEqual([...values].sort())
     },
   )
   it('include no flag that is missing from this test', () =>

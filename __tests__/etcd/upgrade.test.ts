@@ -4,17 +4,17 @@ import type { V2Fact } from '../../src/cluster/observed.js'
 import { compareVersions, minorOf, parseVersion } from '../../src/cluster/version.js'
 import { BAD_RELEASES, HOPS, BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
 import {
-  judgeUpgrade,
+  checkUpgrade,
   type MemberVersion,
   pathBetween,
-  type UpgradeQuestion,
+  type UpgradeRequest,
 } from '../../src/etcd/releases/upgrade.js'
 
 const members = (...versions: readonly string[]): readonly MemberVersion[] =>
   versions.map((version, index) => ({ member: `m${index + 1}`, version }))
 const v2 = (member: string, kind: V2Fact['kind'], reason = ''): V2Fact => ({ member, kind, reason })
-const judge = (from: readonly string[], to: string, more: Partial<UpgradeQuestion> = {}) =>
-  judgeUpgrade({ from: members(...from), to, flags: [], ...more })
+const judge = (from: readonly string[], to: string, more: Partial<UpgradeRequest> = {}) =>
+  checkUpgrade({ from: members(...from), to, flags: [], ...more })
 
 describe('the upgrade check allows', () => {
   it.each<[from: string[], to: string, minor: boolean, notes: RegExp[]]>([
@@ -149,7 +149,7 @@ describe('the upgrade check', () => {
       ...(told === '' ? {} : { downgradeTo: told }),
     })
     const [first, second] = members('3.6.14', '3.6.14')
-    const judgement = judgeUpgrade({
+    const judgement = checkUpgrade({
       from: [
         { ...first!, ...is('3.5.0') },
         { ...second!, ...is(storage) },

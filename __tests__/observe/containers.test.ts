@@ -3,7 +3,7 @@ import { parseCandidates } from '../../src/host/find-etcds.js'
 import type { Site } from '../../src/host/site.js'
 import { withDiscoveredFacts } from '../../src/observe/discovered.js'
 import { containerFindings } from '../../src/plan/adopted/unmanaged.js'
-import { decideDiscovery } from '../../src/plan/locate/toolkit.js'
+import { decideDiscovery } from '../../src/plan/locate/client-tools.js'
 import * as w from '../plan/world.js'
 
 it.each([

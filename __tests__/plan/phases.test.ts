@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
-import { remedyOf } from '../../src/plan/finding-kind.js'
+import { remedyKindOf } from '../../src/plan/finding-kind.js'
 import { makePlan, planRun } from '../../src/plan/make-plan.js'
 import { targetFor } from '../../src/plan/phases/parts.js'
 import { membersIn } from '../../src/plan/stage.js'
@@ -69,7 +69,7 @@ describe('the steps before layout: own is applied', () => {
 test('the JSON report says if a refusal is fixed by another run, by hand or by waiting', () => {
   const refusal = blockedOf(planOf({ ownLayout: true }))
   expect(planJson(refusal).findings[0]).toMatchObject({ remedy: 'run', advice: { set: { layout: '' } } })
-  expect(remedyOf({ kind: 'not-in-hosts' })).toBe('manual')
-  expect(remedyOf({ kind: 'not-in-hosts', advice: { set: { prune: 'true' } } })).toBe('run')
-  expect(remedyOf({ kind: 'host-shutting-down' })).toBe('wait')
+  expect(remedyKindOf({ kind: 'not-in-hosts' })).toBe('manual')
+  expect(remedyKindOf({ kind: 'not-in-hosts', advice: { set: { prune: 'true' } } })).toBe('run')
+  expect(remedyKindOf({ kind: 'host-shutting-down' })).toBe('wait')
 })

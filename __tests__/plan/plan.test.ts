@@ -4,7 +4,7 @@ import { blockedFailure, blocked } from '../../src/plan/blocked.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import {
-  type About,
+  type FindingSubject,
   ABOUT_CLUSTER,
   aboutInput,
   aboutMembers,
@@ -19,7 +19,7 @@ import * as w from './world.js'
 const row = { id: '8e9e', name: '', peerUrls: ['https://10.0.0.9:2380'] }
 
 describe('the subject of a refusal', () => {
-  it.each<readonly [About, string]>([
+  it.each<readonly [FindingSubject, string]>([
     [aboutMembers('m1'), 'm1'],
     [aboutMembers('m1', 'm2'), 'm1, m2'],
     [{ kind: 'asked', member: w.members[0]! }, 'etcd-10.0.0.1'],
@@ -36,7 +36,7 @@ describe('the subject of a refusal', () => {
 
 describe('the error for a refused plan', () => {
   it('identifies a member that is down, but never treats the cluster as a member', () => {
-    const failureOf = (about: About) =>
+    const failureOf = (about: FindingSubject) =>
       blockedFailure(
         blocked('no', {
           findings: [{ kind: 'member-down', about, problem: 'is off', next: 'look', down: true }],

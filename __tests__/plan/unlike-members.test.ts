@@ -1,7 +1,7 @@
 /** Adopted members may differ in every setting, so a plan must use each member's own values. */
 import { expect, test } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
-import { judgeQuorum } from '../../src/plan/change/quorum.js'
+import { checkQuorum } from '../../src/plan/change/quorum.js'
 import { quotaFindings } from '../../src/plan/checks/checks.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { findingsOf } from './acts.js'
@@ -34,7 +34,7 @@ test('the advice to start members uses the service name of each', () => {
     down: index > 0,
     renew: [],
   }))
-  const { findings } = judgeQuorum(unlike, observed, changes as never, [])
+  const { findings } = checkQuorum(unlike, observed, changes as never, [])
   expect(findings.map(({ next }) => /systemctl start (\w+)/.exec(next)?.[1])).toEqual(['kv1', 'kv2'])
 })
 

@@ -23,7 +23,7 @@ const reportOf = (observed: Observed, desired: Desired = w.desired): string => {
   return renderReportJson(
     outcome({
       plan: shownPlan(made.plan),
-      planDigest: planDigest(made.plan, made.target, { asked: desired, hosts: observed.hosts }),
+      planDigest: planDigest(made.plan, made.target, { request: desired, hosts: observed.hosts }),
       recorded: recordFacts(desired, observed, w.now),
     }),
   )

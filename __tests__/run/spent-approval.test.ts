@@ -3,7 +3,7 @@ import type { Operation } from '../../src/cluster/operations.js'
 import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { Failure, type FailureFacts, failureFacts, RESUME, advisedRun } from '../../src/failure.js'
 import { collectInputTexts } from '../../src/inputs/source.js'
-import { PLAN_NOT_APPROVED, planAgain } from '../../src/plan/blocked.js'
+import { PLAN_NOT_APPROVED, planAgainAdvice } from '../../src/plan/blocked.js'
 import type { Stage, StageKind } from '../../src/plan/stage.js'
 import { layOutError } from '../../src/report/error-layout.js'
 import { adviseAfterApprovedRun } from '../../src/run/ending/outdated-approval.js'
@@ -82,12 +82,12 @@ it('a failed run with expect-plan suggests no plan command if its error asks for
 })
 
 it('a failed run with expect-plan does not advise a new plan twice', () => {
-  const again = planAgain('deploy')
+  const again = planAgainAdvice('deploy')
   expect(failedRun('deploy', FIRST_UPDATED, { ...again, kinds: [PLAN_NOT_APPROVED] }).next).toBe(again.next)
 })
 
 it.each<[string, Work, Partial<FailureFacts>]>([
-  ['the digest was refused', {}, { ...planAgain('deploy'), kinds: [PLAN_NOT_APPROVED] }],
+  ['the digest was refused', {}, { ...planAgainAdvice('deploy'), kinds: [PLAN_NOT_APPROVED] }],
   ['a member was updated', FIRST_UPDATED, RESUME],
 ])('expect-plan: pull-request advises a new pull request after %s', (_, work, facts) => {
   const ending = { failure: new Failure({ what: 'it failed', ...facts }), commandFor: undefined }

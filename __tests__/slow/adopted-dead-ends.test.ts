@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type GivenPaths, type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
 import type { Member } from '../../src/cluster/member.js'
-import { judgeFlag } from '../../src/etcd/flags/check-flag.js'
+import { checkFlag } from '../../src/etcd/flags/check-flag.js'
 import { withRenewedInPlace } from '../../src/plan/adopted/certificates.js'
 import { isCutOff } from '../../src/plan/checks/links.js'
 import { makePlan } from '../../src/plan/make-plan.js'
@@ -44,7 +44,7 @@ describe.each(['flags', 'config file'] as const)(
 
     test('is set by etcd-args, with a warning until the members have it', () => {
       const [asked, observed] = closed()
-      expect(judgeFlag('3.5.30', etcd.args[0]!)).toBeUndefined()
+      expect(checkFlag('3.5.30', etcd.args[0]!)).toBeUndefined()
       expect(readyOf(makePlan({ ...asked, etcd }, observed, options)).warnings?.join()).toMatch(WARNED)
       const after = afterRun([{ ...asked, etcd }, observed])
       expect(firstMemberHas(after)).toMatchObject({ 'client-cert-auth': 'true' })

@@ -182,7 +182,7 @@ const outcomeOf = (scenario: string, more: Texts) => {
   if (plan.kind === 'blocked') return REFUSED
   const writes = JSON.stringify(writesOfRun(plan, target, asked, observed), undefined, 1)
   const origin = JSON.stringify(digestOrigin(given, '1.0.0'))
-  return { digest: planDigest(plan, target, { asked, hosts: observed.hosts }), origin, writes }
+  return { digest: planDigest(plan, target, { request: asked, hosts: observed.hosts }), origin, writes }
 }
 
 const baselines = new Map<string, typeof REFUSED>()

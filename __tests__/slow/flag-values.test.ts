@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { FAILS_AT_START, START_FAILURE } from '../../lab/start-failure.js'
 import { archivesHere } from '../../script/generators/binary-flags.js'
 import { FLAG_CATALOGUE } from '../../src/etcd/flags/catalogue.js'
-import { TABLED_FLAGS, TABLED_RELEASES, whyFlagUnknown } from '../../src/etcd/flags/check-flag.js'
+import { KNOWN_FLAGS, KNOWN_RELEASES, whyFlagUnknown } from '../../src/etcd/flags/check-flag.js'
 import { flagValueType } from '../../src/etcd/settings/config-keys.js'
 import { resolveSettings } from '../../src/etcd/settings/settings.js'
 import { CIPHER_SUITES, FEATURE_GATES, STRING_CHECKS } from '../../src/etcd/validation/strings.js'
@@ -114,7 +114,7 @@ const collector = createServer((socket) => socket.destroy())
 beforeAll(async () => void (await once(collector.listen(0, '127.0.0.1'), 'listening')))
 afterAll(() => void collector.close())
 
-for (const version of TABLED_RELEASES) {
+for (const version of KNOWN_RELEASES) {
   const archive = archivesHere().get(version)
   const options = { ...longUnless(['3.5.33', '3.6.15'].includes(version)), timeout: 900_000 }
 
@@ -184,7 +184,7 @@ for (const version of TABLED_RELEASES) {
       }
 
       const flagsOfType = (type: string) =>
-        TABLED_FLAGS.filter((name) => flagValueType(name) === type && !FLAG_CATALOGUE.get(name)?.owner)
+        KNOWN_FLAGS.filter((name) => flagValueType(name) === type && !FLAG_CATALOGUE.get(name)?.owner)
 
       it('agrees on the syntax of values', () => expect(parseMismatches(SYNTAX)).toEqual([]))
 

@@ -15,7 +15,7 @@ import { compareWithShown } from '../../src/plan/steps/compare.js'
 import {
   fillUnsetInputs,
   guessUnsetInputs,
-  needsAnotherPass,
+  needsAnotherObservation,
 } from '../../src/plan/unset-inputs/kept-inputs.js'
 import { planJson } from '../../src/report/json.js'
 import { makeSite } from '../../src/run/locate/sites.js'
@@ -61,7 +61,7 @@ describe('listen= and peer= in hosts', () => {
       }))
       const kept = fillUnsetInputs(omitted, w.world(hosts))
       expect(kept.members.map((member) => wantedUnit(kept, member))).toEqual(units)
-      expect(needsAnotherPass(guessUnsetInputs(omitted, units), kept)).toBe(false)
+      expect(needsAnotherObservation(guessUnsetInputs(omitted, units), kept)).toBe(false)
     },
   )
 

@@ -6,7 +6,12 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { archivesHere, flagsOf } from '../../script/generators/binary-flags.js'
 import type { EtcdFlag } from '../../src/cluster/desired.js'
 import { minorOf } from '../../src/cluster/version.js'
-import { TABLED_FLAGS, TABLED_RELEASES, whyFlagUnknown, whyNoFlag } from '../../src/etcd/flags/check-flag.js'
+import {
+  KNOWN_FLAGS,
+  KNOWN_RELEASES,
+  whyFlagUnknown,
+  whyFlagNotInTable,
+} from '../../src/etcd/flags/check-flag.js'
 import { isDropped, translateFlag } from '../../src/etcd/releases/upgrade-flags.js'
 import { editConfigText } from '../../src/etcd/settings/config-keys.js'
 import { SAMPLES } from '../etcd/config-keys.fixture.js'
@@ -20,20 +25,20 @@ const archives = archivesHere()
 
 describe('the table of etcd flags', () => {
   it('includes the etcd release that every test run compares it with', () =>
-    expect(TABLED_RELEASES).toContain(USUAL))
+    expect(KNOWN_RELEASES).toContain(USUAL))
 
-  for (const release of TABLED_RELEASES) {
+  for (const release of KNOWN_RELEASES) {
     const options = { ...longUnless(release === USUAL), timeout: 300_000 }
     it(`matches the flags that the binary of ${release} accepts`, options, ({ skip }) => {
       const archive = archives.get(release)
       if (archive === undefined) return skip(MISSING)
-      const told = TABLED_FLAGS.filter((name) => whyNoFlag(release, name) === undefined)
-      expect([...flagsOf(archive, TABLED_FLAGS)].sort()).toEqual(told.sort())
+      const told = KNOWN_FLAGS.filter((name) => whyFlagNotInTable(release, name) === undefined)
+      expect([...flagsOf(archive, KNOWN_FLAGS)].sort()).toEqual(told.sort())
     })
   }
 })
 
-it.for([...new Set(TABLED_RELEASES.map(minorOf))])(
+it.for([...new Set(KNOWN_RELEASES.map(minorOf))])(
   'etcd %s accepts the types of all config file keys, and all translated flags',
   (minor, { skip }) => {
     const newest = [...archives].filter(([version]) => minorOf(version) === minor).at(-1)

@@ -103,7 +103,7 @@ const fixes = (): string => {
   const minors = Object.keys(BEST_PATCH).filter((minor) => FIXES.some((fix) => minor in fix.in))
   return table(
     ['Bug', ...minors],
-    FIXES.map((fix) => [fix.fault, ...minors.map((minor) => fix.in[minor] ?? '')]),
+    FIXES.map((fix) => [fix.bug, ...minors.map((minor) => fix.in[minor] ?? '')]),
   )
 }
 

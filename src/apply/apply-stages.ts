@@ -7,7 +7,13 @@ import { clearStaged } from '../host/roll.js'
 import { unprotectSnapshots } from '../host/stored-snapshots.js'
 import { removeTemporary } from '../host/temporary.js'
 import type { Stage, StageItems, StageKind, StageOf } from '../plan/stage.js'
-import { type Chapter, chaptersOf, type StageKindOf, STAGES, touchedBy } from '../plan/stages/planners.js'
+import {
+  type StageGroup,
+  stageGroupsOf,
+  type StageKindOf,
+  STAGES,
+  membersChangedBy,
+} from '../plan/stages/planners.js'
 import { mustHurry, waitAtMost } from '../time/abort.js'
 import {
   type ApplyContext,
@@ -207,12 +213,12 @@ export const applyStages = async <O extends keyof Contexts>(
   const call = <K extends StageKind>({ kind, items }: StageOf<K>): Promise<void> =>
     executors[kind](items, context)
   const execute = (stage: Stage): Promise<void> => {
-    if (touchedBy(stage).length > 0) context.markChanged(stage)
+    if (membersChangedBy(stage).length > 0) context.markChanged(stage)
     return call(stage)
   }
   const probe = stages.some(isRollingRestart) ? context.preparationProbe : undefined
   try {
-    for (const chapter of chaptersOf(operation)) {
+    for (const chapter of stageGroupsOf(operation)) {
       const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind))
       if (planned.length === 0) continue
       // The rolling restart takes over the write probe. Any other stage may change the members it writes to.
@@ -232,7 +238,7 @@ export const applyStages = async <O extends keyof Contexts>(
  * stage files on the hosts and fail, those files are removed.
  */
 const applyStageGroup = (
-  { title, parallel }: Chapter,
+  { title, parallel }: StageGroup,
   stages: readonly Stage[],
   context: StageContext,
   execute: (stage: Stage) => Promise<void>,
@@ -241,7 +247,7 @@ const applyStageGroup = (
     if (parallel) await awaitAllThenThrowFirst(stages.map(execute))
     else for (const stage of stages) await execute(stage)
   }
-  const changesHosts = stages.some((stage) => touchedBy(stage).length > 0)
+  const changesHosts = stages.some((stage) => membersChangedBy(stage).length > 0)
   const runInLogGroup = (): Promise<void> =>
     title ? context.group(title(stages[0]?.items.length ?? 0), work, changesHosts) : work()
   // The cleanup wraps the whole log group, because a cancelled run fails before the group's work begins.

@@ -10,7 +10,7 @@ import { Failure, errorSentence, type StateFacts } from '../failure.js'
 import type { Site } from '../host/site.js'
 import type { Seal } from '../host/snapshot.js'
 import type { Message } from '../message.js'
-import type { NewPair } from '../plan/member-setup.js'
+import type { NewKeyPair } from '../plan/member-setup.js'
 import type { PlannedUnit, ReadyPlan } from '../plan/plan.js'
 import type { Item, Stage } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
@@ -39,7 +39,7 @@ export interface ReleaseArchive {
 export interface Materials {
   certificateFor(member: Member): Promise<CertificatePair>
   /** Returns a key pair for an adopted member. The same request gets the same pair. */
-  issue(member: Member, request: NewPair['request']): Promise<CertificatePair>
+  issue(member: Member, request: NewKeyPair['request']): Promise<CertificatePair>
   /** Returns the archive of a release (X.Y.Z) for a host whose `uname -m` prints `machine`. */
   archiveFor(machine: string, version: string): Promise<ReleaseArchive>
   /** Creates a certificate and its key, as PEM, for one temporary etcd and its client. */

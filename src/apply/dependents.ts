@@ -8,7 +8,7 @@ import { Failure, listOfProblems } from '../failure.js'
 import { forgetDependents, resumeDependents } from '../host/dependents.js'
 import type { Site } from '../host/site.js'
 import type { Stage } from '../plan/stage.js'
-import { listUnits, startedIn, stoppedForGood } from '../plan/warnings/dependents.js'
+import { listUnits, membersStartedIn, membersLeftStopped } from '../plan/warnings/dependents.js'
 import type { ApplyContext, StageContext } from './context.js'
 
 interface HostWithUnits {
@@ -98,8 +98,8 @@ export const resumeDependentsAfterStages = async (
 ): Promise<void> => {
   const hostsOf = (members: readonly string[]) =>
     hostsWithDependentUnits(context).filter(({ site }) => members.includes(site.member))
-  await Promise.all(hostsOf(stoppedForGood(stages)).map(({ site }) => forgetDependents(site)))
-  const hosts = hostsOf(startedIn(stages))
+  await Promise.all(hostsOf(membersLeftStopped(stages)).map(({ site }) => forgetDependents(site)))
+  const hosts = hostsOf(membersStartedIn(stages))
   if (hosts.length === 0) return
   await context.group('Check the units that depend on etcd', async () => {
     const down = await Promise.all(

@@ -5,7 +5,7 @@ import { type FirstStart, replaceFlagValues, withEtcdctlPair } from '../etcd/uni
 import { Failure, RETRY } from '../failure.js'
 import { describePaths, type EntryToPut, putEntries, reloadUnits } from '../host/entries.js'
 import { ensureDirectories, ensureUser, putFiles } from '../host/files.js'
-import type { Copy, MemberSetup, NewFile } from '../plan/member-setup.js'
+import type { CopiedInstallation, MemberSetup, NewFile } from '../plan/member-setup.js'
 import { type ApplyContext, type HostContext, itemsWithHosts } from './context.js'
 import { startDiskCheck } from './disk.js'
 import { installRelease } from './release.js'
@@ -34,7 +34,7 @@ const installLikeModelMember = async (
   context: ApplyContext,
   host: HostContext,
   setup: MemberSetup,
-  copy: Copy,
+  copy: CopiedInstallation,
 ): Promise<void> => {
   await installRelease(context, host)
   const files = [
@@ -71,7 +71,7 @@ const writeFirstStartFiles = (
  * Copies etcd, etcdctl and etcdutl from this action's release to where another tool has its binaries. Links
  * would not work: that tool would write through them into the stored release.
  */
-const binaryCopyEntries = ({ layout }: MemberSetup, { program }: Copy): readonly EntryToPut[] =>
+const binaryCopyEntries = ({ layout }: MemberSetup, { program }: CopiedInstallation): readonly EntryToPut[] =>
   ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
     kind: 'program',
     path: tool === 'etcd' ? program : `${parentOf(program)}/${tool}`,
@@ -88,7 +88,7 @@ const binaryCopyEntries = ({ layout }: MemberSetup, { program }: Copy): readonly
 export const issuePairFiles = async (
   { materials }: Pick<ApplyContext, 'materials'>,
   { member }: HostContext,
-  { pairs }: Copy,
+  { pairs }: CopiedInstallation,
 ): Promise<readonly NewFile[]> => {
   const issued = pairs.map(async ({ key, certificate, request }) => {
     const { privateKeyPem, certificatePem } = await materials.issue(member, request)
@@ -106,7 +106,7 @@ export const issuePairFiles = async (
  */
 const copyEnvironmentFiles = async (
   context: ApplyContext,
-  { model, environmentFiles, flags, etcdctlPair }: Copy,
+  { model, environmentFiles, flags, etcdctlPair }: CopiedInstallation,
 ): Promise<readonly NewFile[]> => {
   const { site } = itemsWithHosts(context, [{ member: model, reason: '' }])[0]!.host
   const read = await describePaths(

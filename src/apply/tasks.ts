@@ -4,18 +4,22 @@ import type { Observed } from '../cluster/observed.js'
 import type { RolloutTask } from '../engine/driver.js'
 import { readDropIn } from '../etcd/drop-in/text.js'
 import { databaseQuota } from '../etcd/flags/flags.js'
-import { linksMendedBy } from '../plan/checks/links.js'
+import { linksRepairedByRestart } from '../plan/checks/links.js'
 import { membersWithOutdatedList } from '../plan/members/outdated-list.js'
 import { bringsMembersBack } from '../plan/plan.js'
 import { stoppedMembersToMove } from '../plan/recovery/start-at-new-address.js'
 import { versionBeforeUpgrade } from '../plan/release/crashes.js'
-import { membersWhoseSettingsSpread, rolledChanges, stagesSettings } from '../plan/release/staged-settings.js'
+import {
+  membersWhoseSettingsSpread,
+  changesToRecord,
+  hasStagedSettings,
+} from '../plan/release/staged-settings.js'
 import { type Item, membersIn, type Renewal } from '../plan/stage.js'
 import { hostOf, isMemberDown } from '../plan/state/hosts.js'
-import { listedAt } from '../plan/state/member-list.js'
+import { findListedMember } from '../plan/state/member-list.js'
 import { findMovedMembers, peerUrlsAfterMove } from '../plan/state/moved-members.js'
 import { servedVersion, versionAtJoin } from '../plan/state/versions.js'
-import { fullDatabases } from '../plan/warnings/risks.js'
+import { membersNearQuota } from '../plan/warnings/risks.js'
 import type { ApplyContext } from './context.js'
 
 type TaskInput = Pick<ApplyContext, 'desired' | 'observed' | 'plan'>
@@ -64,7 +68,7 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
       name: member.name,
       votes: isVoter(observed, member),
       wasDown: isMemberDown(observed, member),
-      mendsLinks: linksMendedBy(desired, observed, member),
+      mendsLinks: linksRepairedByRestart(desired, observed, member),
       version: versionAfter({ desired, observed, plan }, member),
       quotaBytes: databaseQuota(desired, member.name),
       roll: rolling.includes(member.name),
@@ -72,15 +76,15 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
       ...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
       ...outdatedListField(observed, member.name),
       ...(rolling.includes(member.name)
-        ? { changes: rolledChanges(plan, observed, member.name) }
+        ? { changes: changesToRecord(plan, observed, member.name) }
         : changedEarlier.includes(member.name) && processField(observed, member.name)),
     })),
-    stagesSettings: stagesSettings(plan, observed),
+    stagesSettings: hasStagedSettings(plan, observed),
     upgradesFrom,
     // A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
     ...(plan.rollout && { leftOut: otherListedIds(desired.members, observed) }),
     clusterId: cluster?.clusterId ?? '',
-    full: fullDatabases(observed),
+    full: membersNearQuota(observed),
     minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
   }
 }
@@ -132,7 +136,7 @@ export const renewalTask = (
   act: 'renew',
   leftOut: otherListedIds(members, observed),
   clusterId: observed.cluster?.clusterId ?? '',
-  full: fullDatabases(observed),
+  full: membersNearQuota(observed),
   minorUpgrade: false,
 })
 
@@ -150,7 +154,7 @@ export const defragmentTask = (
   })),
   act: 'defragment',
   clusterId: observed.cluster?.clusterId ?? '',
-  full: fullDatabases(observed),
+  full: membersNearQuota(observed),
   minorUpgrade: false,
 })
 
@@ -194,7 +198,7 @@ export const memberTask = (
     ],
     act,
     clusterId: observed.cluster?.clusterId ?? '',
-    full: fullDatabases(observed),
+    full: membersNearQuota(observed),
     minorUpgrade: false,
   }
 }
@@ -213,7 +217,7 @@ const outdatedListField = (observed: Observed, name: string): Pick<RolloutTask['
   membersWithOutdatedList(observed).some(({ member }) => member === name) ? { isOld: true } : {}
 
 const isVoter = ({ cluster }: ApplyContext['observed'], { peerUrl }: Member): boolean =>
-  (cluster && listedAt(cluster, peerUrl))?.isLearner !== true
+  (cluster && findListedMember(cluster, peerUrl))?.isLearner !== true
 
 const hasUnconfirmedChangeOn = ({ hosts }: ApplyContext['observed'], name: string): boolean =>
   hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true)

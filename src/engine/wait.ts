@@ -193,10 +193,10 @@ export const whyUnhealthy = async (
   } catch (error) {
     driver.say(errorSentence(error))
   }
-  const { ended, said, lastWarning: logged = said } = exitReason
+  const { ended, fatalMessage, lastWarning: logged = fatalMessage } = exitReason
   const state = seen && findMember(seen, member)?.activeState
   // The journal explains nothing if etcd is running, or if no observation has followed the restart.
   if (state === undefined || state === '' || state === 'active') return reason
-  if (ended !== '') return `etcd ${ended}${said === '' ? '' : ` (${said})`}`
+  if (ended !== '') return `etcd ${ended}${fatalMessage === '' ? '' : ` (${fatalMessage})`}`
   return logged === '' ? reason : `${reason}, and etcd logged: ${logged}`
 }

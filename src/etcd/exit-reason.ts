@@ -1,3 +1,5 @@
+/** Finds out from the journal and from etcd's output why a member exited, or why TLS was rejected. */
+
 import { jsonFields } from '../text.js'
 /**
  * The steps that can fail in systemd before it runs the binary, by exit status (systemd.exec(5), PROCESS EXIT
@@ -42,17 +44,17 @@ export const describeStartFailure = (status: number, name: string): string => {
   return `could not be started by systemd (${status}/${name}${step === undefined ? '' : `: ${step}`})`
 }
 
-/** The end of a member's process, and the reason that it logged. */
+/** How a member's process ended, and the reason that it logged. */
 export interface ExitReason {
-  /** A clause such as "exited with status 1" or "was killed by SIGSEGV". Empty if no end is known. */
+  /** A clause such as "exited with status 1" or "was killed by SIGSEGV". Empty if no exit is known. */
   readonly ended: string
   /** The fatal log line as one clause, or empty if there is none. */
-  readonly said: string
-  /** The latest error or warning, if the journal shows no end. For display only: it may be unrelated. */
+  readonly fatalMessage: string
+  /** The latest error or warning, if the journal shows no exit. For display only: it may be unrelated. */
   readonly lastWarning?: string
 }
 
-export const NO_EXIT_REASON: ExitReason = { ended: '', said: '' }
+export const NO_EXIT_REASON: ExitReason = { ended: '', fatalMessage: '' }
 
 const MAX_LENGTH = 300
 
@@ -71,11 +73,15 @@ export const exitReasonInJournal = (journal: string): ExitReason => {
   const byEtcd = lines.filter((line) => !isSystemd(line)).map(({ message }) => message)
   const problems = byEtcd.flatMap(parseLoggedProblem)
   const ended = describeExit(bySystemd)
-  const said =
+  const fatalMessage =
     fatalLogText(problems) || (ended && (failedSystemdStep(bySystemd) || finalPlainLine(byEtcd, ended)))
-  const lastWarning = ended === '' && said === '' ? latestProblemText(problems) : ''
-  const clause = (text: string): string => withManualHint(sanitizeClause(text))
-  return { ended, said: clause(said), ...(lastWarning !== '' && { lastWarning: clause(lastWarning) }) }
+  const lastWarning = ended === '' && fatalMessage === '' ? latestProblemText(problems) : ''
+  const clause = (text: string): string => withDocsHint(sanitizeClause(text))
+  return {
+    ended,
+    fatalMessage: clause(fatalMessage),
+    ...(lastWarning !== '' && { lastWarning: clause(lastWarning) }),
+  }
 }
 
 /** Blank lines, and the stderr output of etcd 3.4, which the journal may order after its fatal line. */
@@ -88,11 +94,11 @@ const CONNECTION_WARNING = /^(?:rejected connection from |health check for peer 
 const finalPlainLine = (output: readonly string[], ended: string): string => {
   const [last] = parseLoggedProblem(output.findLast((line) => !ROUTINE_LINE.test(line)) ?? '')
   const hasFailed = /^exited with status [1-9]/.test(ended)
-  return hasFailed && last?.weight === 'plain' && !CONNECTION_WARNING.test(last.text) ? last.text : ''
+  return hasFailed && last?.severity === 'plain' && !CONNECTION_WARNING.test(last.text) ? last.text : ''
 }
 
-/** Errors that do not say what is wrong, each with a pointer to the manual. */
-const MANUAL_HINTS: readonly (readonly [RegExp, string])[] = [
+/** Errors that do not say what is wrong, each with a pointer to the documentation. */
+const DOCS_HINTS: readonly (readonly [RegExp, string])[] = [
   // etcd 3.6 and later exit on such data (etcd server/storage/util.go, etcdserver/apply_v2.go).
   [
     /\bdisallowed (?:custom content in v2store|v2 WAL)\b/,
@@ -104,9 +110,9 @@ const MANUAL_HINTS: readonly (readonly [RegExp, string])[] = [
   ],
 ]
 
-const withManualHint = (said: string): string => {
-  const hint = MANUAL_HINTS.find(([pattern]) => pattern.test(said))?.[1]
-  return hint === undefined ? said : `${said}: ${hint}`
+const withDocsHint = (fatalMessage: string): string => {
+  const hint = DOCS_HINTS.find(([pattern]) => pattern.test(fatalMessage))?.[1]
+  return hint === undefined ? fatalMessage : `${fatalMessage}: ${hint}`
 }
 
 /** Returns the fatal error in etcd's own output, or an empty string. */
@@ -144,17 +150,17 @@ const describeExit = (bySystemd: readonly string[]): string => {
 const failedSystemdStep = (bySystemd: readonly string[]): string =>
   bySystemd.find((message) => /^(?:Failed to|Failed at step|Unable to) /.test(message)) ?? ''
 
-interface Complaint {
+interface LoggedProblem {
   /**
-   * The severity. `end` is fatal, and a `warning` in JSON counts only with an error. `plain` has no level: it
-   * comes from the loader, the shell, or etcd 3.4, whose levels get lost in the journal.
+   * `end` is fatal, and a `warning` in JSON counts only with an error. `plain` has no level: it comes from
+   * the loader, the shell, or etcd 3.4, whose levels get lost in the journal.
    */
-  readonly weight: 'end' | 'error' | 'warning' | 'plain'
+  readonly severity: 'end' | 'error' | 'warning' | 'plain'
   readonly text: string
 }
 
 /** Parses a log line of etcd, in JSON or plain text. The result has one item, or none for a routine line. */
-const parseLoggedProblem = (message: string): readonly Complaint[] => {
+const parseLoggedProblem = (message: string): readonly LoggedProblem[] => {
   if (message.startsWith('{')) return parseZapProblem(jsonFields(message))
   // `--log-format=console` separates its columns by tabs, which journalctl prints as eight spaces.
   const [time = '', level, ...columns] = message.split(/\t| {8}/)
@@ -175,11 +181,11 @@ const FATAL_MESSAGES = [
   /^(?:error verifying flags, |the member has been permanently removed from the cluster$)/,
 ]
 
-const effectiveWeight = (logged: Complaint['weight'], message: string): Complaint['weight'] =>
+const effectiveSeverity = (logged: LoggedProblem['severity'], message: string): LoggedProblem['severity'] =>
   FATAL_MESSAGES.some((pattern) => pattern.test(message)) ? 'end' : logged
 
 /** Messages that add nothing to the error that comes with them. */
-const WRAPPERS = [
+const WRAPPER_MESSAGES = [
   'discovery failed',
   'failed to start etcd',
   'failed to verify flags',
@@ -190,7 +196,7 @@ const WRAPPERS = [
 ]
 /** The standard fields of the logger zap. All others are details of the message. */
 const ZAP_FIELDS = ['level', 'ts', 'caller', 'logger', 'msg', 'stacktrace', 'error', 'errorVerbose']
-const WEIGHTS = new Map<unknown, Complaint['weight']>([
+const ZAP_SEVERITIES = new Map<unknown, LoggedProblem['severity']>([
   ...['fatal', 'panic', 'dpanic'].map((level) => [level, 'end'] as const),
   ['error', 'error'],
   ['warn', 'warning'],
@@ -200,59 +206,59 @@ const WEIGHTS = new Map<unknown, Complaint['weight']>([
  * Parses a zap log line of etcd into a problem with its severity. Returns none unless it is fatal, an error,
  * or a warning with the field `error`.
  */
-const parseZapProblem = (fields: Readonly<Record<string, unknown>>): readonly Complaint[] => {
-  const logged = WEIGHTS.get(fields['level'])
+const parseZapProblem = (fields: Readonly<Record<string, unknown>>): readonly LoggedProblem[] => {
+  const logged = ZAP_SEVERITIES.get(fields['level'])
   if (!logged) return []
   const msg = typeof fields['msg'] === 'string' ? fields['msg'] : ''
-  const weight = effectiveWeight(logged, msg)
+  const severity = effectiveSeverity(logged, msg)
   if (typeof fields['error'] === 'string') {
     const { error } = fields
-    return [{ weight, text: WRAPPERS.includes(msg) ? error : `${msg}: ${error}` }]
+    return [{ severity, text: WRAPPER_MESSAGES.includes(msg) ? error : `${msg}: ${error}` }]
   }
-  if (weight === 'warning') return []
+  if (severity === 'warning') return []
   const rest = Object.entries(fields).filter(
     ([name, value]) => !ZAP_FIELDS.includes(name) && typeof value === 'string',
   )
   const details = rest.map(([name, value]) => `${name} ${String(value)}`).join(', ')
-  return [{ weight, text: details === '' ? msg : `${msg}: ${details}` }]
+  return [{ severity, text: details === '' ? msg : `${msg}: ${details}` }]
 }
 
 /** The default log format of etcd 3.4: "2026-11-24 21:15:54.502390 C | etcdmain: ". */
 const CAPNSLOG = /^\d{4}-\d\d-\d\d [\d:.]+ ([A-Z]) \| \S+: (.*)$/
-const CAPNSLOG_WEIGHTS = new Map<string, Complaint['weight']>([
+const CAPNSLOG_SEVERITIES = new Map<string, LoggedProblem['severity']>([
   ['C', 'end'],
   ['E', 'error'],
   ['W', 'warning'],
 ])
 /** Fatal lines of Go itself: a panic, a runtime fault, a signal, or a rejected flag. */
-const GO_END =
+const GO_FATAL_LINE =
   /^(?:panic: |fatal error: |SIG[A-Z]+: |flag provided but not defined: |invalid (?:boolean )?value .* for (?:boolean )?flag )/
 
-/** The weight is `plain` if the line has no level. The result is empty for a blank or routine line. */
-const parseTextLoggedProblem = (message: string): readonly Complaint[] => {
+/** The severity is `plain` if the line has no level. The result is empty for a blank or routine line. */
+const parseTextLoggedProblem = (message: string): readonly LoggedProblem[] => {
   const [, level, text] = CAPNSLOG.exec(message) ?? []
   if (level !== undefined && text !== undefined) {
-    const weight = CAPNSLOG_WEIGHTS.get(level)
-    return weight ? [{ weight: effectiveWeight(weight, text), text }] : []
+    const severity = CAPNSLOG_SEVERITIES.get(level)
+    return severity ? [{ severity: effectiveSeverity(severity, text), text }] : []
   }
-  if (GO_END.test(message)) return [{ weight: 'end', text: message }]
+  if (GO_FATAL_LINE.test(message)) return [{ severity: 'end', text: message }]
   return ROUTINE_LINE.test(message)
     ? []
-    : [{ weight: effectiveWeight('plain', message), text: message.trim() }]
+    : [{ severity: effectiveSeverity('plain', message), text: message.trim() }]
 }
 
 /** The fatal line after this error says only "invalid auth options" (etcd server/auth/jwt.go). */
 const JWT_ERROR = 'problem loading JWT options'
 
 /** Returns the first fatal line of a process, or an empty string. */
-const fatalLogText = (complaints: readonly Complaint[]): string => {
-  const fatal = complaints.find(({ weight }) => weight === 'end')?.text ?? ''
-  const cause = complaints.find(({ text }) => text.startsWith(JWT_ERROR))
+const fatalLogText = (problems: readonly LoggedProblem[]): string => {
+  const fatal = problems.find(({ severity }) => severity === 'end')?.text ?? ''
+  const cause = problems.find(({ text }) => text.startsWith(JWT_ERROR))
   return fatal !== '' && cause ? `${cause.text} / ${fatal}` : fatal
 }
 
-const latestProblemText = (complaints: readonly Complaint[]): string =>
-  complaints.findLast(({ weight, text }) => weight !== 'plain' && !PORT_TEST.test(text))?.text ?? ''
+const latestProblemText = (problems: readonly LoggedProblem[]): string =>
+  problems.findLast(({ severity, text }) => severity !== 'plain' && !PORT_TEST.test(text))?.text ?? ''
 
 /** etcd logs this for a connection that closes before the TLS handshake, as our port tests do. */
 const PORT_TEST = /^rejected connection(?: on (?:client|peer) endpoint)?: EOF$/
@@ -281,7 +287,7 @@ export const whyKeyPairRejected = (text: string): string => {
   return first ?? (text.includes('remote error: tls: ') ? 'etcdctl rejects it as a server certificate' : '')
 }
 
-const MARKS = ['x509: ', 'tls: '] as const
+const TLS_ERROR_PREFIXES = ['x509: ', 'tls: '] as const
 /** Errors that only report that the other side gave up, or that introduce the real reason. */
 const FOLLOW_UP_ERRORS = [
   'tls: failed to verify',
@@ -291,10 +297,10 @@ const FOLLOW_UP_ERRORS = [
 ]
 
 const tlsReasons = (line: string): readonly string[] =>
-  MARKS.flatMap((mark) => {
-    const at = line.indexOf(mark)
+  TLS_ERROR_PREFIXES.flatMap((prefix) => {
+    const at = line.indexOf(prefix)
     const reason = at < 0 ? '' : upToClosingQuote(line.slice(at))
-    return reason === '' || FOLLOW_UP_ERRORS.some((echo) => reason.startsWith(echo)) ? [] : [reason]
+    return reason === '' || FOLLOW_UP_ERRORS.some((followUp) => reason.startsWith(followUp)) ? [] : [reason]
   })
 
 /**
@@ -302,15 +308,15 @@ const tlsReasons = (line: string): readonly string[] =>
  * and shortened. Pairs of escaped quotes do not close the string.
  */
 const upToClosingQuote = (text: string): string => {
-  const marks = [...text.matchAll(/"/g)].map(({ index }) => ({
+  const quotes = [...text.matchAll(/"/g)].map(({ index }) => ({
     index,
     depth: backslashesBefore(text, index),
   }))
   let end = text.length
-  for (let place = 0; place < marks.length; place += 2) {
-    const [mark, next] = [marks[place]!, marks[place + 1]]
-    if (mark.depth > 0 && next?.depth === mark.depth) continue
-    end = mark.index - mark.depth
+  for (let at = 0; at < quotes.length; at += 2) {
+    const [quote, next] = [quotes[at]!, quotes[at + 1]]
+    if (quote.depth > 0 && next?.depth === quote.depth) continue
+    end = quote.index - quote.depth
     break
   }
   const plain = text

@@ -2,7 +2,7 @@
  * What the rules on etcd's metrics share. etcd counts from the start of its process, so one reading cannot
  * tell a current problem from an old one. The difference between two readings, the window, can.
  */
-import type { MetricsRead } from '../etcd/api/vital-signs.js'
+import type { MemberMetrics } from '../etcd/api/vital-signs.js'
 import { type CheckedMember, type HealthRule, type MemberRule, memberRule } from './rule.js'
 import type { MetricsSignal } from './signals.js'
 
@@ -16,7 +16,7 @@ export const metricsRule = (rule: Omit<MemberRule<MetricsSignal>, 'signal'>): He
   memberRule({ ...rule, signal: ({ metrics }) => metrics })
 
 /** Checks whether there has been an event every `everyMs`, on average since the member's start. */
-export const isFrequent = (events: number, { speed }: MetricsRead, everyMs: number): boolean =>
+export const isFrequent = (events: number, { speed }: MemberMetrics, everyMs: number): boolean =>
   events >= Math.max(1, speed.uptimeMs / everyMs)
 
 /** Returns one finding about all members that have evidence, or none. */

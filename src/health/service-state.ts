@@ -13,8 +13,8 @@ export const hasCrashed = ({ activeState, subState, restarts }: UnitState): bool
   subState.startsWith('auto-restart') ||
   (activeState === 'activating' && restarts > 1)
 
-export const exitClause = ({ ended, said }: ExitReason): string =>
-  said === '' ? ended : `${ended} (${said})`
+export const exitClause = ({ ended, fatalMessage }: ExitReason): string =>
+  fatalMessage === '' ? ended : `${ended} (${fatalMessage})`
 
 /** Explains why a member's service is not running; empty if neither systemd nor the journal has a reason. */
 export const describeServiceDown = (

@@ -11,7 +11,7 @@ import type { DataCompared } from '../cluster/status/divergence.js'
 import type { PeerPortAttempt, PeerReport } from '../cluster/status/peer-links.js'
 import type { RaftMismatch } from '../cluster/status/raft-members.js'
 import type { TargetCertificates } from '../cluster/target.js'
-import type { MetricsRead, RaftTimeouts } from '../etcd/api/vital-signs.js'
+import type { MemberMetrics, RaftTimeouts } from '../etcd/api/vital-signs.js'
 import type { NextStep } from '../failure.js'
 import type { HostSignals } from './host-signals.js'
 import type { ReadLatency } from './latency.js'
@@ -28,7 +28,7 @@ export type ProbeSignals =
   | { readonly ports: readonly MetricsAnswers[]; readonly answers?: undefined }
 
 /** What a member's metrics show. Its round trips lead to names. */
-export interface MetricsSignal extends MetricsRead, RaftTimeouts {
+export interface MetricsSignal extends MemberMetrics, RaftTimeouts {
   /** False if the timeouts are etcd's defaults, because the member's settings were not read. */
   readonly knowsTimeouts: boolean
   /** The time between the two readings, or 0 if there was only one. */

@@ -6,9 +6,9 @@ import { type Addressing, formatAddressOptions, isLoopbackAddress } from '../clu
 import type { Desired } from '../cluster/desired.js'
 import { type Member, defaultMemberName } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { judgeFlag } from '../etcd/flags/check-flag.js'
-import { memberFlags, TOKEN, TUNING } from '../etcd/flags/flags.js'
-import { redactValue } from '../etcd/settings/hidden.js'
+import { checkFlag } from '../etcd/flags/check-flag.js'
+import { memberFlags, TOKEN_FLAG, TUNING } from '../etcd/flags/flags.js'
+import { redactValue } from '../etcd/settings/redact.js'
 import { isEveryAddress } from '../etcd/settings/in-force.js'
 import { resolveSettings, serviceSettings, type Settings } from '../etcd/settings/settings.js'
 import { locationsOf } from '../etcd/unit/found-start.js'
@@ -146,7 +146,7 @@ const inputsForMember = (
  */
 const etcdArgsInput = (desired: Desired, member: Member, settings: Settings): Description => {
   const plain = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } }
-  const standard = new Set([TOKEN, ...memberFlags(plain, member).map(({ name }) => name)])
+  const standard = new Set([TOKEN_FLAG, ...memberFlags(plain, member).map(({ name }) => name)])
   const flags = settings.configFile
     ? [{ name: 'config-file', value: settings.configFile.path }]
     : settings.known.filter(({ name }) => settings.get(name).from === 'flag')
@@ -161,7 +161,7 @@ const etcdArgsInput = (desired: Desired, member: Member, settings: Settings): De
     const name = `--${flag.name}`
     const line = `${name}=${flag.value}`
     if (redactValue(name, flag.value) !== flag.value) gaps.push(`${name} may contain a secret`)
-    else if (/\p{Cc}/u.test(line) || judgeFlag('', flag, extra)?.verdict === 'refused')
+    else if (/\p{Cc}/u.test(line) || checkFlag('', flag, extra)?.verdict === 'refused')
       gaps.push(`etcd-args does not accept ${name}`)
     else lines.push(line)
   }

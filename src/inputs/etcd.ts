@@ -7,7 +7,7 @@ import { type OperationAndMode, isHealthCheck, operationNeeds } from '../cluster
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { flagAsArgument } from '../etcd/drop-in/text.js'
 import { clauseWithFix, weaknessOf } from '../etcd/flags/catalogue.js'
-import { judgeFlag } from '../etcd/flags/check-flag.js'
+import { checkFlag } from '../etcd/flags/check-flag.js'
 import {
   isWildcardUrl,
   isLoopbackMetricsUrl,
@@ -17,7 +17,7 @@ import {
   readMetricsUrl,
   METRICS_PORT,
 } from '../etcd/flags/flags.js'
-import { isTooNew, translateBack } from '../etcd/releases/downgrade-flags.js'
+import { isTooNew, translateForDowngrade } from '../etcd/releases/downgrade-flags.js'
 import { ARCHITECTURES, publicUrl, RECOMMENDED } from '../etcd/releases/release.js'
 import { missingFixes, BEST_PATCH } from '../etcd/releases/upgrade-rules.js'
 import { rejectedArgs } from '../etcd/validation/validate.js'
@@ -188,7 +188,7 @@ const readEtcdArgs = (
   const names = new Set<string>()
   const refused = new Set<string>()
   const invalid = values.flatMap((flag) => {
-    const check = writesUnits ? judgeFlag(version, flag, values) : undefined
+    const check = writesUnits ? checkFlag(version, flag, values) : undefined
     // The plan warns about insecure flags itself, for each member that will have them.
     if (check?.verdict === 'warned' && weaknessOf(flag) === undefined)
       form.warn(`etcd-args: ${check.flag} ${check.clause}`)
@@ -217,7 +217,7 @@ const readEtcdArgs = (
  * form. A flag that cannot be translated is returned unchanged, and is refused later.
  */
 const argsForOlderMinor = (form: Form, version: string, flag: EtcdFlag): readonly EtcdFlag[] => {
-  const older = isTooNew(version, flag) ? translateBack(version, flag) : undefined
+  const older = isTooNew(version, flag) ? translateForDowngrade(version, flag) : undefined
   if (older === undefined) return [flag]
   const written = older.map(flagAsArgument).join(' ')
   form.warn(

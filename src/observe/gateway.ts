@@ -8,7 +8,7 @@ import {
   type MemberListReply,
   type StatusEntry,
 } from '../cluster/status/answers.js'
-import { USUAL_REQUEST_MS } from '../etcd/api/etcdctl.js'
+import { DEFAULT_REQUEST_MS } from '../etcd/api/etcdctl.js'
 import { parseGatewayStatus, parseMemberList } from '../etcd/api/replies.js'
 import { errorSentence, withoutPeriod } from '../failure.js'
 import type { Site } from '../host/site.js'
@@ -31,7 +31,7 @@ export type GatewayPost = (path: string, body: object, timeoutMs?: number) => Pr
 export const gatewayPost = (
   agent: Agent,
   endpoint: string,
-  requestMs = USUAL_REQUEST_MS,
+  requestMs = DEFAULT_REQUEST_MS,
   login?: EtcdLogin,
   session = { token: '' },
 ): GatewayPost => {

@@ -8,7 +8,7 @@ import { type Bytes, prefixRange, showPrefix } from '../cluster/keys/keys.js'
 import { portOf } from '../cluster/member.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
 import { etcdctlError, toAnswer } from '../etcd/api/replies.js'
-import { trialTransaction } from '../etcd/api/transactions.js'
+import { permissionTestTransaction } from '../etcd/api/transactions.js'
 import { parseAuthStatus } from '../etcd/api/users.js'
 import { errorClause } from '../failure.js'
 import { type Call, runEtcdctlCalls } from '../host/users.js'
@@ -91,7 +91,7 @@ const tryOverGrpc = async (
   const calls = users.flatMap(({ user, password, pair, trials }) =>
     trials.map(({ keys }): Call => ({
       words: keys ? ['txn'] : ['user', 'list'],
-      input: keys ? trialTransaction(keys) : '',
+      input: keys ? permissionTestTransaction(keys) : '',
       ...(password ? { login: { user: user.name, password } } : { pair }),
       harmless: '',
     })),

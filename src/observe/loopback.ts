@@ -1,7 +1,7 @@
 import { type Agent, request } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { bareHost, portOf } from '../cluster/member.js'
-import { activeLabel, completeLineOf, metricValue, samplesOf } from '../etcd/api/metrics.js'
+import { activeLabel, completeLinePattern, metricValue, samplesOf } from '../etcd/api/metrics.js'
 import { METRICS_URL } from '../etcd/flags/flags.js'
 import type { Site } from '../host/site.js'
 import { forwardedAgent } from '../ssh/forward.js'
@@ -258,7 +258,7 @@ export const readMetricsPort = async (
   const body = await fetchMetrics(
     ask,
     timeoutMs,
-    withStart ? completeLineOf(PROCESS_START) : AFTER_ACTIVE_PEERS,
+    withStart ? completeLinePattern(PROCESS_START) : AFTER_ACTIVE_PEERS,
   )
   const startedAt = withStart ? metricValue(body, PROCESS_START) : undefined
   const authRevision = metricValue(body, AUTH_REVISION)
@@ -291,7 +291,7 @@ const fetchMetric = async (
   timeoutMs: number,
   name: string,
 ): Promise<number | undefined> =>
-  metricValue(await fetchMetrics(askLoopback(site), timeoutMs, completeLineOf(name)), name)
+  metricValue(await fetchMetrics(askLoopback(site), timeoutMs, completeLinePattern(name)), name)
 
 /** Reads the quota that a member reports, in bytes. Returns undefined without metrics. Never rejects. */
 export const readQuota = async (site: MetricsRoute, timeoutMs: number): Promise<number | undefined> => {

@@ -6,7 +6,7 @@ import type { AdoptedHost, HostObserved, HandshakeFact } from '../cluster/observ
 import type { ClusterObserved, UpgradeFacts, V2Fact, Observed } from '../cluster/observed.js'
 import { walDirFlag } from '../cluster/paths.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
-import { statusAsStranger } from '../etcd/api/etcdctl.js'
+import { statusWithUnknownUser } from '../etcd/api/etcdctl.js'
 import { parseAuthenticationStatus } from '../etcd/api/replies.js'
 import { exitReasonInJournal, whyKeyPairRejected } from '../etcd/exit-reason.js'
 import { metricsPorts } from '../etcd/flags/flags.js'
@@ -102,7 +102,7 @@ const isAuthenticationOn = async ({ member, site, host }: SeenHost): Promise<boo
   if (host.service.activeState !== 'active') return undefined
 
   // The plan mentions it if this stays unknown.
-  return runEtcdctl(site, statusAsStranger({ endpoint: member.clientUrl })).then(
+  return runEtcdctl(site, statusWithUnknownUser({ endpoint: member.clientUrl })).then(
     parseAuthenticationStatus,
     () => undefined,
   )
@@ -172,10 +172,10 @@ export const observeExitReason = async (
     return { damaged: `${deleted.path} is missing` }
   const ended = service.activeState === 'failed' || service.subState.startsWith('auto-restart')
   if (process !== undefined || !ended) return {}
-  const { said } = exitReasonInJournal(await lastStartJournal(site))
-  const pairRefused = whyKeyPairRejected(said)
+  const { fatalMessage } = exitReasonInJournal(await lastStartJournal(site))
+  const pairRefused = whyKeyPairRejected(fatalMessage)
   if (pairRefused !== '') return { pairRefused }
-  return showsDamagedData(said) ? { damaged: said } : {}
+  return showsDamagedData(fatalMessage) ? { damaged: fatalMessage } : {}
 }
 
 /**

@@ -13,11 +13,11 @@ import {
   type StateFacts,
 } from '../failure.js'
 import { type Message, renderMessage } from '../message.js'
-import { remedyOf } from './finding-kind.js'
+import { remedyKindOf } from './finding-kind.js'
 import {
   type ReadyPlan,
   subjectName,
-  type About,
+  type FindingSubject,
   type Aspect,
   type BlockedPlan,
   type Difference,
@@ -43,11 +43,11 @@ const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
   drop: 'every member trusts only the new CA',
 }
 
-export const planAgain = (operation: Operation): NextStep => {
-  const word = operationName({ operation, mode: 'plan' })
+export const planAgainAdvice = (operation: Operation): NextStep => {
+  const subcommand = operationName({ operation, mode: 'plan' })
   return {
-    next: `run the ${word} operation again, review it, and give its plan-digest`,
-    nextRun: advisedRun(word),
+    next: `run the ${subcommand} operation again, review it, and give its plan-digest`,
+    nextRun: advisedRun(subcommand),
   }
 }
 
@@ -58,7 +58,7 @@ export const unapprovedStepFailure = (differences: readonly string[], done: Read
   new Failure({
     what: 'the next step has changes that are not in the plan approved by expect-plan',
     ...describeStateBeforeStep(done),
-    ...planAgain('deploy'),
+    ...planAgainAdvice('deploy'),
     each: differences,
     kinds: [PLAN_NOT_APPROVED],
   })
@@ -71,7 +71,7 @@ export const blocked = (
 export const blockedIfAny = (summary: string, findings: readonly Finding[]): BlockedPlan | undefined =>
   findings.length === 0 ? undefined : blocked(summary, { findings })
 
-/** Members that have formed a cluster accept writes, so they are not changed all at once any more. */
+/** Members that have formed a cluster accept writes, so they can no longer be changed all at once. */
 const FINISH_FIRST = 'finish the bootstrap with its original inputs, then deploy the changes'
 
 export const blockedFailure = (plan: BlockedPlan, state = NOTHING_CHANGED): Failure =>
@@ -85,10 +85,10 @@ export const blockedFailure = (plan: BlockedPlan, state = NOTHING_CHANGED): Fail
     member: firstMemberName(plan.findings.find(({ down }) => down === true)?.about),
   })
 
-const firstMemberName = (about: About | undefined): string | undefined =>
+const firstMemberName = (about: FindingSubject | undefined): string | undefined =>
   about?.kind === 'members' ? about.names[0] : undefined
 
-/** The word for an aspect in messages, if it is not the aspect's name. */
+/** The label of an aspect in messages, if it differs from the aspect's name. */
 const TITLES: Partial<Record<Aspect, string>> = {
   release: 'version',
   tools: 'version',
@@ -126,7 +126,7 @@ export const findingsAsProblems = (findings: readonly Finding[]): ReadonlyMap<st
           what: problem,
           next,
           advice: advice && [advice],
-          ...(remedyOf(finding) === 'wait' && { nextRun: {} }),
+          ...(remedyKindOf(finding) === 'wait' && { nextRun: {} }),
         },
       ]
     }),

@@ -14,7 +14,7 @@ export interface MemberChange {
   readonly host: HostObserved
   /** True if the service is not active, or the member does not answer. */
   readonly down: boolean
-  /** True if all members reject its certificate (`isCutOff`), and a new one brings it back. */
+  /** True if all members reject its certificate (`isCutOff`), and a new certificate fixes that. */
   readonly cutOff: boolean
   readonly leads: boolean
   /** The missing connections that its restart repairs; undefined if none. */
@@ -25,7 +25,7 @@ export interface MemberChange {
   readonly keepsVersion?: true
   /** The parts that need a restart, each with its reasons. */
   readonly parts: ReadonlyMap<Restarted, readonly string[]>
-  /** Reasons for changes without a restart, as are `tools` and `renew`. */
+  /** `correct`, `tools` and `renew` list the reasons for changes that need no restart. */
   readonly correct: readonly string[]
   readonly tools: readonly string[]
   readonly renew: readonly string[]
@@ -43,9 +43,9 @@ export interface MemberChange {
 }
 
 /** A member in `hosts` that must be added to the cluster. */
-export interface Joining {
+export interface JoiningMember {
   readonly member: Member
-  /** A clause on why it is not a member yet. */
+  /** Why it is not a member yet, as a clause. */
   readonly reason: string
   /** The ID of its entry, if an interrupted run has added it already. */
   readonly added?: string
@@ -65,8 +65,8 @@ export interface ReplacedMember {
 /** The placeholder for a member ID that cannot be read from the host. */
 export const UNKNOWN_MEMBER_ID = 'unknown'
 
-/** A member that is removed. */
-export interface Leaving {
+/** A member that must be removed from the cluster. */
+export interface LeavingMember {
   readonly member: Member
   readonly reason: string
   readonly id: string
@@ -75,15 +75,15 @@ export interface Leaving {
   readonly votes: boolean
   /** True if it is known to be serving. */
   readonly up: boolean
-  /** True if its host is in `hosts`, so that its service can be stopped and its data set aside. */
+  /** True if its host is in `hosts`, so that its service can be stopped and its data moved aside. */
   readonly reached: boolean
 }
 
 /** The members that stay, join and leave, so that the member list matches `hosts`. */
 export interface MembershipChange {
   readonly staying: readonly Member[]
-  readonly joining: readonly Joining[]
-  readonly leaving: readonly Leaving[]
+  readonly joining: readonly JoiningMember[]
+  readonly leaving: readonly LeavingMember[]
   /** Problems that block the change, such as a listed member that is missing from `hosts`. */
   readonly findings: readonly Finding[]
 }

@@ -8,9 +8,9 @@ import { aboutMembers, type Finding } from './plan.js'
 interface Outage {
   readonly members: readonly string[]
   readonly voters: number
-  /** The voters that are up; absent: all. */
+  /** The number of voters that are up. Defaults to all. */
   readonly up?: number
-  /** What happens to each, such as "must be restarted". */
+  /** What happens to each member, such as "must be restarted". */
   readonly cause: string
   readonly effect?: string
 }

@@ -303,7 +303,7 @@ export type KindWithoutRun = Exclude<keyof Remedies | HealthKind, KindWithRun>
 
 export type FindingKind = KindWithRun | KindWithoutRun
 
-export const remedyOf = ({
+export const remedyKindOf = ({
   kind,
   advice,
 }: {

@@ -3,15 +3,15 @@
  * them, which is empty if all is well, and `blockedIfAny` (blocked.ts) turns that list into a refusal.
  */
 import type { KindWithoutRun } from './finding-kind.js'
-import type { FindingFacts, About, Finding, HostFinding } from './plan.js'
+import type { FindingDetails, FindingSubject, Finding, HostFinding } from './plan.js'
 
 export type { HostFinding }
 
-/** A finding that needs no advised run. Another finding may take its fields, as a more exact cause. */
-export type ManualFinding = FindingFacts & { readonly kind: KindWithoutRun }
+/** A finding without an advised run. Its fields may replace those of a less specific finding. */
+export type ManualFinding = FindingDetails & { readonly kind: KindWithoutRun }
 
 /** Returns the findings with `about` as their subject, unless they have one. */
-export const withSubject = (about: About, findings: readonly HostFinding[]): readonly Finding[] =>
+export const withSubject = (about: FindingSubject, findings: readonly HostFinding[]): readonly Finding[] =>
   findings.map((finding) => ({ about, ...finding }))
 
 /**

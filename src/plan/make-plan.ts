@@ -1,13 +1,13 @@
 /*
  * Plans a whole run: plan a step (phases.ts), forecast the observed state after it (steps/forecast.ts),
- * and plan again until nothing is left. A forecast never blocks a repair.
+ * and plan again until nothing is left. A refusal that is only forecast never blocks a repair.
  */
 import { type Desired, lastFlag, stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
 import type { TargetState, Target } from '../cluster/target.js'
 import { SNAPSHOT_COUNT } from '../etcd/releases/upgrade-flags.js'
 import { ALLOWED_CN } from '../etcd/settings/peer-names.js'
-import { withHiddenEdits } from './adopted/hidden-edits.js'
+import { withHiddenEditFindings } from './adopted/hidden-edits.js'
 import { withRecordedArgs } from './adopted/recorded-args.js'
 import { describeFinding } from './blocked.js'
 import { blockEmptyHosts } from './checks/empty-hosts.js'
@@ -15,7 +15,7 @@ import { refusalByGuards } from './guards/guards.js'
 import { withUnfinishedRestore } from './guards/unfinished-restore.js'
 import { membersWithOutdatedList } from './members/outdated-list.js'
 import { planNextStep } from './phases.js'
-import { refuseCompletionWithLimit } from './phases/point-of-no-return.js'
+import { refuseCompletionWithStopAfter } from './phases/point-of-no-return.js'
 import {
   type BlockedPlan,
   bringsMembersBack,
@@ -29,37 +29,38 @@ import { refusalOfUnknownSurvivor } from './recovery/force.js'
 import { withRecoveryOptions } from './recovery/lost-quorum.js'
 import { withStuckMembers } from './recovery/stuck-members.js'
 import { withoutOurDowngrade } from './release/downgrade.js'
-import { describeWaypoint } from './release/upgrade.js'
+import { describeIntermediateStep } from './release/upgrade.js'
 import { planUnfinishedRestore } from './restore/cancel.js'
 import { membersIn } from './stage.js'
-import type { PlanFor } from './step.js'
+import type { PlanWithTarget } from './step.js'
 import { workFingerprint } from './steps/digest.js'
 import { observedAfter } from './steps/forecast.js'
 import { inputsAfterTlsStep, tlsNotes } from './tls/steps.js'
-import { blockNewRisks } from './unset-inputs/release-and-token.js'
-import { withDroppedFlags } from './warnings/dropped-flags.js'
-import { withWeaknesses } from './warnings/weaknesses.js'
+import { blockNewUnsafeFlags } from './unset-inputs/release-and-token.js'
+import { withDroppedFlagWarnings } from './warnings/dropped-flags.js'
+import { withWeaknessWarnings } from './warnings/weaknesses.js'
 
 /** Returns the plan of a whole run. Pure. Throws Failure if the inputs contradict each other. */
-export const makePlan = (asked: Desired, observed: Observed, options: PlanOptions): Plan =>
-  planRun(asked, observed, options).plan
+export const makePlan = (request: Desired, observed: Observed, options: PlanOptions): Plan =>
+  planRun(request, observed, options).plan
 
 /** Returns the plan of a whole run, with the target and the log lines of its first step. */
-export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): PlanFor => {
-  const observed = withoutOurDowngrade(sortObserved(asked, seen))
-  const early =
-    refusalByGuards(asked, observed) ??
-    (asked.operation === 'deploy' &&
-      (refusalOfUnknownSurvivor(asked) ?? planUnfinishedRestore(asked, observed)))
-  if (early) return { plan: early, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] }
-  const first = planNextStep(asked, observed, options)
+export const planRun = (request: Desired, unsorted: Observed, options: PlanOptions): PlanWithTarget => {
+  const observed = withoutOurDowngrade(sortObserved(request, unsorted))
+  const earlyPlan =
+    refusalByGuards(request, observed) ??
+    (request.operation === 'deploy' &&
+      (refusalOfUnknownSurvivor(request) ?? planUnfinishedRestore(request, observed)))
+  if (earlyPlan)
+    return { plan: earlyPlan, target: { ...request, waypoints: [], isFinal: false }, logLines: [] }
+  const first = planNextStep(request, observed, options)
   const context = { target: first.target, options }
-  return { ...first, plan: PASSES.reduce((plan, pass) => pass(plan, asked, observed, context), first.plan) }
+  return { ...first, plan: PASSES.reduce((plan, pass) => pass(plan, request, observed, context), first.plan) }
 }
 
 type Pass<P extends Plan = Plan> = (
   plan: P,
-  asked: Desired,
+  request: Desired,
   observed: Observed,
   first: { readonly target: Target; readonly options: PlanOptions },
 ) => Plan
@@ -69,37 +70,37 @@ const ifReady =
   (plan, ...rest) =>
     plan.kind === 'ready' ? pass(plan, ...rest) : plan
 
-const withClientNotes = (plan: ReadyPlan, asked: Desired, observed: Observed): ReadyPlan => {
-  const { clients = [] } = asked.certificates
+const withClientNotes = (plan: ReadyPlan, request: Desired, observed: Observed): ReadyPlan => {
+  const { clients = [] } = request.certificates
   const notes = [
     ...clients.map(({ name, folder }) => `${name} gets a client certificate at the end, in ${folder}`),
-    ...tlsNotes(asked, observed),
+    ...tlsNotes(request, observed),
   ]
   return notes.length === 0 ? plan : { ...plan, notes: [...(plan.notes ?? []), ...notes] }
 }
 
-/** Turns the plan of the first step into the plan of the run. Each pass gets the result of the one before. */
+/** Turns the first step's plan into the run's plan. Each pass receives the result of the previous pass. */
 const PASSES: readonly Pass[] = [
-  // Refusals of the first step. They judge the hosts as they are, so they never see a forecast. The first
+  // Refusals of the first step. They check the hosts as they are, so they never see a forecast. The first
   // refusal provides the summary, and a lost quorum matters more than a flag.
   withRecoveryOptions,
-  blockNewRisks,
+  blockNewUnsafeFlags,
   // These explain or replace the findings above. A restore is last, because it also explains stuck members.
   withStuckMembers,
   (plan, _, observed) => withUnfinishedRestore(plan, observed),
   // Warnings and notes, in the order in which they are printed. They must be on the first step before it is
   // copied into `steps`.
-  ifReady(withDroppedFlags),
-  ifReady(withWeaknesses),
+  ifReady(withDroppedFlagWarnings),
+  ifReady(withWeaknessWarnings),
   ifReady(withClientNotes),
-  ifReady((plan, asked, observed, { target, options }) =>
-    planToTheEnd(asked, { plan, target, observed }, options),
+  ifReady((plan, request, observed, { target, options }) =>
+    planRemainingSteps(request, { plan, target, observed }, options),
   ),
-  // Any step may complete an upgrade, create a cluster or remove a member, so these need all of them.
-  ifReady(refuseCompletionWithLimit),
+  // Any step may complete an upgrade, create a cluster or remove a member, so these passes need all steps.
+  ifReady(refuseCompletionWithStopAfter),
   blockEmptyHosts,
   // Advice for adopted members comes last, because it completes the findings and warnings of every step.
-  (plan, _, observed) => withHiddenEdits(plan, observed),
+  (plan, _, observed) => withHiddenEditFindings(plan, observed),
   withRecordedArgs,
 ]
 
@@ -114,38 +115,38 @@ type Steps = readonly [PlannedStep, ...PlannedStep[]]
 
 /**
  * Plans further steps from forecasts, and returns the plan of the whole run. It stops when nothing is left,
- * no forecast is possible, or a step repeats. A refused step refuses the whole run, but is only a warning
- * after a repair, unless an upgrade would be completed before it.
+ * no forecast is possible, or a step repeats. If a later step is refused, so is the whole run. After a
+ * repair, that refusal is only a warning, unless an earlier step would complete an upgrade.
  */
-const planToTheEnd = (inputs: Desired, first: PlannedStep, options: PlanOptions): Plan => {
+const planRemainingSteps = (inputs: Desired, first: PlannedStep, options: PlanOptions): Plan => {
   const steps: [PlannedStep, ...PlannedStep[]] = [first]
-  const endOpen = (openEnd: string): ReadyPlan => ({ ...joinSteps(steps), openEnd })
-  for (let asked = inputs; ;) {
+  const withOpenEnd = (openEnd: string): ReadyPlan => ({ ...joinSteps(steps), openEnd })
+  for (let request = inputs; ;) {
     const { plan, target, observed } = steps.at(-1)!
     const { cluster } = observed
-    if (target.isFinal) return withRemaining(joinSteps(steps), plan)
+    if (target.isFinal) return withHeldBackMembers(joinSteps(steps), plan)
     if (cluster === undefined || bringsMembersBack(plan) || membersIn(plan.stages, 'force').length > 0)
-      return endOpen('the state of the members is known only once they serve again')
-    if (observed.hosts.some(({ moving }) => moving)) return endOpen('the data of a member is being moved')
+      return withOpenEnd('the state of the members is known only once they serve again')
+    if (observed.hosts.some(({ moving }) => moving)) return withOpenEnd('the data of a member is being moved')
     if (membersWithOutdatedList(observed).length > 0)
-      return endOpen('the members must agree on the member list first')
-    const forecast = sortObserved(asked, observedAfter({ ...observed, cluster }, { ...plan, target }))
-    asked = inputsAfterTlsStep(asked, target, forecast)
-    const next = planNextStep(asked, forecast, options)
+      return withOpenEnd('the members must agree on the member list first')
+    const forecast = sortObserved(request, observedAfter({ ...observed, cluster }, { ...plan, target }))
+    request = inputsAfterTlsStep(request, target, forecast)
+    const next = planNextStep(request, forecast, options)
     if (next.plan.kind === 'blocked') {
       return steps.some(isRepair) && !steps.some(({ plan }) => plan.completesUpgrade)
         ? withExpectedRefusal(joinSteps(steps), next.plan)
         : refusalOfLaterStep(next.plan, steps)
     }
-    if (next.plan.stages.length === 0) return withRemaining(joinSteps(steps), next.plan)
+    if (next.plan.stages.length === 0) return withHeldBackMembers(joinSteps(steps), next.plan)
     const step = { plan: next.plan, target: next.target, observed: forecast }
     if (steps.some((earlier) => isSameWork(earlier, step)))
-      return endOpen('only the hosts can show whether these changes are enough')
+      return withOpenEnd('only the hosts can show whether these changes are enough')
     steps.push(step)
   }
 }
 
-const withRemaining = (plan: ReadyPlan, { rollout }: ReadyPlan): ReadyPlan =>
+const withHeldBackMembers = (plan: ReadyPlan, { rollout }: ReadyPlan): ReadyPlan =>
   rollout === undefined
     ? plan
     : {
@@ -156,7 +157,7 @@ const withRemaining = (plan: ReadyPlan, { rollout }: ReadyPlan): ReadyPlan =>
 
 const isSameWork = (a: PlannedStep, b: PlannedStep): boolean =>
   workFingerprint(a.plan.stages) === workFingerprint(b.plan.stages) &&
-  isSameWaypoint(a.target, b.target) &&
+  isSameTarget(a.target, b.target) &&
   [ALLOWED_CN, SNAPSHOT_COUNT.name].every(
     (flag) => lastFlag(a.target.etcd.args, flag) === lastFlag(b.target.etcd.args, flag),
   )
@@ -196,16 +197,18 @@ const refusalOfLaterStep = (refusal: BlockedPlan, before: Steps): BlockedPlan =>
 /** Returns the first step's plan. If more follow, it gets all `steps` and a joint summary. */
 const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
   const { brief, followedBy = [], ...plan } = first.plan
-  // The summary of a step names the waypoints that follow it, as if all members reached them.
+  // A step's summary already describes the targets that follow it, as if all members reached them.
   const isStaged = following.some((step) => step.plan.rollout)
   const summaries = [plan.summary, ...(isStaged ? [] : followedBy)]
   const steps = following.map(({ plan, target }, index) => {
     const previous = (following[index - 1] ?? first).target
-    const isNamed = previous.waypoints.some((waypoint) => isSameWaypoint(waypoint, target))
+    const isAlreadyDescribed = previous.waypoints.some((later) => isSameTarget(later, target))
     const summary =
-      isNamed && !plan.rollout ? describeWaypoint(previous, target) : (plan.brief ?? plan.summary)
+      isAlreadyDescribed && !plan.rollout
+        ? describeIntermediateStep(previous, target)
+        : (plan.brief ?? plan.summary)
     if (isStaged) summaries.push(summary)
-    else if (!isNamed) summaries.push(summary, ...(plan.followedBy ?? []))
+    else if (!isAlreadyDescribed) summaries.push(summary, ...(plan.followedBy ?? []))
     return { ...firstStep(plan, target), summary }
   })
   return {
@@ -215,7 +218,7 @@ const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
   }
 }
 
-const isSameWaypoint = (a: TargetState, b: TargetState): boolean =>
+const isSameTarget = (a: TargetState, b: TargetState): boolean =>
   a.release.version === b.release.version &&
   a.tlsStep === b.tlsStep &&
   a.certificates.caChange?.step === b.certificates.caChange?.step
@@ -234,13 +237,13 @@ export const firstStep = (
     members: target.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`),
   }
 
-/** Sorts what was observed, so that the order of answers does not matter. Hosts follow the inputs. */
+/** Sorts an observation, so that the order of replies does not matter. Hosts get the order of the inputs. */
 export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, observed: Observed): Observed => {
   const members = stayingAndLeavingMembers(desired)
-  const places = new Map(members.map(({ name }, place) => [name, place]))
-  const placeOf = (name: string): number => places.get(name) ?? members.length
+  const positions = new Map(members.map(({ name }, index) => [name, index]))
+  const positionOf = (name: string): number => positions.get(name) ?? members.length
   const byMember = <T extends { readonly member: string }>(rows: readonly T[]): readonly T[] =>
-    [...rows].sort((a, b) => placeOf(a.member) - placeOf(b.member))
+    [...rows].sort((a, b) => positionOf(a.member) - positionOf(b.member))
   const clusterInOrder = (cluster: ClusterObserved): ClusterObserved => ({
     ...cluster,
     members: sortedBy(cluster.members, ({ id }) => id),
@@ -255,7 +258,7 @@ export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, obse
     ...observed,
     hosts: byMember(observed.hosts),
     links: [...observed.links].sort(
-      (a, b) => placeOf(a.from) - placeOf(b.from) || placeOf(a.to) - placeOf(b.to),
+      (a, b) => positionOf(a.from) - positionOf(b.from) || positionOf(a.to) - positionOf(b.to),
     ),
     cluster: cluster && clusterInOrder(cluster),
     ...(silent && { silent: byMember(silent) }),

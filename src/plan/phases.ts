@@ -2,7 +2,7 @@
 import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { nextNameStep } from './certificates/common-name.js'
-import { withoutIneffectiveLimit } from './change/rollout.js'
+import { withoutIneffectiveStopAfter } from './change/rollout.js'
 import { withSourceAddressesKept } from './members/networks.js'
 import * as changes from './phases/changes.js'
 import * as checks from './phases/checks.js'
@@ -10,10 +10,10 @@ import { planOtherOperation } from './phases/other-operations.js'
 import { planPhase, type Phase, runState } from './phases/phase.js'
 import { withPointOfNoReturn } from './phases/point-of-no-return.js'
 import * as repairs from './phases/repairs.js'
-import * as roll from './phases/roll.js'
+import * as roll from './phases/rolling-restart.js'
 import type { PlanOptions } from './plan.js'
 import { withCrashesChecked } from './release/crashes.js'
-import type { PlanFor } from './step.js'
+import type { PlanWithTarget } from './step.js'
 import { withUsersLast } from './users/plan-users.js'
 import { withV2KeyChecks } from './warnings/v2-keys.js'
 
@@ -21,7 +21,7 @@ import { withV2KeyChecks } from './warnings/v2-keys.js'
 const PHASES: readonly Phase[] = [
   // Interrupted work comes first, because it makes members look lost, or locks this run out.
   { plan: repairs.finishDataMoves },
-  { plan: repairs.revertAuthenticationSwitch },
+  { plan: repairs.rollBackAuthenticationSwitch },
   // Refusals that also block recovery, because members may only look stopped.
   { plan: checks.addressesAreUsable },
   { plan: checks.containersStayUnchanged },
@@ -47,31 +47,32 @@ const PHASES: readonly Phase[] = [
   { plan: checks.dataIsInPlace },
   { plan: roll.restartBeforeMembersChange, owns: ['addresses', 'release', 'directories'] },
   { plan: changes.changeMembers, owns: ['members', 'directories'] },
-  { plan: roll.certifyNewAddresses, owns: ['members', 'release', 'directories'] },
-  { plan: roll.bootstrapOrRoll, owns: ['members', 'addresses', 'release', 'directories'] },
+  { plan: roll.issueCertificatesForNewAddresses, owns: ['members', 'release', 'directories'] },
+  { plan: roll.bootstrapOrRestart, owns: ['members', 'addresses', 'release', 'directories'] },
   { plan: roll.enableTls, owns: ['members', 'addresses', 'release', 'directories'] },
 ]
 
 /** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
-export const planNextStep = (inputs: Desired, observed: Observed, options: PlanOptions): PlanFor => {
-  const asked = withSourceAddressesKept(withoutIneffectiveLimit(inputs), observed)
-  const marked = (step: PlanFor): PlanFor => withPointOfNoReturn(step, asked, observed, options.now)
-  const other = planOtherOperation(asked, observed, options.now)
-  const step = other
-    ? marked(other)
-    : withCrashesChecked(marked(planDeployStep(asked, observed, options)), asked, observed)
+export const planNextStep = (inputs: Desired, observed: Observed, options: PlanOptions): PlanWithTarget => {
+  const request = withSourceAddressesKept(withoutIneffectiveStopAfter(inputs), observed)
+  const markUpgrade = (step: PlanWithTarget): PlanWithTarget =>
+    withPointOfNoReturn(step, request, observed, options.now)
+  const otherOperation = planOtherOperation(request, observed, options.now)
+  const step = otherOperation
+    ? markUpgrade(otherOperation)
+    : withCrashesChecked(markUpgrade(planDeployStep(request, observed, options)), request, observed)
   return withUsersLast(withV2KeyChecks(checks.withLoginChecked(step, observed), observed), observed)
 }
 
-const planDeployStep = (asked: Desired, observed: Observed, options: PlanOptions): PlanFor => {
-  // While the members' common name changes, every phase heads for the next waypoint of that change.
-  const stop = nextNameStep(asked, observed)
-  const state = runState(stop?.desired ?? asked, observed, options)
+const planDeployStep = (request: Desired, observed: Observed, options: PlanOptions): PlanWithTarget => {
+  // While the members' common name changes, every phase plans for the next step of that change.
+  const nameStep = nextNameStep(request, observed)
+  const state = runState(nameStep?.desired ?? request, observed, options)
   for (const phase of PHASES) {
     const step = planPhase(phase, state)
     if (!step) continue
-    const checked = checks.withPeerNamesChecked(step, asked, observed, stop)
-    return checks.withLimitChecked(checked, asked, observed, stop)
+    const checked = checks.withPeerNamesChecked(step, request, observed, nameStep)
+    return checks.withStopAfterChecked(checked, request, observed, nameStep)
   }
-  throw new Error('bootstrapOrRoll or enableTls must return a step, even an empty one')
+  throw new Error('bootstrapOrRestart or enableTls must return a step, even an empty one')
 }

@@ -16,11 +16,11 @@ const finishesBootstrap = (stages: readonly Stage[]): boolean =>
   onlyFinishesEarlierWork(stages) && stages.some(({ kind }) => kind === 'confirm')
 
 /**
- * Checks whether no stage is a change of its own: each only finishes what earlier runs have left behind. True
+ * Checks whether every stage only finishes what earlier runs have left behind, and makes no new change. True
  * if there are no stages.
  */
 export const onlyFinishesEarlierWork = (stages: readonly Stage[]): boolean =>
-  stages.every(({ kind }) => STAGES[kind].closes)
+  stages.every(({ kind }) => STAGES[kind].finishesEarlierWork)
 
 /** Checks whether a member is started, restarted or given a new certificate. */
 export const touchesMembers = (plan: ReadyPlan): boolean =>

@@ -10,10 +10,10 @@ import type { MemberSetup } from './member-setup.js'
 import { type Stage, membersIn, membersInNewLayout } from './stage.js'
 
 /** The subject of a finding. */
-export type About =
+export type FindingSubject =
   /** Members by name, or by id if the name is not known. */
   | { readonly kind: 'members'; readonly names: readonly string[] }
-  /** A member as `hosts` asks for it, which the cluster may not know. */
+  /** A member as `hosts` declares it, which the cluster may not know. */
   | { readonly kind: 'asked'; readonly member: Member }
   /** A row of the member list, which may match no line of `hosts`. */
   | { readonly kind: 'listed'; readonly row: Pick<MemberListed, 'id' | 'name' | 'peerUrls'> }
@@ -35,7 +35,7 @@ export interface Remedy {
 export type RunRemedy = Remedy & { readonly advice: AdvisedRun }
 
 /** A finding without its kind and subject. */
-export interface FindingFacts extends Remedy {
+export interface FindingDetails extends Remedy {
   /** The problem, one clause. */
   readonly problem: string
   /** The member's service is down, so its journal is shown with the failure. */
@@ -43,13 +43,13 @@ export interface FindingFacts extends Remedy {
 }
 
 /** A finding before its subject is added. */
-export type HostFinding = FindingFacts &
+export type HostFinding = FindingDetails &
   ({ readonly kind: KindWithoutRun } | { readonly kind: KindWithRun; readonly advice: AdvisedRun })
 
 /** A problem that must be fixed before the first change. All findings are reported together. */
-export type Finding = HostFinding & { readonly about: About }
+export type Finding = HostFinding & { readonly about: FindingSubject }
 
-/** A first run that leaves every member at its address and ports. */
+/** Advises a first run that leaves every member at its address and ports. */
 export const OLD_URLS_FIRST: AdvisedRun = { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true }
 
 /** Only a member in this action's layout can get another address or port. */
@@ -92,7 +92,7 @@ export interface Difference {
 /** The work of a run, or the reasons why it is refused. */
 export type Plan = BlockedPlan | ReadyPlan
 
-/** Nothing may be done: at least one difference or finding says why. */
+/** A refused run. At least one difference or finding gives the reason. */
 export interface BlockedPlan {
   readonly kind: 'blocked'
   /** One line for people: "the hosts are not ready for a bootstrap". */
@@ -103,10 +103,10 @@ export interface BlockedPlan {
   readonly findings: readonly Finding[]
 }
 
-/** A run that may be carried out. Its summary is of the whole run, the other fields are of its first step. */
+/** A plan that may be applied. `summary` describes the whole run, and the step's fields its first step. */
 export interface ReadyPlan extends StepPlan {
   readonly kind: 'ready'
-  /** The unit of every member as it will be. The text that was compared and shown is the one written. */
+  /** The new unit of every member. The text that was compared and shown is the text that is written. */
   readonly units: readonly PlannedUnit[]
   /** `summary` without the cluster's name, for a step that follows another. `planRun` removes it. */
   readonly brief?: string
@@ -210,7 +210,7 @@ export interface FileChange {
   readonly diff: readonly string[]
 }
 
-/** A unit, rendered once. */
+/** A member's systemd unit. It is rendered only once, during planning. */
 export interface PlannedUnit {
   readonly member: string
   /** The text for the member's first start; absent for a member that exists. */
@@ -221,19 +221,19 @@ export interface PlannedUnit {
   readonly config?: string | undefined
   /** The flags that the drop-in adds, which the release must accept. */
   readonly flags?: readonly EtcdFlag[]
-  /** Takes the place of the texts for a member that joins in another tool's layout. */
+  /** Replaces the unit texts for a member that joins in another tool's layout. */
   readonly setup?: MemberSetup
 }
 
 export interface PlanOptions {
-  /** The runner's clock, for certificates near their end. */
+  /** The runner's clock, to find certificates that expire soon. */
   readonly now: Date
-  /** The token for a new cluster, if neither the inputs nor the hosts have one; absent: a placeholder. */
+  /** The token for a new cluster, if neither the inputs nor the hosts have one. Defaults to a placeholder. */
   readonly newToken?: string
 }
 
 /** Returns the summary "cluster 8149bcdbc6aad324: WORK". */
-export const summaryOf = (
+export const clusterSummary = (
   clusterId: string | undefined,
   work: string,
 ): Pick<ReadyPlan, 'summary' | 'brief'> => ({
@@ -244,13 +244,13 @@ export const summaryOf = (
 export const describeRemaining = (names: readonly string[]): string =>
   `stop-after leaves ${names.join(', ')} for a later run`
 
-export const aboutMembers = (...names: readonly string[]): About => ({ kind: 'members', names })
+export const aboutMembers = (...names: readonly string[]): FindingSubject => ({ kind: 'members', names })
 
-export const ABOUT_CLUSTER: About = { kind: 'cluster' }
+export const ABOUT_CLUSTER: FindingSubject = { kind: 'cluster' }
 
-export const aboutInput = (name: string): About => ({ kind: 'input', name })
+export const aboutInput = (name: string): FindingSubject => ({ kind: 'input', name })
 
-export const subjectName = (about: About): string => {
+export const subjectName = (about: FindingSubject): string => {
   switch (about.kind) {
     case 'members':
       return about.names.join(', ')
@@ -267,11 +267,11 @@ export const subjectName = (about: About): string => {
   }
 }
 
-const nameOfRow = ({ id, name, peerUrls }: Extract<About, { kind: 'listed' }>['row']): string =>
+const nameOfRow = ({ id, name, peerUrls }: Extract<FindingSubject, { kind: 'listed' }>['row']): string =>
   name === '' ? `${id} (${peerUrls.join(', ')}, never started)` : `${name} (${id})`
 
 /**
- * The kinds of plan. `none`: everything is as asked. `bootstrap`: a cluster is created, or its creation is
+ * The kinds of plan. `none`: nothing needs to change. `bootstrap`: a cluster is created, or its creation is
  * finished. `change`: an existing cluster is changed. `blocked`: the run is refused.
  */
 export const PLAN_KINDS = ['none', 'bootstrap', 'change', 'blocked'] as const
@@ -292,7 +292,7 @@ export const bringsMembersBack = ({ stages, rollout }: Pick<StepPlan, 'stages' |
 const renewsServingMembers = (stage: Stage): boolean =>
   stage.kind === 'certificates' && !stage.items.some(({ cutOff }) => cutOff)
 
-/** Returns the steps of a run, also if there is only one. */
+/** Returns the steps of a run. A plan without `steps` is its own only step. */
 export const stepsIn = (plan: Omit<ReadyPlan, 'units'>): readonly StepPlan[] => plan.steps ?? [plan]
 
 /** Returns the stages of all steps of a run, in order. */

@@ -7,8 +7,8 @@ import {
   redactConfigLines,
   redactUnitLines,
   redactValue,
-  redactWords,
-} from '../etcd/settings/hidden.js'
+  redactText,
+} from '../etcd/settings/redact.js'
 
 /** The inputs, with operation and mode in one word. */
 type RecordedDesired = Omit<Desired, 'operation' | 'mode'> & { readonly operation: OperationName }
@@ -50,7 +50,7 @@ export const recordFacts = (desired: Desired, observed: Observed, now: Date): Re
     },
     observed: withoutSecrets(observed),
   }
-  // Hooks are in no plan, so hiding them changes none.
+  // No plan contains the hooks, so hiding them cannot change a replayed plan.
   const hides =
     JSON.stringify([shown.observed, shown.desired.etcd]) !== JSON.stringify([observed, desired.etcd])
   return { now: now.toISOString(), ...shown, observed: toRecordedObservation(shown.observed), hides }
@@ -99,16 +99,16 @@ const hideSecretsInText = (text: string, path: readonly string[]): string => {
   if (text.startsWith('-----BEGIN CERTIFICATE-----')) return text
   if (path.at(-1) === 'lines' && path.at(-2) === 'config') return redactConfigLines(text)
   const isUnit = path.at(-1) === 'unitText' || (path.at(-1) === 'text' && path.at(-2) === 'unit')
-  return isUnit ? redactUnitLines(text.split('\n')).join('\n') : redactWords(text)
+  return isUnit ? redactUnitLines(text.split('\n')).join('\n') : redactText(text)
 }
 
 /**
- * Hides possible secrets in a command line. After the program, a word that is neither a flag nor its value is
- * always hidden.
+ * Hides possible secrets in a command line. After the binary, an argument that is neither a flag nor a flag's
+ * value is always hidden.
  */
-const hideSecretsInArguments = (words: readonly string[]): readonly string[] =>
-  words.map((word, at) => {
-    if (at === 0 || word.startsWith('-')) return redactWords(word)
-    const before = words[at - 1] ?? ''
-    return before.startsWith('-') && !before.includes('=') ? redactValue(before, word) : NOT_SHOWN
+const hideSecretsInArguments = (args: readonly string[]): readonly string[] =>
+  args.map((arg, index) => {
+    if (index === 0 || arg.startsWith('-')) return redactText(arg)
+    const previous = args[index - 1] ?? ''
+    return previous.startsWith('-') && !previous.includes('=') ? redactValue(previous, arg) : NOT_SHOWN
   })

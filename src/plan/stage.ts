@@ -64,7 +64,7 @@ export type ReportedStage = {
  * Renames the stage `bootstrap` to `found`, its name in reports and digests, which must never change. Other
  * stages stay as they are.
  */
-export const asReported = (stage: Stage): ReportedStage =>
+export const toReportedStage = (stage: Stage): ReportedStage =>
   stage.kind === 'bootstrap' ? { ...stage, kind: 'found' } : stage
 
 /** Returns the members that have an item in a stage of these kinds, in order. */
@@ -83,7 +83,7 @@ export const membersInNewLayout = (stages: readonly Stage[]): readonly string[] 
 
 /**
  * Returns the stages to run before the hosts are read again: all of them, or only the first if that is
- * `revert-leftovers` or `resume`. No stage may build on files that may be reverted.
+ * `revert-leftovers` or `resume`. No stage may build on files that may be rolled back.
  */
 export const stagesBeforeReplan = (stages: readonly Stage[]): readonly Stage[] =>
   stages[0]?.kind === 'revert-leftovers' || stages[0]?.kind === 'resume' ? stages.slice(0, 1) : stages

@@ -4,10 +4,10 @@ import type { ClusterStatus } from '../health/status.js'
 import { problemTexts, type ReportedState, type RulesVerdict } from '../health/verdict.js'
 import { renderMessage } from '../message.js'
 import { aspectTitle } from '../plan/blocked.js'
-import { type RemedyKind, remedyOf } from '../plan/finding-kind.js'
+import { type RemedyKind, remedyKindOf } from '../plan/finding-kind.js'
 import { planKind } from '../plan/plan-kind.js'
 import {
-  type FindingFacts,
+  type FindingDetails,
   allStages,
   bringsMembersBack,
   type Finding,
@@ -18,7 +18,7 @@ import {
   type StepPlan,
   subjectName,
 } from '../plan/plan.js'
-import { asReported, membersIn, type ReportedStage } from '../plan/stage.js'
+import { toReportedStage, membersIn, type ReportedStage } from '../plan/stage.js'
 import type { Outcome, RunResults } from './outcome.js'
 import { published } from './publish.js'
 import { type Recorded, recordedJson } from './recorded.js'
@@ -68,7 +68,7 @@ export interface LaterLeg {
 }
 
 /** A problem that must be fixed before the first change. */
-export type FindingDocument = FindingFacts & {
+export type FindingDocument = FindingDetails & {
   /** The stable kebab-case name of the rule that found it. Only reports of earlier versions lack it. */
   readonly kind?: string
   /** `run`: follow `advice`. `wait`: run again later. `manual`: a person must act. Old reports lack it. */
@@ -80,7 +80,7 @@ export type FindingDocument = FindingFacts & {
 const findingJson = ({ about, ...finding }: Finding): FindingDocument => ({
   member: subjectName(about),
   ...finding,
-  remedy: remedyOf(finding),
+  remedy: remedyKindOf(finding),
 })
 
 const KIND_IN_REPORT: Readonly<Record<PlanKind, PlanDocument['kind']>> = {
@@ -121,7 +121,7 @@ const reportedSteps = ({ steps, ...plan }: Omit<ReadyPlan, 'units'>) => ({
 const reportedStep = <S extends StepPlan>(step: S) =>
   ({
     ...step,
-    stages: step.stages.map(asReported),
+    stages: step.stages.map(toReportedStage),
     ...(step.clientEffects && { clientEffects: step.clientEffects.map(renderMessage) }),
     ...(step.notes && { notes: step.notes.map(renderMessage) }),
     ...(step.warnings && { warnings: step.warnings.map(renderMessage) }),

@@ -5,7 +5,7 @@ import { planKind } from '../plan/plan-kind.js'
 import { type FileChange, subjectName, type BlockedPlan, type ShownPlan } from '../plan/plan.js'
 import { membersIn, type Stage, type StageKind, type StageOf, type InTurn } from '../plan/stage.js'
 import { STAGES } from '../plan/stages/planners.js'
-import type { Mark, StageWords } from '../plan/stages/record.js'
+import type { Mark, StageLabel } from '../plan/stages/definition.js'
 /** Turns a plan's stages, file changes and obstacles into lines that the log and the summary page share. */
 
 /** Merges the messages that differ only in their subject, and drops repeated messages. */
@@ -65,7 +65,7 @@ const linesOfStage = <K extends StageKind>(
   { kind, items }: StageOf<K>,
   allMembers: readonly string[],
 ): readonly StageLine[] => {
-  const { mark, action, noun, oneAtATime, detail, reason, deletions, ...rest } = STAGES[kind].words
+  const { mark, action, noun, oneAtATime, detail, reason, deletions, ...rest } = STAGES[kind].label
   const described = items.map((item) => ({
     member: item.member,
     action: typeof action === 'string' ? action : action(item),
@@ -92,7 +92,7 @@ const linesOfStage = <K extends StageKind>(
 }
 
 const weightOf = <I>(
-  { housekeeping, irreversible }: Pick<StageWords<I>, 'housekeeping' | 'irreversible'>,
+  { housekeeping, irreversible }: Pick<StageLabel<I>, 'housekeeping' | 'irreversible'>,
   item: I,
 ): StageLine['weight'] => {
   if (housekeeping) return 'housekeeping'

@@ -4,9 +4,9 @@ import { errorClause, Failure } from '../failure.js'
 import { planRun } from '../plan/make-plan.js'
 import { type ReadyPlan, shownPlan } from '../plan/plan.js'
 import { fromRecordedObservation, recordedInputs } from '../plan/record.js'
-import type { PlanFor } from '../plan/step.js'
+import type { PlanWithTarget } from '../plan/step.js'
 import { approvedDeletions } from '../plan/steps/approval.js'
-import { limitedTo } from '../plan/steps/deletions.js'
+import { limitDeletions } from '../plan/steps/deletions.js'
 import { planDigest } from '../plan/steps/digest.js'
 import { withHostNotices } from '../plan/warnings/host-notices.js'
 import { comparePlans } from './compare-plans.js'
@@ -44,7 +44,10 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   // With `expect-plan`, the run may have deleted only some of what it could: those that the digest approved.
   const approved = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined
   const shown = shownPlan(withHostNotices(approved ?? replanned.plan, requested, observed))
-  const newDigest = planDigest(replanned.plan, replanned.target, { asked: requested, hosts: observed.hosts })
+  const newDigest = planDigest(replanned.plan, replanned.target, {
+    request: requested,
+    hosts: observed.hosts,
+  })
   const { differences, unreported } = comparePlans(plan, planJson(shown))
   const same = differences.length === 0
   return {
@@ -67,13 +70,13 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
 
 const limitedByDigest = (
   digest: string,
-  { plan, target }: PlanFor,
+  { plan, target }: PlanWithTarget,
   requested: Desired,
   observed: Observed,
 ): ReadyPlan | undefined => {
   if (plan.kind === 'blocked') return undefined
   const deletions = approvedDeletions(digest, { plan, target }, requested, observed)
-  return deletions && limitedTo(plan, deletions)
+  return deletions && limitDeletions(plan, deletions)
 }
 
 type Report = ReportDocument & { readonly recorded: Recorded; readonly plan: PlanDocument }

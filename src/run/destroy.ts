@@ -16,7 +16,7 @@ import {
   etcdsSharingDataDir,
   withDestroyed,
 } from '../plan/data/destroy.js'
-import { chooseCluster } from '../plan/locate/places.js'
+import { chooseCluster } from '../plan/locate/choose-cluster.js'
 import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
 import { createStageContext } from './context/context.js'

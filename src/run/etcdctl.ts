@@ -27,7 +27,7 @@ export const runUsersEtcdctl = async (run: Run, call: EtcdctlCall, streams: Stre
     return withRunnerTools(run, async ({ etcdctl, attach }) => {
       const endpoint = call.endpoints ?? endpoints.join(',')
       await requireExpectedCluster(run, etcdctl, endpoint)
-      return attach([`--endpoints=${endpoint}`, ...call.words])
+      return attach([`--endpoints=${endpoint}`, ...call.args])
     })
   }
   return withReachable(run, async (sessions) => {
@@ -39,11 +39,11 @@ export const runUsersEtcdctl = async (run: Run, call: EtcdctlCall, streams: Stre
       candidates.find((one) => one.endpoint === call.endpoints) ?? (await firstServing(run, candidates))
     await requireExpectedCluster(run, etcdctlOn(site), call.endpoints ?? endpoint)
     run.ci.debug(`etcdctl runs on ${site.member}`)
-    if (call.words.join(' ').includes('snapshot save '))
+    if (call.args.join(' ').includes('snapshot save '))
       run.ci.warning(
         `the snapshot is saved on ${site.member}, and stays there; backup --snapshot-download DIR brings one here`,
       )
-    return attachEtcdctl(site, call.endpoints ?? endpoint, call.words, streams)
+    return attachEtcdctl(site, call.endpoints ?? endpoint, call.args, streams)
   })
 }
 

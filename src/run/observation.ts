@@ -7,7 +7,7 @@ import { Failure, retryWithOtherInputs } from '../failure.js'
 import type { Site } from '../host/site.js'
 import { observe } from '../observe/observe.js'
 import { withUsersSeen } from '../observe/users.js'
-import { holdsDataOfUnit, currentMemberOn } from '../plan/state/current-member.js'
+import { ourMemberHoldsData, currentMemberOn } from '../plan/state/current-member.js'
 import { formatDuration } from '../time/format.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
 import { newMemberFinder } from './locate/for-changes.js'
@@ -166,7 +166,7 @@ export const clusterLines = ({
 const describeMissingData = (host: HostObserved): string =>
   host.moving
     ? 'its data is being moved'
-    : holdsDataOfUnit(host)
+    : ourMemberHoldsData(host)
       ? `its unit has the data in ${currentMemberOn(host)?.dataDir}`
       : 'no data'
 

@@ -13,7 +13,7 @@ import {
   pinnedDigest,
   publicUrl,
   releaseArchive,
-  releaseOfFolder,
+  releaseOfDirectory,
   type Arch,
 } from '../etcd/releases/release.js'
 import { Failure, errorClause } from '../failure.js'
@@ -210,7 +210,7 @@ const verifyLocalArchive = async ({
  * whose advice to set `archive-sha256` would only make the run fail later, on the hosts.
  */
 const requireRelease = async (path: string, version: string, arch: Arch): Promise<void> => {
-  const found = releaseOfFolder(await firstEntryOf(path))
+  const found = releaseOfDirectory(await firstEntryOf(path))
   if (found && found.version !== version)
     throw new Failure({
       what: `archive: ${path} contains etcd ${found.version}, but this run needs ${version}`,

@@ -3,7 +3,7 @@ import { shell } from '../advised-command.js'
 import { isOperationName, operationAndMode, type OperationName } from '../cluster/operations.js'
 import { inputsUsedBy } from '../command-line/inputs-used.js'
 import { INPUT_FLAGS, SWITCHES } from '../command-line/arguments.js'
-import { isSecretVariable, redactWords } from '../etcd/settings/hidden.js'
+import { isSecretVariable, redactText } from '../etcd/settings/redact.js'
 import { COMMAND_INPUTS } from '../inputs/clusters-file.js'
 import { looksSecret } from '../inputs/looks-secret.js'
 import type { Source } from '../inputs/source.js'
@@ -67,7 +67,7 @@ const NEVER_SHOWN: readonly string[] = [...MASKED_INPUTS, ...COMMAND_INPUTS, 'cl
 const MAX_VALUE_LENGTH = 1000
 
 const canShowValue = (name: string, value: string, redact: Invocation['redact']): boolean => {
-  if (value.length > MAX_VALUE_LENGTH || escapeForLog(redactWords(redact(value))) !== value) return false
+  if (value.length > MAX_VALUE_LENGTH || escapeForLog(redactText(redact(value))) !== value) return false
   // The pipe of `@<(command)` no longer exists.
   if (value.startsWith('@')) return !/^@\/(?:dev|proc)\/|\n/.test(value)
   if (name === 'etcd-args' && isSecretVariable(value.toUpperCase())) return false

@@ -65,7 +65,7 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
       const journal = await lastStartJournal(siteOf(session(1), { serviceName: 'lab-short' }))
       expect(exitReasonInJournal(journal), `${start}: ${journal}`).toEqual({
         ended: 'exited with status 3',
-        said: expect.stringMatching(/^\d+ is not what I want$/) as string,
+        fatalMessage: expect.stringMatching(/^\d+ is not what I want$/) as string,
       })
     }
   })

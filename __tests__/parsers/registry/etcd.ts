@@ -26,7 +26,7 @@ import {
 import { exitReasonInJournal, whyKeyPairRejected } from '../../../src/etcd/exit-reason.js'
 import { whyVariableIgnored } from '../../../src/etcd/flags/check-flag.js'
 import { parseGoBoolean, parseDurationNs, parseGoInteger } from '../../../src/etcd/flags/go-syntax.js'
-import { digestInSums, releaseOfFolder } from '../../../src/etcd/releases/release.js'
+import { digestInSums, releaseOfDirectory } from '../../../src/etcd/releases/release.js'
 import { showsDamagedData, parseSnapshotStatus, parseV2Check } from '../../../src/etcd/storage/data.js'
 import { STRING_CHECKS } from '../../../src/etcd/validation/strings.js'
 import { rejectedArgs } from '../../../src/etcd/validation/validate.js'
@@ -145,7 +145,7 @@ export const ETCD: readonly Parser[] = [
       ['2026-', 'x ', ''],
     ],
     invariant: (text) =>
-      isClause(exitReasonInJournal(text).lastWarning ?? exitReasonInJournal(text).said) ??
+      isClause(exitReasonInJournal(text).lastWarning ?? exitReasonInJournal(text).fatalMessage) ??
       isClause(exitReasonInJournal(text).ended.slice(0, 300)),
   },
   {
@@ -170,7 +170,7 @@ export const ETCD: readonly Parser[] = [
     samples: ['1m2.5s', '925.4µs', '-1h', '30d'],
     attacks: [['', '1s', 'x']],
   },
-  { name: 'releaseOfFolder', read: releaseOfFolder, samples: ['./etcd-v3.6.14-linux-amd64/etcd'] },
+  { name: 'releaseOfDirectory', read: releaseOfDirectory, samples: ['./etcd-v3.6.14-linux-amd64/etcd'] },
   {
     name: 'digestInSums',
     read: (text) => digestInSums(text, 'etcd-v3.6.14-linux-amd64.tar.gz'),

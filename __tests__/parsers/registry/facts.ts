@@ -1,4 +1,4 @@
-import { redactUnitLines, redactValue, redactWords } from '../../../src/etcd/settings/hidden.js'
+import { redactUnitLines, redactValue, redactText } from '../../../src/etcd/settings/redact.js'
 import { etcdCommand, locationsOf } from '../../../src/etcd/unit/found-start.js'
 import { inheritedFromUnit, inputsFromUnit } from '../../../src/etcd/unit/read-unit.js'
 import { INHERITED_COMMENT } from '../../../src/etcd/unit/unit.js'
@@ -6,7 +6,7 @@ import { parseCandidates, parseService } from '../../../src/host/find-etcds.js'
 import { parseEtcdVariables } from '../../../src/host/parse-etcds.js'
 import { parseFacts } from '../../../src/host/parse-facts.js'
 import { describeAdopted } from '../../../src/plan/locate/adopted-layout.js'
-import { chooseCluster } from '../../../src/plan/locate/places.js'
+import { chooseCluster } from '../../../src/plan/locate/choose-cluster.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import type { Parser } from '../parser.js'
 
@@ -154,9 +154,9 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
     share: 0.3,
   },
   {
-    name: 'redactWords, redactValue, redactUnitLines',
+    name: 'redactText, redactValue, redactUnitLines',
     read: (text) => [
-      redactWords(text),
+      redactText(text),
       redactValue('Environment', text),
       redactValue('[Service] ExecStartPre', text),
       redactValue('--discovery', text),

@@ -4,7 +4,7 @@ import { rejectedPeers } from '../../../src/etcd/exit-reason.js'
 import { configFile } from '../../../src/etcd/settings/config-file.js'
 import { canonicalValue, flagsInConfig, editConfigText } from '../../../src/etcd/settings/config-keys.js'
 import { environmentFile } from '../../../src/etcd/settings/environment.js'
-import { redactConfigLines } from '../../../src/etcd/settings/hidden.js'
+import { redactConfigLines } from '../../../src/etcd/settings/redact.js'
 import { missingCommitMark } from '../../../src/etcd/storage/commit-mark.js'
 import { knownMembers } from '../../../src/etcd/storage/database.js'
 import {

@@ -23,7 +23,7 @@ import { parseSelfReport } from '../../../src/observe/health/self-report.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
 import { diffLines } from '../../../src/plan/differences/text-diff.js'
 import {
-  begunToken,
+  unfinishedBootstrapToken,
   versionInMarker,
   bootstrapMarker,
   describeMarker,
@@ -213,12 +213,12 @@ export const HOST: readonly Parser[] = [
     share: 0.5,
   },
   {
-    name: 'describeMarker, sameMarker, versionInMarker, begunToken',
+    name: 'describeMarker, sameMarker, versionInMarker, unfinishedBootstrapToken',
     read: (text) => [
       describeMarker(text),
       sameMarker(text, MARKER),
       versionInMarker(text),
-      begunToken(desired, [{ bootstrapMarker: text, hasMemberData: false }]),
+      unfinishedBootstrapToken(desired, [{ bootstrapMarker: text, hasMemberData: false }]),
     ],
     samples: [MARKER],
     invariant: (text) => (sameMarker(text, text) ? undefined : 'no marker is its own'),

@@ -8,12 +8,12 @@ import { withAdoptedFacts } from '../../../src/observe/discovered.js'
 import {
   describeAdopted,
   filesToCheckForAdopted,
-  wantedConfigs,
+  configFilesToCheck,
 } from '../../../src/plan/locate/adopted-layout.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planNextStep } from '../../../src/plan/phases.js'
 import type { Plan } from '../../../src/plan/plan.js'
-import { startFlagsOf } from '../../../src/plan/state/added-tls.js'
+import { nextStartFlags } from '../../../src/plan/state/added-tls.js'
 import { isAdopted } from '../../../src/plan/state/adopted.js'
 import { observedAfter } from '../../../src/plan/steps/forecast.js'
 import { inputsAfterTlsStep } from '../../../src/plan/tls/steps.js'
@@ -107,7 +107,7 @@ const hostOf = (member: Member, made: Made, memberId: string): HostObserved => {
     service: { serviceName: 'etcd', units, environment, user: 'etcd', group: 'etcd', privileges },
     files: [],
   }
-  const configs = wantedConfigs(unread).map(read)
+  const configs = configFilesToCheck(unread).map(read)
   const files = [...configs, ...filesToCheckForAdopted({ ...unread, files: configs }, {}).map(read)]
   const dataOf = { clusterId: w.cluster.clusterId, memberId }
   return withAdoptedFacts(
@@ -166,4 +166,4 @@ export const afterRun = (now: Situation): Situation =>
   readyOf(planNextStep(...now, options).plan).stages.length === 0 ? now : afterRun(afterStep(now))
 
 export const firstMemberHas = ([, { hosts }]: Situation): Settings =>
-  Object.fromEntries(startFlagsOf(hosts.filter(isAdopted)[0]!).map(({ name, value }) => [name, value]))
+  Object.fromEntries(nextStartFlags(hosts.filter(isAdopted)[0]!).map(({ name, value }) => [name, value]))

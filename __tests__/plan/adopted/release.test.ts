@@ -8,9 +8,9 @@ import { withAdoptedFacts } from '../../../src/observe/discovered.js'
 import {
   describeAdopted,
   filesToCheckForAdopted,
-  wantedConfigs,
+  configFilesToCheck,
 } from '../../../src/plan/locate/adopted-layout.js'
-import { placesToSearchFor } from '../../../src/plan/locate/search.js'
+import { searchCriteria } from '../../../src/plan/locate/search.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { shownPlan } from '../../../src/plan/plan.js'
 import { recordFacts } from '../../../src/plan/record.js'
@@ -88,7 +88,7 @@ const adoptedHost = (member: Member, made: Service): HostObserved => {
     service: { serviceName: 'kv', units, environment, user: 'kv', group: 'kv', privileges },
     files: [],
   }
-  const configs = wantedConfigs(unread).map(read)
+  const configs = configFilesToCheck(unread).map(read)
   const all = [...configs, ...filesToCheckForAdopted({ ...unread, files: configs }, {}).map(read)]
   const { facts } = describeAdopted(member, { ...unread, files: all }, {})
   return withAdoptedFacts(
@@ -365,7 +365,7 @@ describe('whether to search for an adopted cluster after the hosts are first ins
     ],
   ])('the hosts are searched for an existing cluster: %s', (_, hosts, inputs, isSearched) => {
     expect(
-      placesToSearchFor({ ...desired, ...giving(), ...inputs }, world(hostsOf(...hosts)), {}) !== undefined,
+      searchCriteria({ ...desired, ...giving(), ...inputs }, world(hostsOf(...hosts)), {}) !== undefined,
     ).toBe(isSearched)
   })
 })

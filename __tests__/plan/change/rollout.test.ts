@@ -34,7 +34,7 @@ const kindsIn = (plan: Plan): readonly string[] => allStages(readyOf(plan)).map(
 
 const digestOf = (observed: Observed, asked: Desired): string => {
   const { plan, target } = planRun(asked, observed, NOW)
-  return planDigest(readyOf(plan), target, { asked, hosts: observed.hosts })
+  return planDigest(readyOf(plan), target, { request: asked, hosts: observed.hosts })
 }
 
 /** Members on these versions. The one at `index` also has `change`, and does not answer if it is stopped. */

@@ -68,7 +68,7 @@ test.each<[problem: string, change: Partial<HostObserved>, command: RegExp, call
       desired: w.desired,
       observed: w.world([host]),
       host,
-      works: new Set(['bootstrap', 'install']),
+      tasks: new Set(['bootstrap', 'install']),
     })
     expect(findings.map(({ next }) => callsOf(command.exec(next)![1]!))).toEqual([calls])
   },

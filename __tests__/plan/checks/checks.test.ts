@@ -2,12 +2,12 @@ import { describe, expect, it, test } from 'vitest'
 import type { DirectoryFact, ExposedFact, MountFact } from '../../../src/cluster/facts/files.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { CHECKS, checkHost, restartNotes } from '../../../src/plan/checks/checks.js'
-import type { Work, WorkOnHost } from '../../../src/plan/checks/space.js'
+import type { HostTask, WorkOnHost } from '../../../src/plan/checks/space.js'
 import { expectWording, mentioning } from '../findings.js'
 import * as w from '../world.js'
 
 const MIB = 1024 * 1024
-const WORKS: readonly Work[] = ['bootstrap', 'restart', 'install', 'renew', 'correct']
+const WORKS: readonly HostTask[] = ['bootstrap', 'restart', 'install', 'renew', 'correct']
 const mount = (more: Partial<MountFact> = {}): MountFact => ({
   device: '8:1',
   point: '/',
@@ -17,11 +17,11 @@ const mount = (more: Partial<MountFact> = {}): MountFact => ({
 })
 
 const [member] = w.members
-const at = (work: Work): HostObserved => (work === 'bootstrap' ? w.bareHost : w.runningHost)(member!)
+const at = (work: HostTask): HostObserved => (work === 'bootstrap' ? w.bareHost : w.runningHost)(member!)
 const place = (change: Partial<DirectoryFact>) => (of: DirectoryFact) => ({ ...of, ...change })
-const asked = (work: Work, change: (host: HostObserved) => Partial<HostObserved>): WorkOnHost => {
+const asked = (work: HostTask, change: (host: HostObserved) => Partial<HostObserved>): WorkOnHost => {
   const host = { ...at(work), ...change(at(work)) }
-  return { desired: w.desired, observed: w.world([host]), host, works: new Set([work]) }
+  return { desired: w.desired, observed: w.world([host]), host, tasks: new Set([work]) }
 }
 
 /** A host fault, its finding, and the kinds of work that it blocks. All other work continues. */
@@ -29,7 +29,7 @@ const FAULTS: readonly [
   name: string,
   change: (host: HostObserved) => Partial<HostObserved>,
   found: readonly [kind: string, ...facts: string[]],
-  stops: readonly Work[],
+  stops: readonly HostTask[],
 ][] = [
   [
     'a disk that is not mounted',
@@ -144,7 +144,7 @@ describe('the host checks', () => {
 
   it('accept a half-created service user only for a bootstrap, which completes it', () => {
     const account = { uid: '998', nameOfUid: 'etcd', groupExists: false, isUnfinished: true } as const
-    const kindsFor = (work: Work) =>
+    const kindsFor = (work: HostTask) =>
       checkHost(asked(work, () => ({ userExists: true, account }))).map(({ kind }) => kind)
     expect([kindsFor('bootstrap'), kindsFor('restart')]).toEqual([[], ['group-missing']])
   })
@@ -168,7 +168,7 @@ describe('the host checks', () => {
       dataDir: shared(dataDir),
       binDir: shared(binDir),
     }))
-    await expectWording('checks-shared', checkHost({ ...work, works: new Set(['restart', 'install']) }))
+    await expectWording('checks-shared', checkHost({ ...work, tasks: new Set(['restart', 'install']) }))
   })
 
   it.each(['bootstrap', 'restart'] as const)(
@@ -198,7 +198,7 @@ describe('the host checks', () => {
   })
 
   it('each have a unique name and block at least one kind of work', () => {
-    for (const { stops } of CHECKS) expect(stops.length).toBeGreaterThan(0)
+    for (const { blocks } of CHECKS) expect(blocks.length).toBeGreaterThan(0)
     expect(new Set(CHECKS.map(({ name }) => name)).size).toBe(CHECKS.length)
   })
 
@@ -210,7 +210,7 @@ describe('the host checks', () => {
 })
 
 describe("a parent of etcd's directories that other users can modify", () => {
-  const WORKS: readonly Work[] = ['bootstrap', 'restart', 'install', 'renew', 'correct']
+  const WORKS: readonly HostTask[] = ['bootstrap', 'restart', 'install', 'renew', 'correct']
   const [member] = w.members
   const exposed = (change: Partial<ExposedFact> = {}): ExposedFact => ({
     of: 'data',
@@ -219,9 +219,13 @@ describe("a parent of etcd's directories that other users can modify", () => {
     isEtcds: false,
     ...change,
   })
-  const find = (facts: readonly ExposedFact[], work: Work = 'restart', more: Partial<WorkOnHost> = {}) => {
+  const find = (
+    facts: readonly ExposedFact[],
+    work: HostTask = 'restart',
+    more: Partial<WorkOnHost> = {},
+  ) => {
     const host = { ...(work === 'bootstrap' ? w.bareHost : w.runningHost)(member!), exposed: facts }
-    const of = { desired: w.desired, observed: w.world([host]), host, works: new Set([work]), ...more }
+    const of = { desired: w.desired, observed: w.world([host]), host, tasks: new Set([work]), ...more }
     return checkHost(of).filter(({ kind }) => kind === 'unsafe-directory')
   }
 

@@ -3,7 +3,7 @@ import type { EnvironmentRow } from '../../../src/cluster/facts/service.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { variableForFlag } from '../../../src/etcd/settings/environment.js'
 import { renderMessage } from '../../../src/message.js'
-import { environmentFindings, environmentRemarks } from '../../../src/plan/checks/environment.js'
+import { environmentFindings, environmentNotesAndWarnings } from '../../../src/plan/checks/environment.js'
 import { flagChanges, wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
@@ -176,7 +176,7 @@ describe('the check for an environment in which etcd would not start', () => {
 
 describe('the environment variables of members', () => {
   const said = (...hosts: readonly Pick<HostObserved, 'environment'>[]) => {
-    const { notes, warnings } = environmentRemarks(
+    const { notes, warnings } = environmentNotesAndWarnings(
       w.desired,
       changed(Object.fromEntries(hosts.map((host, index) => [index, () => host]))),
     )
@@ -215,14 +215,14 @@ describe('the environment variables of members', () => {
   ] as const)('are checked against the certificate key type: GODEBUG=%s and %s', (text, key, warning) => {
     const desired = { ...w.desired, certificates: { ...w.desired.certificates, key, issuerPem: large } }
     const host = () => both(`GODEBUG=${text}`)
-    const { warnings } = environmentRemarks(desired, changed({ 0: host, 1: host, 2: host }))
+    const { warnings } = environmentNotesAndWarnings(desired, changed({ 0: host, 1: host, 2: host }))
     expect(warnings).toHaveLength(warning === undefined ? 0 : 3)
     if (warning) expect(renderMessage(warnings[0]!)).toMatch(warning)
   })
 
   it('are checked against the key type of the CA', () => {
     const host = () => both('GODEBUG=tlsauth=no256ecc')
-    const { warnings } = environmentRemarks(w.desired, changed({ 0: host, 1: host, 2: host }))
+    const { warnings } = environmentNotesAndWarnings(w.desired, changed({ 0: host, 1: host, 2: host }))
     expect(renderMessage(warnings.at(-1)!)).toMatch(
       /^etcd-10.0.0.3: .* reject all certificates of a CA whose key is of type ecdsa-p256/,
     )
@@ -290,7 +290,7 @@ describe.each([
 
   it('is checked as an environment variable', () => {
     const observed = changed({ 0: () => having(row('process', `${variableForFlag(flag)}=0`)) })
-    expect(environmentRemarks(w.desired, observed).warnings).toHaveLength(reports)
+    expect(environmentNotesAndWarnings(w.desired, observed).warnings).toHaveLength(reports)
   })
 
   it('is always reported in a drop-in on a host without data', () => {

@@ -6,8 +6,8 @@ import type { HostCapabilities } from '../../../src/cluster/facts/capabilities.j
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { renderUnit } from '../../../src/etcd/unit/unit.js'
 import { checkHost } from '../../../src/plan/checks/checks.js'
-import { PROGRAM_NEEDS, SYSTEMD_NEEDS } from '../../../src/plan/checks/needs.js'
-import type { Work } from '../../../src/plan/checks/space.js'
+import { REQUIRED_BINARIES, SYSTEMD_NEEDS } from '../../../src/plan/checks/host-requirements.js'
+import type { HostTask } from '../../../src/plan/checks/space.js'
 import { expectWording } from '../findings.js'
 import * as w from '../world.js'
 
@@ -32,10 +32,10 @@ interface Case {
   readonly desired?: Desired
 }
 
-const found = (work: Work, { offers, host: more, desired = w.desired }: Case) => {
+const found = (work: HostTask, { offers, host: more, desired = w.desired }: Case) => {
   const base = (work === 'bootstrap' ? w.bareHost : w.runningHost)(member)
   const host = { ...base, offers: { lacks: [], closed: [], systemd: 252, ...offers }, ...more }
-  return checkHost({ desired, observed: w.world([host]), host, works: new Set([work]) })
+  return checkHost({ desired, observed: w.world([host]), host, tasks: new Set([work]) })
 }
 
 const withLayout = (layout: Partial<Desired['layout']>): Desired => ({
@@ -60,7 +60,7 @@ const replacesVariable = {
 const on34 = { ...w.desired, release: { ...w.desired.release, version: '3.4.45' } }
 
 /** What a host lacks, the kind of the finding, and the work that it blocks. All other work continues. */
-const CASES: readonly (readonly [string, Case, string, readonly Work[]])[] = [
+const CASES: readonly (readonly [string, Case, string, readonly HostTask[]])[] = [
   ['no tar', { offers: { lacks: ['tar'] } }, 'program-missing', ['install']],
   ['no awk', { offers: { lacks: ['awk'] } }, 'program-missing', CHANGES],
   ['no flock', { offers: { lacks: ['flock'] } }, 'program-missing', [...CHANGES, 'backup']],
@@ -200,7 +200,7 @@ describe('the checks of host requirements', () => {
       CASES.flatMap(([, given, , stops]) => stops.flatMap((work) => found(work, given))),
     ))
 
-  const programs = [...new Set(PROGRAM_NEEDS.flatMap((need) => need.programs))].sort()
+  const programs = [...new Set(REQUIRED_BINARIES.flatMap((need) => need.binaries))].sort()
 
   it('list the same programs as the script that inspects hosts', () => {
     expect(readShell('facts/prerequisites.sh')).toContain(`for program in ${programs.join(' ')}; do`)

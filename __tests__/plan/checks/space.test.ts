@@ -4,7 +4,7 @@ import type { DirectoryFact, MountFact } from '../../../src/cluster/facts/files.
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { renderMessage } from '../../../src/message.js'
 import { checkHost } from '../../../src/plan/checks/checks.js'
-import { storageNotes, type Work, type WorkOnHost } from '../../../src/plan/checks/space.js'
+import { storageNotes, type HostTask, type WorkOnHost } from '../../../src/plan/checks/space.js'
 import { mentioning } from '../findings.js'
 import * as w from '../world.js'
 
@@ -31,7 +31,7 @@ describe('the free space check', () => {
       ]),
     )
   const problems = (
-    works: readonly Work[],
+    works: readonly HostTask[],
     free: Parameters<typeof facts>[1],
     more: Partial<WorkOnHost> = {},
   ) => {
@@ -40,7 +40,7 @@ describe('the free space check', () => {
       desired: w.desired,
       observed: w.world([host]),
       host,
-      works: new Set(works),
+      tasks: new Set(works),
       ...more,
     }).map(({ kind, problem }) => ({ kind, problem, isShared: problem.includes('file system') }))
   }
@@ -93,7 +93,7 @@ describe('the free space check', () => {
       desired: w.desired,
       observed: w.world([full]),
       host: full,
-      works: new Set(['restart']),
+      tasks: new Set(['restart']),
     })
     expect(found).toMatchObject([
       { kind: 'no-space', problem: mentioning('/var/lib/etcd', ' 0 MiB'), down: true },
@@ -111,7 +111,7 @@ describe('the clock check', () => {
       clockErrorMs,
     }))
     return hosts.map((host) =>
-      checkHost({ desired: w.desired, observed: w.world(hosts), host, works: new Set(['renew']) }).map(
+      checkHost({ desired: w.desired, observed: w.world(hosts), host, tasks: new Set(['renew']) }).map(
         ({ kind, problem }) => `${kind}: ${problem}`,
       ),
     )
@@ -212,7 +212,7 @@ it('the free space that a new member needs is what docs/hosts.md states', () => 
     desired: w.desired,
     observed: w.world([host]),
     host,
-    works: new Set(['bootstrap']),
+    tasks: new Set(['bootstrap']),
   })
   const needed = /(\d+)(?:\.0)? MiB are needed/.exec(found.map(({ problem }) => problem).join())?.[1]
   const manual = readFileSync(new URL('../../../docs/hosts.md', import.meta.url), 'utf8')

@@ -11,8 +11,8 @@ import {
   metricsUrlOf,
   withAdvertisedUrls,
   withListedNames,
-} from '../../../src/plan/locate/places.js'
-import { decideDiscovery, wantedFiles } from '../../../src/plan/locate/toolkit.js'
+} from '../../../src/plan/locate/choose-cluster.js'
+import { decideDiscovery, filesToCheckForDiscovery } from '../../../src/plan/locate/client-tools.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import { makeCa } from '../../pki/openssl.js'
 
@@ -245,7 +245,7 @@ describe('the discovery of etcdctl and a client certificate on a host', () => {
       'there is no /b/etcdctl',
     ],
   ])('%s', (_, changed, given, expected) => {
-    const files = wantedFiles(etcd, given).map((file): CheckedFile => ({
+    const files = filesToCheckForDiscovery(etcd, given).map((file): CheckedFile => ({
       ...file,
       state: 'ok',
       pem: file.path.endsWith('ca.pem') ? ca.certPem : client.pem,
@@ -263,7 +263,7 @@ describe('the discovery of etcdctl and a client certificate on a host', () => {
   ])('reads the files that a member with %s peers uses, whatever ca-dir is', (scheme, peer) => {
     const more = [`--listen-peer-urls=${scheme}://10.0.0.1:2380`, '--peer-trusted-ca-file=/peer-ca']
     const [found, given] = [running('main', 2380, ...flags.split(' '), ...more), { caDir: '/c' }]
-    const files = wantedFiles(found, given).map((file): CheckedFile => ({
+    const files = filesToCheckForDiscovery(found, given).map((file): CheckedFile => ({
       ...file,
       state: 'ok',
       pem: file.path,

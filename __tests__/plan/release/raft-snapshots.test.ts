@@ -5,7 +5,7 @@ import type { MemberStatus, Observed } from '../../../src/cluster/observed.js'
 import { raftMembersOf } from '../../../src/cluster/status/raft-members.js'
 import { computeClusterId } from '../../../src/etcd/storage/data.js'
 import { renderMessage } from '../../../src/message.js'
-import { judgeTrust } from '../../../src/plan/certificates/trust.js'
+import { checkTrust } from '../../../src/plan/certificates/trust.js'
 import { memberChange } from '../../../src/plan/change/member.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import { allStages, type Plan, stepsIn } from '../../../src/plan/plan.js'
@@ -151,7 +151,7 @@ describe('a plan makes etcd 3.6 members save a raft snapshot with the current me
     const refused = [{ members: w.names, user: 'etcd', reason: 'etcdserver: permission denied' }]
     const world = { ...three([UNTIL_RESTART]), refused }
     const desired = { ...w.desired, ...RESTARTS }
-    const context = { trust: judgeTrust(desired, world.hosts, w.now), now: w.now }
+    const context = { trust: checkTrust(desired, world.hosts, w.now), now: w.now }
     const changes = w.members.map((member) => memberChange(desired, world, member, context))
     expect(limitChangesUntilRaftSnapshots(desired, world, changes).findings).toMatchObject([
       { kind: 'raft-snapshots-needed' },

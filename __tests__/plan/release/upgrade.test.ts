@@ -5,7 +5,7 @@ import { mostCompleteList } from '../../../src/cluster/status/raft-members.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { membersIn } from '../../../src/plan/stage.js'
-import { waypointsTo } from '../../../src/plan/steps/waypoints.js'
+import { targetPathTo } from '../../../src/plan/steps/intermediate-targets.js'
 import { findingsOf, readyOf } from '../acts.js'
 import {
   type Change,
@@ -83,7 +83,7 @@ it('a member that failed to start on 3.6 first returns to the release of the oth
       cluster: { ...cluster, statuses: statuses(0, [OLD, OLD, OLD]).filter(({ member }) => member !== two) },
     },
   )
-  const legs = waypointsTo(w.desired, withRows(seen, rowsOf(members, incomplete)), w.now)
+  const legs = targetPathTo(w.desired, withRows(seen, rowsOf(members, incomplete)), w.now)
   expect(legs.map(({ release }) => release.version)).toEqual([OLD, '3.6.14'])
 })
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { BootFacts, NonPersistentPath } from '../../../src/cluster/roll/restarts.js'
-import { certifiedIn } from '../../../src/plan/stages/planners.js'
+import { membersWithNewCertificate } from '../../../src/plan/stages/planners.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
 import { type Change, changed, cluster, down, service, statuses, unit } from '../change/worlds.js'
 import { digestFor } from '../digest.fixture.js'
@@ -179,7 +179,9 @@ describe('the checks before a restart or reboot', () => {
   it('advise a deploy for an unusable certificate, which then renews it', () => {
     const broken: Change = () => ({ handshake: { kind: 'broken' } })
     expect(findingsFor(RESTART, broken)[0]?.advice?.set).toEqual({ operation: 'deploy' })
-    expect(certifiedIn(readyOf(planFor(w.desired, {}, changed({ 1: broken }))).stages)).toEqual([two])
+    expect(membersWithNewCertificate(readyOf(planFor(w.desired, {}, changed({ 1: broken }))).stages)).toEqual(
+      [two],
+    )
   })
 
   it('have the expected wording for each problem', () =>

@@ -7,7 +7,7 @@ import type { EnvironmentRow } from '../../../src/cluster/facts/service.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { renderUnit } from '../../../src/etcd/unit/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { otherServiceMeant } from '../../../src/plan/other-etcds/neighbours.js'
+import { findMatchingService } from '../../../src/plan/other-etcds/neighbours.js'
 import type { Finding } from '../../../src/plan/plan.js'
 import { startFindings } from '../../../src/plan/recovery/stopped.js'
 import { ownershipFindings } from '../../../src/plan/restore/hosts.js'
@@ -161,9 +161,10 @@ describe('a destroyed cluster', () => {
 
   it('provides its service name to a restore', () => {
     const hosts = w.members.map((member) => ({ ...w.bareHost(member), destroyedOthers: [factOf(member)] }))
-    expect([otherServiceMeant(asking('restore'), hosts), otherServiceMeant(asking('deploy'), hosts)]).toEqual(
-      ['store', undefined],
-    )
+    expect([
+      findMatchingService(asking('restore'), hosts),
+      findMatchingService(asking('deploy'), hosts),
+    ]).toEqual(['store', undefined])
   })
 
   it('keeps a restore from lowering the revision, even if a new cluster was created since', () => {

@@ -6,7 +6,7 @@ import { renderMessage } from '../../../src/message.js'
 import { describeFinding } from '../../../src/plan/blocked.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import { allStages, type Plan, type ReadyPlan, stepsIn } from '../../../src/plan/plan.js'
-import { membersAhead, membersGetting } from '../../../src/plan/release/staged-settings.js'
+import { membersAhead, membersRestartedFor } from '../../../src/plan/release/staged-settings.js'
 import { restoreVersion } from '../../../src/plan/restore/release.js'
 import {
   planRestore,
@@ -141,7 +141,7 @@ export const crashEvidence = async (
   const { plan } = step
   const completed = await withHistories(observed, sitesOf(cluster, desired), undefined, plan)
   const lacking =
-    plan.kind === 'ready' ? [...membersGetting(allStages(plan), 'unit'), ...(plan.remaining ?? [])] : []
+    plan.kind === 'ready' ? [...membersRestartedFor(allStages(plan), 'unit'), ...(plan.remaining ?? [])] : []
   const histories = completed.histories ?? membersAhead(completed, lacking)
   return new Map(histories.map((history) => [numberOf(history.member), describeCrashes(history)]))
 }

@@ -2,7 +2,7 @@
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import type { PlannedUnit, ReadyPlan } from '../../../src/plan/plan.js'
-import { endsStagedSettings, rolledChanges } from '../../../src/plan/release/staged-settings.js'
+import { endsStagedSettings, changesToRecord } from '../../../src/plan/release/staged-settings.js'
 import type { Stage, StageKind } from '../../../src/plan/stage.js'
 import {
   auditEntries,
@@ -61,7 +61,7 @@ const roll = (host: Host, work: Work): Host => {
     ...(parts.includes('unit') ? withUnit(host, work) : host),
     ...(parts.includes('release') && { version: work.version }),
   }
-  const changes = rolledChanges(work.plan, work.observed, work.item.member).join() || 'none'
+  const changes = changesToRecord(work.plan, work.observed, work.item.member).join() || 'none'
   return audited(restarted(changed), work, `rolled, serves ${changed.version} changes=${changes}`)
 }
 

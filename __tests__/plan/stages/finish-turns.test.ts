@@ -46,7 +46,7 @@ const planned = (asked: Desired, observed: Observed) => {
   return {
     ...ready,
     finished: membersIn(ready.stages, 'finish-turns'),
-    digest: planDigest(plan, target, { asked, hosts: observed.hosts }),
+    digest: planDigest(plan, target, { request: asked, hosts: observed.hosts }),
     turnWarnings: ready.warnings?.filter((warning) => warning.includes('after-member')) ?? [],
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import {
-  begunToken,
+  unfinishedBootstrapToken,
   versionInMarker,
   bootstrapMarker,
   describeMarker,
@@ -46,7 +46,7 @@ describe('the marker file of an unfinished bootstrap', () => {
 describe('the cluster token of an unfinished bootstrap', () => {
   type Host = readonly [token: string | undefined, hasMemberData: boolean]
   const of = (...hosts: readonly Host[]) =>
-    begunToken(
+    unfinishedBootstrapToken(
       w.desired,
       hosts.map(([token, hasMemberData]) => ({
         bootstrapMarker: token === undefined ? undefined : bootstrapMarker(withToken(token)),
@@ -94,6 +94,6 @@ describe('the cluster token of an unfinished bootstrap', () => {
 
   it('is ignored if the marker file lists other members', () => {
     const host = { bootstrapMarker: w.otherMarker, hasMemberData: true }
-    expect(begunToken(w.desired, [host])).toBeUndefined()
+    expect(unfinishedBootstrapToken(w.desired, [host])).toBeUndefined()
   })
 })

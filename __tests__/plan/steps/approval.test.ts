@@ -7,7 +7,7 @@ import { failureFacts } from '../../../src/failure.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
 import { approvedDeletions } from '../../../src/plan/steps/approval.js'
-import { limitedTo } from '../../../src/plan/steps/deletions.js'
+import { limitDeletions } from '../../../src/plan/steps/deletions.js'
 import { formatDigest, parseDigest } from '../../../src/plan/steps/digest-format.js'
 import { digestOrigin } from '../../../src/plan/steps/digest-origin.js'
 import { observedAfter } from '../../../src/plan/steps/forecast.js'
@@ -134,7 +134,7 @@ describe('a plan digest that etcd-deploy 1.1.0 has printed', () => {
     const plan = readyOf(makePlan(desired, observed, { now: w.now }))
     const asked = withoutCa(desired)
     const approved = approvedDeletions(digest, { plan, target: asked }, asked, observed)
-    return approved && deletedBy(limitedTo(plan, approved)).length
+    return approved && deletedBy(limitDeletions(plan, approved)).length
   }
 
   it.each<[string, string, Housekeeping, number]>([

@@ -4,7 +4,7 @@ import { isTrustedBy } from '../../../src/pki/trust.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
-import { certifiedIn } from '../../../src/plan/stages/planners.js'
+import { membersWithNewCertificate } from '../../../src/plan/stages/planners.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf } from '../../pki/members.js'
 import { makeCa } from '../../pki/openssl.js'
@@ -105,7 +105,7 @@ export function* carriedOut(
   }
   for (const stage of stages) {
     if (stage.kind === 'certificates' || stage.kind === 'late-certificates') {
-      for (const name of certifiedIn([stage])) yield change(name, () => ({ leaf: 'young' }))
+      for (const name of membersWithNewCertificate([stage])) yield change(name, () => ({ leaf: 'young' }))
     }
     if (stage.kind !== 'roll') continue
     for (const name of membersIn([stage], 'roll')) {

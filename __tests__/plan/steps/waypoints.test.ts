@@ -4,11 +4,11 @@ import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { minorOf } from '../../../src/cluster/version.js'
 import { pinnedDigest } from '../../../src/etcd/releases/release.js'
-import { judgeUpgrade } from '../../../src/etcd/releases/upgrade.js'
+import { checkUpgrade } from '../../../src/etcd/releases/upgrade.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
-import { describeWaypoint } from '../../../src/plan/release/upgrade.js'
-import { waypointsTo } from '../../../src/plan/steps/waypoints.js'
+import { describeIntermediateStep } from '../../../src/plan/release/upgrade.js'
+import { targetPathTo } from '../../../src/plan/steps/intermediate-targets.js'
 import { planJson } from '../../../src/report/json.js'
 import { findingsOf } from '../acts.js'
 import { running } from '../change/worlds.js'
@@ -26,7 +26,7 @@ const args = (...flags: readonly string[]): Partial<Desired> => ({
 })
 const all = (version: string): Observed => running(version, version, version)
 const versionsTo = (version: string, observed: Observed): readonly string[] =>
-  waypointsTo(to(version), observed, w.now).map(({ release }) => release.version)
+  targetPathTo(to(version), observed, w.now).map(({ release }) => release.version)
 const planned = (desired: Desired, observed: Observed) => planRun(desired, observed, { now: w.now })
 const findingsFor = (desired: Desired, observed: Observed) => findingsOf(planned(desired, observed).plan)
 
@@ -63,7 +63,7 @@ describe('the upgrade path to a release', () => {
         expect(versionsTo(asked, running(second, second, old))).toEqual(way)
         expect(way.at(-1)).toBe(asked)
         const judged = (from: readonly string[], version: string) =>
-          judgeUpgrade({ from: from.map((of) => ({ member: 'm', version: of })), to: version, flags: [] })
+          checkUpgrade({ from: from.map((of) => ({ member: 'm', version: of })), to: version, flags: [] })
         if (judged([old, second], asked).ok) expect(way).toHaveLength(1)
         if (way.length === 1) return
         way.forEach((version, index) =>
@@ -90,7 +90,7 @@ describe('the upgrade path to a release', () => {
     'lowers snapshot-count before each release that cannot start on old log entries (target %s)',
     (version, counts) =>
       expect(
-        waypointsTo(to(version), all('3.5.16'), w.now).map(
+        targetPathTo(to(version), all('3.5.16'), w.now).map(
           ({ etcd }) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value,
         ),
       ).toEqual(counts),
@@ -116,7 +116,7 @@ describe('the plan of an upgrade across several releases', () => {
   it('describes a single-member cluster without "one at a time"', () => {
     const members = w.members.slice(0, 1)
     const target = { ...to('3.6.14', { members }), waypoints: [], isFinal: true }
-    expect(describeWaypoint(to('3.5.33', { members }), target)).toMatchInlineSnapshot(
+    expect(describeIntermediateStep(to('3.5.33', { members }), target)).toMatchInlineSnapshot(
       `"upgrade it from 3.5.33 to 3.6.14: restart its member, then save raft snapshots"`,
     )
   })

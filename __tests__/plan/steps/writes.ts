@@ -8,7 +8,7 @@ import { sortObserved } from '../../../src/plan/make-plan.js'
 import { planNextStep } from '../../../src/plan/phases.js'
 import { type ReadyPlan, stepsIn } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
-import { certifiedIn, touchedBy } from '../../../src/plan/stages/planners.js'
+import { membersWithNewCertificate, membersChangedBy } from '../../../src/plan/stages/planners.js'
 import { firstCertificateRequest } from '../../../src/plan/state/added-tls.js'
 import { isAdopted } from '../../../src/plan/state/adopted.js'
 import { hostOf } from '../../../src/plan/state/hosts.js'
@@ -19,7 +19,7 @@ import { now } from '../world.js'
 
 const writesOfStep = ({ stages, units }: ReadyPlan, target: Desired, observed: Observed) => {
   const { certificates, release, snapshot, members } = target
-  const requests = certifiedIn(stages).map((name) => {
+  const requests = membersWithNewCertificate(stages).map((name) => {
     const [member, host] = [members.find((one) => one.name === name)!, hostOf(observed, { name })]
     if (!isAdopted(host) || !target.layouts)
       return memberCertificateRequest({ member, members, certificates })
@@ -30,7 +30,7 @@ const writesOfStep = ({ stages, units }: ReadyPlan, target: Desired, observed: O
   const configured = membersIn(stages, 'prepare', 'make-ready', 'roll', 'relocate', 'restore-install')
   return {
     work: stages
-      .filter((stage) => touchedBy(stage).length > 0)
+      .filter((stage) => membersChangedBy(stage).length > 0)
       .map(({ kind, items }) => [kind, items.map(({ reason, ...item }) => item)]),
     units: units.filter(({ member }) => configured.includes(member)),
     paths: membersIn(stages, 'prepare', 'make-ready', 'restore-install').map((name) =>

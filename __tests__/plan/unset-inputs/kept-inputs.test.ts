@@ -3,16 +3,16 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { issueForRequest, memberCertificateRequest } from '../../../src/pki/issue.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
-import { withAdvertisedUrls } from '../../../src/plan/locate/places.js'
+import { withAdvertisedUrls } from '../../../src/plan/locate/choose-cluster.js'
 import {
-  otherServiceMeant,
+  findMatchingService,
   peerPortOfServiceToRename,
-  sharedPlaceFindings,
+  sharedDirectoryFindings,
 } from '../../../src/plan/other-etcds/neighbours.js'
 import {
   fillUnsetInputs,
-  needsAnotherPass,
-  withSettledInputs,
+  needsAnotherObservation,
+  withPinnedInputs,
   guessUnsetInputs,
 } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { deploy, readWith, type Texts } from '../../inputs/setting.js'
@@ -70,12 +70,12 @@ describe('inputs that a deploy omits', () => {
     expectKept(hosts, {}, texts)
     expectKept(hosts.with(2, w.bareHost(w.members[2]!)), {}, texts)
     const given = asked(texts)
-    expect(needsAnotherPass(given, fillUnsetInputs(given, w.world(hosts)))).toBe(false)
+    expect(needsAnotherObservation(given, fillUnsetInputs(given, w.world(hosts)))).toBe(false)
     const guess = guessUnsetInputs(
       asked(),
       hosts.map(({ service }) => service.unit!.text),
     )
-    expect(needsAnotherPass(guess, fillUnsetInputs(asked(), w.world(hosts)))).toBe(false)
+    expect(needsAnotherObservation(guess, fillUnsetInputs(asked(), w.world(hosts)))).toBe(false)
   })
 
   it.each([
@@ -150,7 +150,7 @@ describe('inputs that a deploy omits', () => {
 
   it('keep the name of a member that is being replaced for the rest of the run', async () => {
     const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
-    const settled = withSettledInputs(asked(), fillUnsetInputs(asked(), w.world(hosts)))
+    const settled = withPinnedInputs(asked(), fillUnsetInputs(asked(), w.world(hosts)))
     const later = w.world(hosts.with(0, w.bareHost(w.members[0]!)))
     expect(fillUnsetInputs(settled, later).members[0]?.name).toBe('a')
   })
@@ -225,7 +225,7 @@ describe('other clusters of this action on the same hosts', () => {
   ])(
     'are told apart: the inputs %j among the clusters %j select the service %s',
     (given, clusters, service) => {
-      expect(otherServiceMeant(asked(given), running(...clusters))).toBe(service)
+      expect(findMatchingService(asked(given), running(...clusters))).toBe(service)
     },
   )
 
@@ -259,9 +259,9 @@ describe('other clusters of this action on the same hosts', () => {
       layout: { binDir: '/opt/etcd-deploy/b/bin', caDir: '/etc/etcd-deploy/b', dataDir: '/var/lib/etcd-b' },
       etcd: { metricsPort: 12381 },
     })
-    expect(sharedPlaceFindings(asked({ ...SECOND, 'bin-dir': '/opt/b' }), hosts[0]!, 'ours')).toMatchObject([
-      { kind: 'place-of-other-cluster' },
-    ])
+    expect(
+      sharedDirectoryFindings(asked({ ...SECOND, 'bin-dir': '/opt/b' }), hosts[0]!, 'ours'),
+    ).toMatchObject([{ kind: 'place-of-other-cluster' }])
   })
 })
 

@@ -6,7 +6,11 @@ import { memberFlags } from '../../../src/etcd/flags/flags.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { bootstrapMarker } from '../../../src/plan/state/bootstrap-marker.js'
-import { NEW_TOKEN, withKeptFlags, withToken } from '../../../src/plan/unset-inputs/release-and-token.js'
+import {
+  TOKEN_PLACEHOLDER,
+  withKeptFlags,
+  withToken,
+} from '../../../src/plan/unset-inputs/release-and-token.js'
 import { actsOf, findingsOf, readyOf } from '../acts.js'
 import { type Change, changed, unit } from '../change/worlds.js'
 import { advice, finding } from '../findings.js'
@@ -30,7 +34,7 @@ describe('an omitted cluster-token', () => {
   const marked = w.but(w.bareHost, { bootstrapMarker: marker })
   const waiting = w.but(w.waitingHost, { bootstrapMarker: marker })
   it.each<[string, Observed, string]>([
-    ['becomes a unique token at a bootstrap', w.freshWorld, NEW_TOKEN],
+    ['becomes a unique token at a bootstrap', w.freshWorld, TOKEN_PLACEHOLDER],
     [
       'comes from the marker file of an unfinished bootstrap without members',
       w.world(w.hostsOf(marked, w.bareHost, w.bareHost)),
@@ -44,7 +48,7 @@ describe('an omitted cluster-token', () => {
     [
       'becomes a unique token if the marker file lists other members',
       w.world(w.hostsOf(w.but(w.bareHost, { bootstrapMarker: w.otherMarker }))),
-      NEW_TOKEN,
+      TOKEN_PLACEHOLDER,
     ],
   ])('%s', (_, observed, expected) => {
     const { plan, target: desired } = planned(observed)
@@ -123,7 +127,9 @@ describe('cluster-token on an existing cluster', () => {
 })
 
 describe('a tuning value that was a default in an earlier release of this action', () => {
-  const table = (before: readonly string[]) => [{ name: 'snapshot-count', value: '99', before }]
+  const table = (before: readonly string[]) => [
+    { name: 'snapshot-count', value: '99', formerDefaults: before },
+  ]
   const countIn = (
     host: Change,
     args: readonly EtcdFlag[],

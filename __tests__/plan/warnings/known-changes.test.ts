@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { changesBetween, type MemberFacts } from '../../../src/etcd/releases/known-changes.js'
+import { knownChangesBetween, type MemberFacts } from '../../../src/etcd/releases/known-changes.js'
 import { makePlan, planRun } from '../../../src/plan/make-plan.js'
 import { stepsIn } from '../../../src/plan/plan.js'
 import { readyOf } from '../acts.js'
@@ -16,7 +16,7 @@ const LOGIN = /refuses the member list and lease renewals without a login.*Patro
 describe('the releases that an upgrade crosses', () => {
   const member: MemberFacts = { authentication: true, usesConfigFile: false, setting: () => undefined }
   const loginNeededSince = (from: string, target: string) =>
-    changesBetween(from, target, member)
+    knownChangesBetween(from, target, member)
       .find(({ text }) => LOGIN.test(text))
       ?.text.split(' ')[2]
 
@@ -40,7 +40,7 @@ describe('the releases that an upgrade crosses', () => {
     ['3.6.14', '3.6.15'],
     ['3.6.15', '3.5.33'],
   ])('include no known change from %s to %s', (from, target) => {
-    expect(changesBetween(from, target, member)).toEqual([])
+    expect(knownChangesBetween(from, target, member)).toEqual([])
   })
 })
 

@@ -4,7 +4,7 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { withOrigins } from '../../../src/plan/warnings/origins.js'
+import { withOriginNotes } from '../../../src/plan/warnings/origins.js'
 import { readyOf } from '../acts.js'
 import { changed, running } from '../change/worlds.js'
 import { digestFor } from '../digest.fixture.js'
@@ -35,7 +35,7 @@ const deployedWith = (...args: EtcdFlag[]): Observed => {
 }
 
 const planned = (asked: Desired, observed: Observed, origins?: Record<string, string>) =>
-  readyOf(withOrigins(makePlan(asked, observed, { now: w.now }), { asked, observed, origins }))
+  readyOf(withOriginNotes(makePlan(asked, observed, { now: w.now }), { asked, observed, origins }))
 
 const named = (asked: Desired, observed: Observed, origins = ALL): readonly string[] =>
   (planned(asked, observed, origins).notes ?? []).filter((note) => / comes? from | is not set$/.test(note))

@@ -4,7 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
-import { fullDatabases } from '../../../src/plan/warnings/risks.js'
+import { membersNearQuota } from '../../../src/plan/warnings/risks.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { changed, planOf } from '../change/worlds.js'
 import { finding } from '../findings.js'
@@ -104,7 +104,7 @@ describe('a flag that the release does not know, with version omitted', () => {
 const GIB = 1024 ** 3
 
 const fullOf = (dbSize: number, ...flags: readonly string[]): readonly string[] =>
-  fullDatabases({
+  membersNearQuota({
     hosts: [{ member: 'a', process: { argv: ['etcd', ...flags] } } as unknown as HostObserved],
     cluster: { statuses: [{ member: 'a', dbSize }] } as unknown as Observed['cluster'],
   })
@@ -130,5 +130,5 @@ it('the check for nearly full databases uses a quota that is set by a variable',
   const environment = { given: [], process: [{ kind: 'process', text, hidden: false }] }
   const hosts = [{ member: 'a', process: { argv: ['etcd'] }, environment } as unknown as HostObserved]
   const statuses = [{ member: 'a', dbSize: 0.9 * GIB }]
-  expect(fullDatabases({ hosts, cluster: { statuses } as unknown as Observed['cluster'] })).toEqual(['a'])
+  expect(membersNearQuota({ hosts, cluster: { statuses } as unknown as Observed['cluster'] })).toEqual(['a'])
 })

@@ -6,7 +6,7 @@ import { renderMessage } from '../../../src/message.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { settingWarnings } from '../../../src/plan/warnings/weak-settings.js'
-import { withWeaknesses } from '../../../src/plan/warnings/weaknesses.js'
+import { withWeaknessWarnings } from '../../../src/plan/warnings/weaknesses.js'
 import { mergeSentences } from '../../../src/report/plan-steps.js'
 import { mentioning } from '../findings.js'
 import * as w from '../world.js'
@@ -27,7 +27,7 @@ const warnings = (before: Desired, asked: Desired): readonly string[] => {
       return { ...host, process: { pid: 7, exeSha256: '', argv: parseExecStart(text)! } }
     }),
   )
-  return mergeSentences(withWeaknesses(PLAN, fillUnsetInputs(asked, observed), observed).warnings ?? [])
+  return mergeSentences(withWeaknessWarnings(PLAN, fillUnsetInputs(asked, observed), observed).warnings ?? [])
 }
 
 it.each<[string, Desired]>([

@@ -9,7 +9,7 @@ import { isDowngradeEnabledIn } from '../../etcd/storage/database.js'
 import { Failure, retryAfter } from '../../failure.js'
 import { readMemberRows } from '../../host/data.js'
 import { writeDowngradeNote } from '../../host/files.js'
-import { downgradeTarget, goesBackAMinor } from '../../plan/release/downgrade.js'
+import { downgradeTarget, isMinorDowngrade } from '../../plan/release/downgrade.js'
 import { type Item, membersIn } from '../../plan/stage.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
@@ -73,7 +73,7 @@ export const lowerStorageVersion = async (items: readonly Item[], context: Apply
 /** If failed restarts leave a downgrade unfinished, adds that to the failure, with how to undo it. */
 export const withDowngradeState = (error: unknown, { plan, observed }: ApplyContext): unknown => {
   const isOurs = hasDowngradeMarker(observed.hosts) || downgradeTarget(observed.cluster) === undefined
-  const isUnderWay = goesBackAMinor(plan.upgrade) && membersIn(plan.stages, 'end-downgrade').length > 0
+  const isUnderWay = isMinorDowngrade(plan.upgrade) && membersIn(plan.stages, 'end-downgrade').length > 0
   if (!(error instanceof Failure) || !isOurs || !isUnderWay) return error
   const versions = (plan.upgrade?.from ?? []).map(({ version }) => version)
   const newest = versions.sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0]

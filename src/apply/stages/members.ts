@@ -18,9 +18,9 @@ import { restartService } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { layoutInUnit } from '../../plan/bootstrap/evidence.js'
 import { type Item, membersIn, type StageItems } from '../../plan/stage.js'
-import { holdsDataOfUnit } from '../../plan/state/current-member.js'
+import { ourMemberHoldsData } from '../../plan/state/current-member.js'
 import { hostOf } from '../../plan/state/hosts.js'
-import { listedAt } from '../../plan/state/member-list.js'
+import { findListedMember } from '../../plan/state/member-list.js'
 import { memberOfRow, peerUrlsAfterMove } from '../../plan/state/moved-members.js'
 import {
   type ApplyContext,
@@ -141,7 +141,7 @@ const retireMemberOnHost = async (context: ApplyContext, host: HostContext, id: 
   const { desired, observed, startedAt, say } = context
   const seen = hostOf(observed, host.member)
   // A leaving member stays in its old layout when the others move to a new one.
-  const layout = !seen.adopted && holdsDataOfUnit(seen) ? layoutInUnit(desired, seen) : host.site.layout
+  const layout = !seen.adopted && ourMemberHoldsData(seen) ? layoutInUnit(desired, seen) : host.site.layout
   const paths = await retireRemovedMember({ ...host.site, layout }, { id, at: startedAt })
   for (const path of paths) say(`${host.member.name}: the data of member ${id} is kept in ${path}`)
   await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`)
@@ -165,7 +165,9 @@ export const otherListedMembers = (
 ): readonly Member[] =>
   stayingAndLeavingMembers(desired).filter(
     ({ name, peerUrl }) =>
-      !items.some(({ member }) => member === name) && cluster !== undefined && listedAt(cluster, peerUrl),
+      !items.some(({ member }) => member === name) &&
+      cluster !== undefined &&
+      findListedMember(cluster, peerUrl),
   )
 
 /**

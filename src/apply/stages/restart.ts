@@ -25,7 +25,7 @@ import {
   describeEdits,
   frozenMembersIn,
   hasOpenRestartTurn,
-  unknownNeedWarning,
+  unknownRebootNeedWarning,
 } from '../../plan/stages/restart-turns.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { listUnits } from '../../plan/warnings/dependents.js'
@@ -67,7 +67,7 @@ const isDueAfterHook = async (
   if (context.desired.roll.beforeMember === '') return true
   const { desired, observed } = await context.observeAgain()
   const facts = bootFactsOf(observed, member)
-  if (ifNeeded && facts.need?.answer === 'unknown') context.warn(unknownNeedWarning(facts))
+  if (ifNeeded && facts.need?.answer === 'unknown') context.warn(unknownRebootNeedWarning(facts))
   else if (ifNeeded)
     context.say(`${member}: needs ${facts.need?.answer === 'yes' ? 'a' : 'no'} reboot: ${facts.need?.reason}`)
   if (ifNeeded && facts.need?.answer !== 'yes') return false

@@ -1,7 +1,7 @@
 /** The stages that set up users, enable or disable authentication, and verify the logins. */
 import { type Credential, roleOfUser } from '../../cluster/auth/users.js'
 import { etcdctlError, parseMemberList, toAnswer } from '../../etcd/api/replies.js'
-import { grantWords, revokeWords } from '../../etcd/api/users.js'
+import { grantArgs, revokeArgs } from '../../etcd/api/users.js'
 import { errorClause, Failure, retryAfter, retryWithOtherInputs, listOfProblems } from '../../failure.js'
 import { removeUsersNote, writeUsersNote } from '../../host/files.js'
 import { describeHost } from '../../host/refusal.js'
@@ -47,10 +47,10 @@ export const callsForUserChange = (change: UserChange, password: string): readon
   }
   return [
     ...(addsRole ? [{ words: ['role', 'add', '--', role], harmless: 'already exists' }] : []),
-    ...grants.map((grant) => ({ words: grantWords(role, grant) })),
+    ...grants.map((grant) => ({ words: grantArgs(role, grant) })),
     ...(account ? accountCalls[account] : []),
     ...gains.map((gained) => ({ words: ['user', 'grant-role', '--', user, gained] })),
-    ...revokes.map((range) => ({ words: revokeWords(role, range), harmless: 'not granted' })),
+    ...revokes.map((range) => ({ words: revokeArgs(role, range), harmless: 'not granted' })),
     ...loses.map((lost) => ({ words: ['user', 'revoke-role', '--', user, lost], harmless: 'not granted' })),
   ]
 }

@@ -25,7 +25,7 @@ export interface EtcdctlCommand {
   readonly timeoutMs: number
 }
 
-/** The endpoint of a call of etcdctl. Whoever runs the call adds its own TLS files. */
+/** The endpoint and timeout of an etcdctl call. The code that runs the call adds its own TLS files. */
 export interface EtcdctlAccess {
   /** A client URL, or several with commas between them. With several, one failure can hide others. */
   readonly endpoint: string
@@ -69,11 +69,11 @@ export const memberRemove = (access: EtcdctlAccess, id: string): EtcdctlCommand 
  * `auth status`. If authentication is off, etcdctl continues without the login (client/v3/client.go
  * getToken). `parseAuthenticationStatus` reads the result.
  */
-export const statusAsStranger = (access: EtcdctlAccess): EtcdctlCommand =>
+export const statusWithUnknownUser = (access: EtcdctlAccess): EtcdctlCommand =>
   buildCommand(access, '--user=etcd-deploy-nobody:nothing', 'endpoint', 'status')
 
-export const etcdctlCall = (access: EtcdctlAccess, words: readonly string[]): EtcdctlCommand =>
-  buildCommand(access, ...words)
+export const etcdctlCall = (access: EtcdctlAccess, args: readonly string[]): EtcdctlCommand =>
+  buildCommand(access, ...args)
 
 /** `parseLeaseGrant` reads the ID of the new lease. */
 export const leaseGrant = (access: EtcdctlAccess, seconds: number): EtcdctlCommand =>
@@ -143,7 +143,7 @@ export const downgradeValidate = (access: EtcdctlAccess, minor: string): Etcdctl
 export const snapshotSave = (access: EtcdctlAccess, path: string): EtcdctlCommand =>
   buildCommand(access, 'snapshot', 'save', path)
 
-const buildCommand = (access: EtcdctlAccess, ...words: readonly string[]): EtcdctlCommand => {
+const buildCommand = (access: EtcdctlAccess, ...args: readonly string[]): EtcdctlCommand => {
   const commandTimeoutMs = access.commandTimeoutMs ?? COMMAND_TIMEOUT_MS
   const argv = [
     'etcdctl',
@@ -152,7 +152,7 @@ const buildCommand = (access: EtcdctlAccess, ...words: readonly string[]): Etcdc
     `--command-timeout=${commandTimeoutMs}ms`,
     `--dial-timeout=${DIAL_TIMEOUT_MS}ms`,
     '--write-out=json',
-    ...words,
+    ...args,
   ]
   return { argv, timeoutMs: commandTimeoutMs + DIAL_TIMEOUT_MS + SLACK_MS }
 }
@@ -162,7 +162,7 @@ export const ELECTION_FLAG = 'election-timeout'
 export const DEFAULT_ELECTION_MS = 1000
 
 /** etcd's own timeout for a request, with the default election timeout. */
-export const USUAL_REQUEST_MS = 7000
+export const DEFAULT_REQUEST_MS = 7000
 
 /**
  * Returns the `--command-timeout` for a request that needs consensus. It outlasts etcd's own timeout, so that
@@ -172,15 +172,15 @@ export const consensusTimeoutMs = (requestMs: number): number => requestMs + 100
 
 /**
  * Returns etcd's own timeout for a request: 5 s plus two election timeouts (server/config/config.go,
- * ReqTimeout). These differ during a change, so the longest of the running, requested and default ones
- * counts.
+ * ReqTimeout). Election timeouts can differ during a change, so the longest of the running, requested and
+ * default ones is used.
  */
 export const requestTimeoutMs = (
   { etcd }: { readonly etcd: Pick<Desired['etcd'], 'args' | 'inherited'> },
   hosts: readonly Parameters<typeof runningSettings>[0][],
 ): number => {
-  const asked = requestedFlagValues(etcd, ELECTION_FLAG).map((value) => Number(value) || 0)
-  return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, ...asked, ...hosts.map(electionTimeoutMs))
+  const requested = requestedFlagValues(etcd, ELECTION_FLAG).map((value) => Number(value) || 0)
+  return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, ...requested, ...hosts.map(electionTimeoutMs))
 }
 
 /** Returns the election timeout that a member runs with. It waits up to twice that for its leader. */

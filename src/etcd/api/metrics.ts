@@ -35,4 +35,4 @@ export const activeLabel = (text: string, name: string, label: string): string =
   samplesOf(text, name).find(({ value }) => value === 1)?.labels[label] ?? ''
 
 /** Matches once a metric's line has arrived completely, so that a partial number is never read. */
-export const completeLineOf = (name: string): RegExp => new RegExp(`^${name} .{1,60}\\n`, 'm')
+export const completeLinePattern = (name: string): RegExp => new RegExp(`^${name} .{1,60}\\n`, 'm')

@@ -288,7 +288,7 @@ export const statusAnswer = (result: EtcdctlResult, endpoint: string): Answer<St
   return row ? { ok: true, value: row } : { ok: false, reason: etcdctlError(result) }
 }
 
-/** Reads from the result of `statusAsStranger` whether authentication is on. Undefined if that is unclear. */
+/** Reads from the result of `statusWithUnknownUser` whether authentication is on; undefined if unclear. */
 export const parseAuthenticationStatus = ({ code, stderr }: EtcdctlResult): boolean | undefined => {
   if (code === 0) return false
   return /authentication failed/.test(stderr) ? true : undefined

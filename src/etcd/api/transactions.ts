@@ -70,8 +70,14 @@ export const putTransaction = (puts: readonly GuardedPut[]): string =>
     ),
   )
 
-/** Returns the stdin of `etcdctl txn` that reads keys, with deletions in the branch that is never taken. */
-export const trialTransaction = ({ reads, deletes }: Record<'reads' | 'deletes', readonly Bytes[]>): string =>
+/**
+ * Returns the stdin of an `etcdctl txn` that tests permissions and changes nothing: its deletions are in the
+ * branch that is never taken.
+ */
+export const permissionTestTransaction = ({
+  reads,
+  deletes,
+}: Record<'reads' | 'deletes', readonly Bytes[]>): string =>
   [
     '',
     ...reads.map((key) => `get -- ${goStringLiteral(key)}`),

@@ -1,12 +1,12 @@
-/** etcdctl's words and replies for users, roles and authentication (etcdctl/ctlv3/command). */
+/** etcdctl's arguments and replies for users, roles and authentication (etcdctl/ctlv3/command). */
 import { type Grant, type Permission, PERMISSION_TYPES } from '../../cluster/auth/users.js'
 import { ALL_KEYS, type Bytes, type KeyRange, prefixRange } from '../../cluster/keys/keys.js'
 import { asFields, asObjects, asString, asStrings, type Fields, parseExactJson } from './replies.js'
 
 const asText = (bytes: Bytes): string => Buffer.from(bytes, 'latin1').toString()
 
-/** Returns the flags, and the words after the role's name, by which etcdctl names a range of keys. */
-const rangeWords = ({ from, to }: KeyRange): readonly [flags: readonly string[], keys: readonly string[]] => {
+/** Returns the flags, and the arguments after the role's name, that specify a range of keys to etcdctl. */
+const rangeArgs = ({ from, to }: KeyRange): readonly [flags: readonly string[], keys: readonly string[]] => {
   if (from === ALL_KEYS.from && to === ALL_KEYS.to) return [['--prefix'], ['']]
   const key = asText(from)
   if (to === prefixRange(key).to) return [['--prefix'], [key]]
@@ -16,7 +16,7 @@ const rangeWords = ({ from, to }: KeyRange): readonly [flags: readonly string[],
 }
 
 /** Returns the arguments that give a role a permission, or change the one that it has on that prefix. */
-export const grantWords = (role: string, { right, prefix }: Grant): readonly string[] => [
+export const grantArgs = (role: string, { right, prefix }: Grant): readonly string[] => [
   'role',
   'grant-permission',
   '--prefix',
@@ -26,8 +26,8 @@ export const grantWords = (role: string, { right, prefix }: Grant): readonly str
   prefix,
 ]
 
-export const revokeWords = (role: string, range: KeyRange): readonly string[] => {
-  const [flags, keys] = rangeWords(range)
+export const revokeArgs = (role: string, range: KeyRange): readonly string[] => {
+  const [flags, keys] = rangeArgs(range)
   return ['role', 'revoke-permission', ...flags, '--', role, ...keys]
 }
 
@@ -44,7 +44,7 @@ export const parseUserNames = (stdout: string): readonly string[] =>
 export const parseRoleNames = (stdout: string): readonly string[] =>
   asStrings(fieldsOfReply(stdout, 'a list of roles')['roles'])
 
-/** Parses `role get`. etcd leaves out the number of the permission `read`, and the end of a single key. */
+/** Parses `role get`. etcd omits `permType` for `read`, and `range_end` for a single key. */
 export const parsePermissions = (stdout: string): readonly Permission[] =>
   asObjects(fieldsOfReply(stdout, 'role get')['perm']).map(({ permType, key, range_end: end }) => {
     const [from, to] = [key, end].map((coded) => Buffer.from(asString(coded), 'base64').toString('latin1'))

@@ -1,4 +1,4 @@
-/** Reads what a member's metrics and its host's sockets say about its size and its speed. */
+/** Parses a member's size and performance from its metrics, and round-trip times from its host's sockets. */
 import { lastFlag } from '../../cluster/desired.js'
 import { bareHost, canonicalAddress, isIpAddress } from '../../cluster/member.js'
 import {
@@ -71,7 +71,7 @@ const gaugeIn = (samples: readonly Sample[], metric: keyof typeof METRICS): numb
   samples.find(({ name }) => name === METRICS[metric])?.value
 
 /**
- * Sums up the cumulative buckets of a histogram, less those of an earlier reading. Samples above the last
+ * Summarizes the cumulative buckets of a histogram, minus those of an earlier reading. Samples above the last
  * bucket count as twice its bound.
  */
 const latencyOf = (buckets: readonly Sample[], earlier: readonly Sample[], heartbeatMs: number): Latency => {
@@ -87,7 +87,7 @@ const latencyOf = (buckets: readonly Sample[], earlier: readonly Sample[], heart
   return { samples, medianMs: quantile(0.5), p99Ms: quantile(0.99), overHeartbeat: samples - inTime }
 }
 
-/** Checks whether a sync of the log has taken longer than `SLOW_MS` since the member's start. */
+/** Checks whether a WAL fsync has taken longer than `SLOW_MS` since the member's start. */
 export const hasHadSlowSync = (text: string): boolean =>
   latencyOf(samplesOf(text, METRICS.logSyncs), [], SLOW_MS.logSyncs).overHeartbeat > 0
 
@@ -139,21 +139,21 @@ const waitsForRaft = (first: readonly Sample[], last: readonly Sample[]): boolea
   unansweredCalls(last) > unansweredCalls(first) ||
   [first, last].every((samples) => gaugeIn(samples, 'pendingProposals'))
 
-/** What a member's metrics say. Its round trips lead to member IDs. */
-export interface MetricsRead extends Pick<
+/** The values in a member's metrics. Round trips are keyed by the peer's member ID. */
+export interface MemberMetrics extends Pick<
   MemberExamined,
   'role' | 'version' | 'dbSize' | 'dbSizeInUse' | 'quota' | 'compactedAgoMs'
 > {
   readonly id: string
   readonly speed: MemberSpeed
-  /** The syncs of the log that outlasted the election timeout. */
+  /** The WAL fsyncs that took longer than the election timeout. */
   readonly stalls: Watched<number>
   /** It had one leader throughout the window. False without a window. */
   readonly keptLeader: boolean
   /** Requests reached it in the window, and got no reply. */
   readonly waitsForRaft: boolean
   readonly isDefragmenting: boolean
-  /** `behind` counts those that lagged at both ends of the window, as far as two totals can show that. */
+  /** `behind` estimates the watchers that were slow at both ends of the window, from the two totals. */
   readonly watchers: { readonly all: number; readonly behind: number }
   readonly pendingProposals: number
   readonly proposals: Watched<number>
@@ -172,7 +172,7 @@ export interface MetricsRead extends Pick<
 export const parseVitalMetrics = (
   readings: readonly string[],
   { now, heartbeatMs, electionMs }: { readonly now: number } & RaftTimeouts,
-): MetricsRead | undefined => {
+): MemberMetrics | undefined => {
   const [before = '', after = before] = readings
   const last = samplesIn(after)
   const first = readings.length > 1 && memberIdIn(before) === memberIdIn(after) ? samplesIn(before) : last
@@ -180,11 +180,11 @@ export const parseVitalMetrics = (
   if (start === undefined || hasLeader === undefined) return undefined
   // The start is computed from the time of the boot, which moves when the clock is set.
   const earlier = Math.abs((gaugeIn(first, 'start') ?? 0) - start) < 2 ? first : []
-  const all = (samples: readonly Sample[], metric: keyof typeof METRICS) =>
+  const samplesFor = (samples: readonly Sample[], metric: keyof typeof METRICS) =>
     samples.filter(({ name }) => name === METRICS[metric])
   const histogram = (metric: 'logSyncs' | 'databaseCommits'): Watched<Latency> => ({
-    window: latencyOf(all(last, metric), all(earlier, metric), heartbeatMs),
-    sinceStart: latencyOf(all(last, metric), [], heartbeatMs),
+    window: latencyOf(samplesFor(last, metric), samplesFor(earlier, metric), heartbeatMs),
+    sinceStart: latencyOf(samplesFor(last, metric), [], heartbeatMs),
   })
   const counter = (read: (samples: readonly Sample[]) => number): Watched<number> => ({
     window: Math.max(0, read(last) - read(earlier)),
@@ -194,7 +194,7 @@ export const parseVitalMetrics = (
   const [from, to = 0] = [gaugeIn(earlier, 'commitIndex'), gaugeIn(last, 'commitIndex')]
   const writes = counter((samples) => (gaugeIn(samples, 'puts') ?? 0) + (gaugeIn(samples, 'deletes') ?? 0))
   const logSyncs = histogram('logSyncs')
-  const entriesAnd = (metric: 'failedProposals' | 'reads'): Watched<number> => {
+  const raftEntriesPlus = (metric: 'failedProposals' | 'reads'): Watched<number> => {
     const { window, sinceStart } = counter((samples) => gaugeIn(samples, metric) ?? 0)
     return {
       window: window + (from ? Math.max(0, to - from) : writes.window),
@@ -202,7 +202,7 @@ export const parseVitalMetrics = (
       sinceStart: sinceStart + Math.max(writes.sinceStart, logSyncs.sinceStart.samples),
     }
   }
-  const probes = all(last, 'roundTrips')
+  const probes = samplesFor(last, 'roundTrips')
   const compactedAt = gaugeIn(last, 'lastCompaction')
   const role = gaugeIn(last, 'isLeader') ? 'leader' : gaugeIn(last, 'isLearner') ? 'learner' : 'follower'
   return {
@@ -213,7 +213,7 @@ export const parseVitalMetrics = (
     dbSizeInUse: gaugeIn(last, 'dbSizeInUse') ?? 0,
     quota: Math.max(0, gaugeIn(last, 'quota') ?? 0),
     ...(compactedAt && { compactedAgoMs: Math.max(0, now - compactedAt) * 1000 }),
-    stalls: counter((samples) => latencyOf(all(samples, 'logSyncs'), [], electionMs).overHeartbeat),
+    stalls: counter((samples) => latencyOf(samplesFor(samples, 'logSyncs'), [], electionMs).overHeartbeat),
     keptLeader: earlier !== last && keptLeader(earlier, last),
     waitsForRaft: waitsForRaft(earlier, last),
     isDefragmenting: [earlier, last].some((samples) => gaugeIn(samples, 'defragmenting')),
@@ -222,7 +222,7 @@ export const parseVitalMetrics = (
       behind: Math.min(...[earlier, last].map((samples) => gaugeIn(samples, 'slowWatchers') ?? 0)),
     },
     pendingProposals: gaugeIn(last, 'pendingProposals') ?? 0,
-    proposals: entriesAnd('failedProposals'),
+    proposals: raftEntriesPlus('failedProposals'),
     failedProposals: counter((samples) => gaugeIn(samples, 'failedProposals') ?? 0),
     calls: counter((samples) => countCalls(samples, 'handled')),
     failedCalls: counter((samples) => countCalls(samples, 'handled', (code) => SERVER_ERRORS.includes(code))),
@@ -243,24 +243,24 @@ export const parseVitalMetrics = (
       })),
       leaderChanges: counter((samples) => Math.max(0, (gaugeIn(samples, 'leaders') ?? 0) - 1)),
       slowApplies: counter((samples) => gaugeIn(samples, 'slowApplies') ?? 0),
-      requests: entriesAnd('reads'),
+      requests: raftEntriesPlus('reads'),
     },
   }
 }
 
 /**
- * Reads from the output of `ss -tin state established` the round trip to each address, in milliseconds. It is
- * that of the connection that has sent most, because an idle one keeps an old value.
+ * Reads the round-trip time to each address, in milliseconds, from the output of `ss -tin state established`.
+ * It uses the connection that has sent the most, because an idle one keeps an old value.
  */
 export const parseSocketRoundTrips = (text: string): ReadonlyMap<string, number> => {
   const best = new Map<string, { readonly sent: number; readonly ms: number }>()
   let address = ''
   for (const line of text.split('\n')) {
-    const words = line.trim().split(/\s+/, 80)
+    const columns = line.trim().split(/\s+/, 80)
     const field = (name: string): number =>
-      Number.parseFloat(words.find((word) => word.startsWith(`${name}:`))?.slice(name.length + 1) ?? '')
+      Number.parseFloat(columns.find((column) => column.startsWith(`${name}:`))?.slice(name.length + 1) ?? '')
     const [ms, sent] = [field('rtt'), field('data_segs_out') || field('segs_out') || 0]
-    const peer = words[3] ?? ''
+    const peer = columns[3] ?? ''
     if (Number.isNaN(ms)) address = bareHost(peer.slice(0, peer.lastIndexOf(':'))).replace(/^::ffff:/, '')
     else if (isIpAddress(address) && sent >= (best.get(address)?.sent ?? 0)) best.set(address, { sent, ms })
   }

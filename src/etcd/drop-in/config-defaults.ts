@@ -1,4 +1,4 @@
-/** Before etcd 3.6, a config file lacks some of the defaults that flags have. A drop-in's copy gets them. */
+/** Before etcd 3.6, a config file lacks some defaults that flags have. Our copy of the file adds them. */
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { minorOf } from '../../cluster/version.js'
 import { configDefaultsNeededBy } from '../settings/config-keys.js'
@@ -10,10 +10,10 @@ const isNamedIn = (flags: readonly Pick<EtcdFlag, 'name'>[], flag: Pick<EtcdFlag
   flags.some(({ name }) => name === flag.name)
 
 /**
- * Returns the settings that the flags in `set` need beside them in a config file, such as
- * `auto-compaction-mode` for a retention. On the way back from 3.6, the other tool's settings need theirs
- * too. From 3.6 on, returns only those that the member has `now`, so that an upgrade keeps them. Returns none
- * for a member without a config file.
+ * Returns the settings that the flags in `set` also need in a config file, such as `auto-compaction-mode` for
+ * a retention. In a downgrade from 3.6, the other tool's settings need such defaults too. From 3.6 on,
+ * returns only those that the member has `now`, so that an upgrade keeps them. Returns none for a member
+ * without a config file.
  */
 export const configDefaultsFor = (
   set: readonly EtcdFlag[],

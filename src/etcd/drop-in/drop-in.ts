@@ -10,7 +10,7 @@ import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { FLAG_CATALOGUE } from '../flags/catalogue.js'
 import { whyFlagUnknown } from '../flags/check-flag.js'
-import { isTooNew, translateBack } from '../releases/downgrade-flags.js'
+import { isTooNew, translateForDowngrade } from '../releases/downgrade-flags.js'
 import {
   GATES,
   isAlreadySetIn,
@@ -26,7 +26,7 @@ import {
   whyNotInConfigFile,
   editConfigText,
 } from '../settings/config-keys.js'
-import { NOT_SHOWN, redactValue } from '../settings/hidden.js'
+import { NOT_SHOWN, redactValue } from '../settings/redact.js'
 import type { Setting } from '../settings/settings.js'
 import { clientCertAuthFindings, keepsAddresses, tlsEdits } from '../settings/tls.js'
 import {
@@ -55,10 +55,10 @@ import {
 export interface DropInSpec extends DropInRequests {
   /** The path of `NAME.service.d`. */
   readonly folder: string
-  /** The release that the member runs, and the one that it must run. */
+  /** `runs` is the member's current release, and `version` the one that it must run. */
   readonly runs: string
   readonly version: string
-  /** A clause that ends the advice on each obstacle that only a drop-in has, if there is another way. */
+  /** A suffix for the advice on obstacles that only a drop-in has, which offers an alternative. */
   readonly orElse?: string
 }
 
@@ -74,7 +74,7 @@ export interface DropInPlan {
   readonly findings: readonly Obstacle[]
   /** One clause for each setting that changes, without secrets: `--snapshot-count: 10000 -> 50000`. */
   readonly changes: readonly string[]
-  /** The inputs, given now or recorded earlier, that the member does not obey although it should. */
+  /** The inputs, given now or recorded earlier, that are not in effect on the member. */
   readonly unmet: readonly RequestInput[]
   /** True if the present drop-in still sets SNAPSHOT_COUNT, and the new one does not. */
   readonly endsTemporaryFlag?: boolean
@@ -106,7 +106,7 @@ const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests,
   const known = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag)
   const tls = tlsEdits([...known, ...peers], requests.tls, localHttpListener)
   const listener = listenerEdits([...known, ...tls], localHttpListener, spec.orElse)
-  const asked = [
+  const requested = [
     ...args,
     ...peers,
     ...tls,
@@ -114,22 +114,25 @@ const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests,
     ...(metricsUrls === undefined ? [] : [{ name: 'listen-metrics-urls', value: metricsUrls }]),
     ...listener.set,
   ]
-  const set = new Map(asked.map(({ name, value }) => [name, value]))
-  const left = theirs.filter(({ name }) => !set.has(name))
+  const set = new Map(requested.map(({ name, value }) => [name, value]))
+  const notOverridden = theirs.filter(({ name }) => !set.has(name))
   // etcd 3.6 exits if a setting is there under both its old and its new name.
-  const twins = left.filter((flag) => isRequestedUnderOtherName(settingAsFlag(flag), asked))
+  const duplicates = notOverridden.filter((flag) => isRequestedUnderOtherName(settingAsFlag(flag), requested))
   const all = [
-    ...left.filter((flag) => !twins.includes(flag)),
+    ...notOverridden.filter((flag) => !duplicates.includes(flag)),
     ...[...set].map(([name, value]): Setting => ({ name, value, source: 'etcd-args', from: 'flag' })),
   ]
   // A setting that the running release ignores stays ignored, unless a drop-in has translated it.
-  const isUnknownBy = (test: typeof isDropped, flag: Setting, isObeyed: boolean): boolean =>
+  const needsTranslation = (test: typeof isDropped, flag: Setting, isInEffect: boolean): boolean =>
     test(spec.version, settingAsFlag(flag)) &&
-    (isObeyed || requests.translated.includes(flag.name) || !test(spec.runs, settingAsFlag(flag)))
-  const tooNew = all.filter((flag) => isUnknownBy(isTooNew, flag, false))
-  const dropped = [...all.filter((flag) => isUnknownBy(isDropped, flag, flag.from === 'flag')), ...tooNew]
+    (isInEffect || requests.translated.includes(flag.name) || !test(spec.runs, settingAsFlag(flag)))
+  const tooNew = all.filter((flag) => needsTranslation(isTooNew, flag, false))
+  const dropped = [
+    ...all.filter((flag) => needsTranslation(isDropped, flag, flag.from === 'flag')),
+    ...tooNew,
+  ]
   const translate = (flag: Setting) =>
-    (tooNew.includes(flag) ? translateBack : translateFlag)(spec.version, flag)
+    (tooNew.includes(flag) ? translateForDowngrade : translateFlag)(spec.version, flag)
   const staying = all.filter((flag) => !dropped.includes(flag)).map(settingAsFlag)
   for (const { name } of dropped) set.delete(name)
   for (const successor of dropped.flatMap((flag) => translate(flag) ?? [])) {
@@ -140,26 +143,26 @@ const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests,
       successor.name === GATES && gates ? `${gates},${successor.value}` : successor.value,
     )
   }
-  const lost = dropped.filter((flag) => translate(flag) === undefined)
+  const untranslatable = dropped.filter((flag) => translate(flag) === undefined)
   return {
     set: [...set].map(([name, value]) => ({ name, value })),
-    removed: [...twins, ...dropped].map(({ name }) => name),
+    removed: [...duplicates, ...dropped].map(({ name }) => name),
     findings: [
       ...listener.findings,
-      ...lost.map((flag) => droppedSettingFinding(flag, spec, tooNew.includes(flag))),
+      ...untranslatable.map((flag) => droppedSettingFinding(flag, spec, tooNew.includes(flag))),
     ],
   }
 }
 
 /**
- * Checks whether `asked` has `flag` under another name: as the flag that replaces it in later releases, or
+ * Checks whether `requested` has `flag` under another name: as its replacement in later releases, or
  * with the prefix `experimental-`.
  */
-const isRequestedUnderOtherName = (flag: EtcdFlag, asked: readonly EtcdFlag[]): boolean => {
+const isRequestedUnderOtherName = (flag: EtcdFlag, requested: readonly EtcdFlag[]): boolean => {
   const successor = successorOf(flag)
   return (
-    (successor !== undefined && isAlreadySetIn(asked, successor)) ||
-    asked.some(({ name }) => name === `experimental-${flag.name}`)
+    (successor !== undefined && isAlreadySetIn(requested, successor)) ||
+    requested.some(({ name }) => name === `experimental-${flag.name}`)
   )
 }
 
@@ -179,9 +182,9 @@ const droppedSettingFinding = (
 })
 
 /**
- * With a config file etcd ignores flags, so the edits go into a copy, returned as `config` if needed.
- * `onLine` has all findings and the edits for ExecStart=: all without a config file, else the copy's
- * `--config-file` and the removal of dropped flags.
+ * With a config file etcd ignores flags, so the edits go into a copy of that file, returned as `config`.
+ * `onLine` has all findings, and the edits for ExecStart=. Without a config file, these are all edits. With
+ * one, they set `--config-file` to the copy and remove dropped flags.
  */
 const moveEditsToConfigCopy = (
   start: ForeignStart,
@@ -258,18 +261,21 @@ const dropInUnknownFlagFindings = ({ set }: Edits, { version }: DropInSpec): rea
   })
 
 /** A member with data ignores these flags, which other tools rewrite whenever members change. */
-const BOOTSTRAP = /^(?:initial-cluster|initial-advertise-peer-urls|discovery)/
+const BOOTSTRAP_FLAG = /^(?:initial-cluster|initial-advertise-peer-urls|discovery)/
 
 /**
  * Returns the settings that differ between two starts of a member, each with a clause for the plan that hides
- * secrets: `--snapshot-count: 10000 -> 50000`. Bootstrap flags are left out unless they are in `asked`.
+ * secrets: `--snapshot-count: 10000 -> 50000`. Bootstrap flags are left out unless they are in `requested`.
  */
-const settingChanges = (now: ForeignSettings, next: ForeignSettings, asked: readonly string[]) => {
+const settingChanges = (now: ForeignSettings, next: ForeignSettings, requested: readonly string[]) => {
   const valuesOf = ({ all }: ForeignSettings) =>
     new Map(all.map(({ name, value = NOT_SHOWN }) => [name, canonicalValue({ name, value })]))
   const [before, after] = [valuesOf(now), valuesOf(next)]
   return [...new Set([...before.keys(), ...after.keys()])]
-    .filter((name) => (asked.includes(name) || !BOOTSTRAP.test(name)) && before.get(name) !== after.get(name))
+    .filter(
+      (name) =>
+        (requested.includes(name) || !BOOTSTRAP_FLAG.test(name)) && before.get(name) !== after.get(name),
+    )
     .map((name) => {
       const shown = (value = '(none)'): string => redactValue(`--${name}`, value) || '""'
       return { name, clause: `--${name}: ${shown(before.get(name))} -> ${shown(after.get(name))}` }
@@ -277,8 +283,8 @@ const settingChanges = (now: ForeignSettings, next: ForeignSettings, asked: read
 }
 
 /**
- * Returns the names of the requested inputs (`etcd-args`, `metrics-urls`, `local-http-listener`) that the
- * member's settings do not obey yet. `changed` names the flags that a new drop-in would change.
+ * Returns the names of the requested inputs (`etcd-args`, `metrics-urls`, `local-http-listener`) that are not
+ * in effect yet. `changed` names the flags that a new drop-in would change.
  */
 const unmetRequests = (
   requests: DropInRequests,
@@ -299,9 +305,9 @@ const unmetRequests = (
 
 /**
  * Returns, as one text, the parts of ExecStart= that cannot be compared as settings: whatever precedes the
- * binary, arguments with variables or specifiers, and words that are not flags.
+ * binary, arguments with variables or specifiers, and arguments that are not flags.
  */
-const unresolvedStartWords = ({ line }: ForeignSettings): string =>
+const unresolvedStartArguments = ({ line }: ForeignSettings): string =>
   [line.lead, ...line.args.flatMap(({ written, value }) => (value === undefined ? [written] : []))].join(' ')
 
 /**
@@ -344,8 +350,11 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
   const now = foreignSettings(start)
   const theirs = foreignSettings(start, withDropInFiles(start, spec.folder))
   const requests = mergeWithRecordedRequests(start, theirs.all, spec)
-  const asked = dropInFlagEdits(theirs.all, requests, spec)
-  const edits = { ...asked, set: [...asked.set, ...configDefaultsFor(asked.set, { theirs, now }, spec)] }
+  const flagEdits = dropInFlagEdits(theirs.all, requests, spec)
+  const edits = {
+    ...flagEdits,
+    set: [...flagEdits.set, ...configDefaultsFor(flagEdits.set, { theirs, now }, spec)],
+  }
   const program = requests.program ?? theirs.program
   const unchanged = {
     findings: [],
@@ -359,8 +368,8 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
     theirs.all.some(
       (one) => one.name === flag.name && canonicalValue(settingAsFlag(one)) === canonicalValue(flag),
     )
-  const isAsAsked = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
-  if (isAsAsked && program === now.program && !start.units.some(isOurOverrideFile)) return unchanged
+  const isAlreadyInEffect = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
+  if (isAlreadyInEffect && program === now.program && !start.units.some(isOurOverrideFile)) return unchanged
 
   const { onLine, config } = moveEditsToConfigCopy(start, theirs, edits, spec)
   const obstacles = [
@@ -395,7 +404,7 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
       ]
   const changes = [
     ...(isCopyLost ? [`${CONFIG_COPY} is missing`] : changed.map(({ clause }) => clause)),
-    ...(unresolvedStartWords(now) === unresolvedStartWords(next)
+    ...(unresolvedStartArguments(now) === unresolvedStartArguments(next)
       ? []
       : [`ExecStart= in ${theirs.line.path} has changed`]),
   ]

@@ -25,7 +25,9 @@ export const mergeWithRecordedRequests = (
   return {
     program: spec.program ?? recorded.program,
     args:
-      args.length > 0 ? [...recordedSwitchOffs(recorded.args ?? [], theirs, spec), ...args] : recorded.args,
+      args.length > 0
+        ? [...recordedDisablingFlags(recorded.args ?? [], theirs, spec), ...args]
+        : recorded.args,
     peers: spec.peers ?? recorded.peers,
     tls: mergeTlsRequests(recorded.tls, spec.tls),
     metricsUrls: spec.metricsUrls ?? recorded.metricsUrls,
@@ -35,10 +37,10 @@ export const mergeWithRecordedRequests = (
 }
 
 /**
- * Returns the recorded flags that switch off a setting which would block the upgrade, such as `--enable-v2`.
+ * Returns the recorded flags that disable a setting which would block the upgrade, such as `--enable-v2`.
  * A new list keeps them, because `etcd-args` cannot name a flag that the requested release has dropped.
  */
-const recordedSwitchOffs = (
+const recordedDisablingFlags = (
   recorded: readonly EtcdFlag[],
   theirs: readonly Setting[],
   { version, args = [] }: Requested,

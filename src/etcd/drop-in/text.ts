@@ -20,14 +20,14 @@ export interface DropInRequests {
   /** The value of `--listen-metrics-urls`. */
   readonly metricsUrls?: string | undefined
   readonly localHttpListener?: boolean | undefined
-  /** The flags that make a member reachable for peers, which a single one on loopback needs to get some. */
+  /** The flags that make a single member that listens on loopback reachable for new peers. */
   readonly peers?: readonly EtcdFlag[] | undefined
-  /** The way to TLS. It adds to the recorded request. */
+  /** The step of the migration to TLS. It is merged with the recorded one. */
   readonly tls?: TlsRequest | undefined
 }
 
 export interface RecordedRequests extends DropInRequests {
-  /** Dropped settings that were in effect before an upgrade. Others never were, and stay ignored. */
+  /** Dropped settings that were in effect before an upgrade. Other dropped settings stay ignored. */
   readonly translated: readonly string[]
 }
 
@@ -45,8 +45,8 @@ export const readDropIn = (text: string): RecordedRequests => {
       .filter((line) => line.startsWith(`# ${key}: `))
       .map((line) => unquoteUnitWord(line.slice(`# ${key}: `.length)).replaceAll('%%', '%'))
   const flags = (key: string): readonly EtcdFlag[] =>
-    values(key).flatMap((word) => {
-      const [, name, value = ''] = /^--([a-z\d-]+)=([^]*)$/.exec(word) ?? []
+    values(key).flatMap((arg) => {
+      const [, name, value = ''] = /^--([a-z\d-]+)=([^]*)$/.exec(arg) ?? []
       return name === undefined ? [] : [{ name, value }]
     })
   const [listener] = values('local-http-listener')
@@ -105,7 +105,7 @@ export const renderDropIn = (
   const appended = set.flatMap((flag) =>
     flagsToOverride(before.find(({ name }) => name === flag.name)?.value, flag),
   )
-  const words = [
+  const args = [
     line.lead + (requests.program === undefined ? line.program : quoteBinaryPath(requests.program)),
     ...kept.map(({ written }) => written),
     ...appended.map((flag) => quoteArgument(flagAsArgument(flag))),
@@ -116,7 +116,7 @@ export const renderDropIn = (
     '[Service]',
     ...[...new Set([...names, ...removed])].map((name) => `UnsetEnvironment=${variableForFlag(name)}`),
     'ExecStart=',
-    `ExecStart=${words.join(' \\\n  ')}`,
+    `ExecStart=${args.join(' \\\n  ')}`,
     '',
   ].join('\n')
 }

@@ -27,7 +27,7 @@ export interface FlagRule {
   readonly appliesTo?: (value: string, flagValue: FlagLookup) => boolean
   /** The flag exposes a member or endangers its data, so a member that already has it gets a warning. */
   readonly risk?: true
-  /** The flag weakens a member for as long as it has it, so the warning is about members, not `etcd-args`. */
+  /** The flag weakens a member while it is set, so the warning is about members, not `etcd-args`. */
   readonly weakens?: true
   /** The flags that `clause` advises to set in `etcd-args`. */
   readonly setsFlags?: readonly string[]
@@ -71,7 +71,7 @@ const weakeningRule: typeof warned = (clause, appliesTo) => ({ ...warned(clause,
 
 const markRisky = (rule: FlagRule): FlagRule => ({ ...rule, risk: true })
 
-const PRINTS = refused('makes etcd print something and exit, so that no member would ever start')
+const PRINTS_AND_EXITS = refused('makes etcd print something and exit, so that no member would ever start')
 const AUTO_TLS =
   'is for certificates that etcd creates itself and nobody can verify: those of members come from ca-cert and ca-key'
 const NO_CERTIFICATE = markRisky(
@@ -83,10 +83,10 @@ const PEER_CERTIFICATE_AUTH = [
     'is always true in the layout of this action, and in an adopted cluster it can lock members out; leave it out',
   ),
 ]
-const OTHER_PAIR = kept(
+const OTHER_CERTIFICATE = kept(
   'names a certificate other than the one that this action installs, checks and renews in ca-dir',
 )
-const ANY_PEER = markRisky(
+const SKIPS_SAN_CHECK = markRisky(
   kept(
     'lets a certificate be used from any address: one that was stolen from a member would work for a member elsewhere',
     isOnValue,
@@ -99,7 +99,7 @@ const V2_PROXY = kept('is for a proxy of the v2 API, which keeps no data: this a
 
 const isInJournal = (output: string): boolean => /^(?:default|stderr|stdout|systemd\/journal)$/.test(output)
 
-const OUTPUTS = [
+const LOG_OUTPUT_RULES = [
   // embed/config_logging.go setupLogging, in 3.4 to 3.7.
   refused(
     'keeps etcd from starting: default and systemd/journal cannot be combined with another output (write stderr to have a file as well)',
@@ -120,7 +120,7 @@ const V2_API = weakeningRule(
 const DEBUG = weakeningRule(
   'logs each request with its key, which fills the journal and shows what is stored',
 )
-const REVOKED = warned(
+const CRL_FILE = warned(
   'names a file that this action neither installs nor renews: without it on every host, readable by service-user, each handshake fails',
   (value) => value !== '',
 )
@@ -128,7 +128,9 @@ const NAMES_ALLOWED = warned(
   'must match the certificates of all members and clients, including this action: otherwise they reject each other',
   (value) => value !== '',
 )
-const KEEPS_ALL = weakeningRule('keeps all old files until the disk is full', (value) => /^0+$/.test(value))
+const KEEPS_ALL_FILES = weakeningRule('keeps all old files until the disk is full', (value) =>
+  /^0+$/.test(value),
+)
 const SAVES_CONSTANTLY = {
   ...weakeningRule(
     'makes etcd save a raft snapshot after every few writes, which loads the disk; unless an upgrade is still using it, set it to 10000 or more in etcd-args',
@@ -137,10 +139,10 @@ const SAVES_CONSTANTLY = {
   setsFlags: ['snapshot-count'],
 }
 const TRACES = weakeningRule('sends traces of requests to a collector without TLS', isOnValue)
-const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue)
+const LOCKS_MEMORY = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue)
 
 /** A tuning flag that may have any valid value (see validation/): it exposes, hides and loses nothing. */
-const FREE: FlagRecord = {}
+const NO_RULES: FlagRecord = {}
 
 const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatible', FlagRecord> = {
   'advertise-client-urls': { owner: 'hosts and client-port' },
@@ -152,12 +154,12 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
       ),
     ],
   },
-  'auth-token-ttl': FREE,
-  'auto-compaction-mode': FREE,
-  'auto-compaction-retention': FREE,
+  'auth-token-ttl': NO_RULES,
+  'auto-compaction-mode': NO_RULES,
+  'auto-compaction-retention': NO_RULES,
   'auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOnValue)), refused(AUTO_TLS)] },
-  'backend-batch-interval': FREE,
-  'backend-batch-limit': FREE,
+  'backend-batch-interval': NO_RULES,
+  'backend-batch-limit': NO_RULES,
   'backend-bbolt-freelist-type': { neverBackported: true },
   'bcrypt-cost': {
     rules: [
@@ -167,7 +169,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
       ),
     ],
   },
-  'bootstrap-defrag-threshold-megabytes': FREE,
+  'bootstrap-defrag-threshold-megabytes': NO_RULES,
   'cert-file': { owner: 'ca-dir' },
   'cipher-suites': {
     rules: [
@@ -179,14 +181,14 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   },
   'client-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
   'client-cert-auth': { rules: [NO_CERTIFICATE] },
-  'client-cert-file': { rules: [OTHER_PAIR] },
-  'client-crl-file': { rules: [REVOKED] },
-  'client-key-file': { rules: [OTHER_PAIR] },
-  'compact-hash-check-time': FREE,
-  'compaction-batch-limit': FREE,
-  'compaction-sleep-interval': FREE,
+  'client-cert-file': { rules: [OTHER_CERTIFICATE] },
+  'client-crl-file': { rules: [CRL_FILE] },
+  'client-key-file': { rules: [OTHER_CERTIFICATE] },
+  'compact-hash-check-time': NO_RULES,
+  'compaction-batch-limit': NO_RULES,
+  'compaction-sleep-interval': NO_RULES,
   'config-file': { rules: [refused('makes etcd read only that file and none of its flags')] },
-  'corrupt-check-time': FREE,
+  'corrupt-check-time': NO_RULES,
   cors: {
     rules: [
       weakeningRule(
@@ -219,15 +221,15 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'discovery-srv-name': { rules: [DISCOVERY_OPTION] },
   'discovery-token': { rules: [DISCOVERY] },
   'discovery-user': { rules: [DISCOVERY_OPTION] },
-  'distributed-tracing-address': FREE,
-  'distributed-tracing-instance-id': FREE,
-  'distributed-tracing-sampling-rate': FREE,
-  'distributed-tracing-service-name': FREE,
-  'downgrade-check-time': FREE,
-  'election-timeout': FREE,
+  'distributed-tracing-address': NO_RULES,
+  'distributed-tracing-instance-id': NO_RULES,
+  'distributed-tracing-sampling-rate': NO_RULES,
+  'distributed-tracing-service-name': NO_RULES,
+  'downgrade-check-time': NO_RULES,
+  'election-timeout': NO_RULES,
   'enable-distributed-tracing': { rules: [TRACES] },
-  'enable-grpc-gateway': FREE,
-  'enable-log-rotation': FREE,
+  'enable-grpc-gateway': NO_RULES,
+  'enable-log-rotation': NO_RULES,
   'enable-pprof': {
     rules: [
       weakeningRule(
@@ -238,32 +240,32 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   },
   'enable-v2': { rules: [V2_API] },
   'experimental-backend-bbolt-freelist-type': { instead: '--backend-bbolt-freelist-type' },
-  'experimental-bootstrap-defrag-threshold-megabytes': FREE,
+  'experimental-bootstrap-defrag-threshold-megabytes': NO_RULES,
   'experimental-compact-hash-check-enabled': { instead: '--feature-gates=CompactHashCheck=true' },
-  'experimental-compact-hash-check-time': FREE,
-  'experimental-compaction-batch-limit': FREE,
-  'experimental-compaction-sleep-interval': FREE,
-  'experimental-corrupt-check-time': FREE,
-  'experimental-distributed-tracing-address': FREE,
-  'experimental-distributed-tracing-instance-id': FREE,
-  'experimental-distributed-tracing-sampling-rate': FREE,
-  'experimental-distributed-tracing-service-name': FREE,
-  'experimental-downgrade-check-time': FREE,
+  'experimental-compact-hash-check-time': NO_RULES,
+  'experimental-compaction-batch-limit': NO_RULES,
+  'experimental-compaction-sleep-interval': NO_RULES,
+  'experimental-corrupt-check-time': NO_RULES,
+  'experimental-distributed-tracing-address': NO_RULES,
+  'experimental-distributed-tracing-instance-id': NO_RULES,
+  'experimental-distributed-tracing-sampling-rate': NO_RULES,
+  'experimental-distributed-tracing-service-name': NO_RULES,
+  'experimental-downgrade-check-time': NO_RULES,
   'experimental-enable-distributed-tracing': { rules: [TRACES] },
   'experimental-enable-lease-checkpoint': { instead: '--feature-gates=LeaseCheckpoint=true' },
   'experimental-enable-lease-checkpoint-persist': { instead: '--feature-gates=LeaseCheckpointPersist=true' },
   'experimental-enable-v2v3': { rules: [V2_API] },
   'experimental-initial-corrupt-check': { instead: '--feature-gates=InitialCorruptCheck=true' },
-  'experimental-memory-mlock': { rules: [LOCKED] },
-  'experimental-peer-skip-client-san-verification': { rules: [ANY_PEER] },
-  'experimental-snapshot-catchup-entries': FREE,
+  'experimental-memory-mlock': { rules: [LOCKS_MEMORY] },
+  'experimental-peer-skip-client-san-verification': { rules: [SKIPS_SAN_CHECK] },
+  'experimental-snapshot-catchup-entries': NO_RULES,
   'experimental-stop-grpc-service-on-defrag': { instead: '--feature-gates=StopGRPCServiceOnDefrag=true' },
   'experimental-txn-mode-write-with-shared-buffer': {
     instead: '--feature-gates=TxnModeWriteWithSharedBuffer=true',
   },
-  'experimental-warning-apply-duration': FREE,
-  'experimental-warning-unary-request-duration': FREE,
-  'experimental-watch-progress-notify-interval': FREE,
+  'experimental-warning-apply-duration': NO_RULES,
+  'experimental-warning-unary-request-duration': NO_RULES,
+  'experimental-watch-progress-notify-interval': NO_RULES,
   'feature-gates': {
     rules: [
       weakeningRule('enables all unfinished features, now and in each later release', (value) =>
@@ -278,12 +280,12 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
       refused('would remove all other members from the cluster at every restart'),
     ],
   },
-  'grpc-keepalive-interval': FREE,
-  'grpc-keepalive-min-time': FREE,
-  'grpc-keepalive-timeout': FREE,
-  h: { rules: [PRINTS] },
-  'heartbeat-interval': FREE,
-  help: { rules: [PRINTS] },
+  'grpc-keepalive-interval': NO_RULES,
+  'grpc-keepalive-min-time': NO_RULES,
+  'grpc-keepalive-timeout': NO_RULES,
+  h: { rules: [PRINTS_AND_EXITS] },
+  'heartbeat-interval': NO_RULES,
+  help: { rules: [PRINTS_AND_EXITS] },
   'host-whitelist': {
     rules: [warned('has no effect: etcd checks the requested host name only without TLS')],
   },
@@ -291,7 +293,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'initial-cluster': { owner: 'hosts' },
   'initial-cluster-state': { owner: 'cluster-state' },
   'initial-cluster-token': { owner: 'cluster-token' },
-  'initial-election-tick-advance': FREE,
+  'initial-election-tick-advance': NO_RULES,
   'key-file': { owner: 'ca-dir' },
   'listen-client-http-urls': {
     rules: [
@@ -305,24 +307,24 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'listen-client-urls': { owner: 'hosts, client-port and local-http-listener' },
   'listen-metrics-urls': { owner: 'metrics-urls' },
   'listen-peer-urls': { owner: 'hosts and peer-port' },
-  'log-format': FREE,
+  'log-format': NO_RULES,
   'log-level': { rules: [weakeningRule(DEBUG.clause, (value) => value === 'debug')] },
-  'log-output': { rules: OUTPUTS, instead: '--log-outputs' },
-  'log-outputs': { rules: OUTPUTS },
+  'log-output': { rules: LOG_OUTPUT_RULES, instead: '--log-outputs' },
+  'log-outputs': { rules: LOG_OUTPUT_RULES },
   'log-package-levels': {
     rules: [weakeningRule(DEBUG.clause, (value) => /DEBUG|TRACE/i.test(value))],
     instead: '--log-level',
   },
   'log-rotation-config-json': { neverBackported: true },
   logger: { removed: { since: '3.5', value: 'capnslog' }, instead: '--logger=zap' },
-  'max-concurrent-streams': FREE,
+  'max-concurrent-streams': NO_RULES,
   'max-learners': { neverBackported: true },
-  'max-request-bytes': FREE,
-  'max-snapshots': { rules: [KEEPS_ALL], removed: { since: '3.8' } },
-  'max-txn-ops': FREE,
-  'max-wals': { rules: [KEEPS_ALL] },
-  'memory-mlock': { rules: [LOCKED] },
-  metrics: FREE,
+  'max-request-bytes': NO_RULES,
+  'max-snapshots': { rules: [KEEPS_ALL_FILES], removed: { since: '3.8' } },
+  'max-txn-ops': NO_RULES,
+  'max-wals': { rules: [KEEPS_ALL_FILES] },
+  'memory-mlock': { rules: [LOCKS_MEMORY] },
+  metrics: NO_RULES,
   name: { owner: 'hosts' },
   'next-cluster-version-compatible': { removed: { since: '3.5' } },
   'peer-auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOnValue)), refused(AUTO_TLS)] },
@@ -337,11 +339,11 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'peer-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
   'peer-cert-file': { owner: 'ca-dir' },
   'peer-client-cert-auth': { rules: PEER_CERTIFICATE_AUTH },
-  'peer-client-cert-file': { rules: [OTHER_PAIR] },
-  'peer-client-key-file': { rules: [OTHER_PAIR] },
-  'peer-crl-file': { rules: [REVOKED] },
+  'peer-client-cert-file': { rules: [OTHER_CERTIFICATE] },
+  'peer-client-key-file': { rules: [OTHER_CERTIFICATE] },
+  'peer-crl-file': { rules: [CRL_FILE] },
   'peer-key-file': { owner: 'ca-dir' },
-  'peer-skip-client-san-verification': { rules: [ANY_PEER], neverBackported: true },
+  'peer-skip-client-san-verification': { rules: [SKIPS_SAN_CHECK], neverBackported: true },
   'peer-trusted-ca-file': { owner: 'ca-dir' },
   'pre-vote': { rules: [weakeningRule('lets a member that comes back disturb the leader', isOffValue)] },
   proxy: {
@@ -356,12 +358,12 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'quota-backend-bytes': {
     rules: [weakeningRule('lets the database grow until the disk is full', (value) => /^-\d/.test(value))],
   },
-  'raft-read-timeout': FREE,
-  'raft-write-timeout': FREE,
+  'raft-read-timeout': NO_RULES,
+  'raft-write-timeout': NO_RULES,
   'self-signed-cert-validity': { rules: [kept(AUTO_TLS)] },
-  'snapshot-catchup-entries': FREE,
+  'snapshot-catchup-entries': NO_RULES,
   'snapshot-count': { rules: [SAVES_CONSTANTLY] },
-  'socket-reuse-address': FREE,
+  'socket-reuse-address': NO_RULES,
   'socket-reuse-port': {
     rules: [
       weakeningRule('lets a second process of the same user take connections on the same ports', isOnValue),
@@ -370,18 +372,18 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'strict-reconfig-check': {
     rules: [markRisky(kept('allows a change of members that loses the quorum', isOffValue))],
   },
-  'tls-max-version': FREE,
-  'tls-min-version': FREE,
+  'tls-max-version': NO_RULES,
+  'tls-min-version': NO_RULES,
   'trusted-ca-file': { owner: 'ca-dir' },
   'unsafe-no-fsync': {
     rules: [markRisky(kept('loses writes that were acknowledged when a host goes down', isOnValue))],
   },
   'v2-deprecation': { removed: { since: '3.8' } },
-  version: { rules: [PRINTS] },
+  version: { rules: [PRINTS_AND_EXITS] },
   'wal-dir': { owner: 'wal-dir' },
-  'warning-apply-duration': FREE,
-  'warning-unary-request-duration': FREE,
-  'watch-progress-notify-interval': FREE,
+  'warning-apply-duration': NO_RULES,
+  'warning-unary-request-duration': NO_RULES,
+  'watch-progress-notify-interval': NO_RULES,
 }
 
 /** The record of each flag, by its name without dashes. A Map, because the names come from users. */

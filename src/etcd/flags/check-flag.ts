@@ -4,16 +4,16 @@ import { flagForVariable } from '../settings/environment.js'
 import { FLAG_CATALOGUE, type FlagRule, matchingRules } from './catalogue.js'
 import table from './flag-table.json'
 
-/** For each flag and minor, the first release in the table that has it, from `script/generate flags`. */
+/** For each flag and minor version, the first release that has it, from `script/generate flags`. */
 const FLAGS: Readonly<Record<string, Readonly<Record<string, string>>>> = table.flags
 
 /** Every flag of every release in the generated table. */
-export const TABLED_FLAGS: readonly string[] = Object.keys(FLAGS)
+export const KNOWN_FLAGS: readonly string[] = Object.keys(FLAGS)
 
 /** The releases whose binaries the table was generated from, oldest first. */
-export const TABLED_RELEASES: readonly string[] = table.releases
+export const KNOWN_RELEASES: readonly string[] = table.releases
 
-const TABLED_MINORS: readonly string[] = [...new Set(TABLED_RELEASES.map(minorOf))]
+const KNOWN_MINORS: readonly string[] = [...new Set(KNOWN_RELEASES.map(minorOf))]
 
 const minorsWith = (name: string): readonly string[] =>
   Object.hasOwn(FLAGS, name) ? Object.keys(FLAGS[name] ?? {}) : []
@@ -44,7 +44,7 @@ export const findRemoval = (name: string): FlagRemoval | undefined => {
   const { removed, instead } = FLAG_CATALOGUE.get(name) ?? {}
   if (removed !== undefined) return { ...removed, instead: instead ?? '' }
   const last = minorsWith(name).at(-1)
-  const since = last && TABLED_MINORS[TABLED_MINORS.indexOf(last) + 1]
+  const since = last && KNOWN_MINORS[KNOWN_MINORS.indexOf(last) + 1]
   if (name.startsWith(EXPERIMENTAL) && (since === undefined || since === EXPERIMENTAL_REMOVED_IN)) {
     return { since: EXPERIMENTAL_REMOVED_IN, instead: instead ?? `--${name.slice(EXPERIMENTAL.length)}` }
   }
@@ -61,7 +61,7 @@ const removalFor = ({ name, value }: EtcdFlag): FlagRemoval | undefined => {
  * Returns a clause if flag-table.json shows that a release lacks a flag: "is not a flag of etcd 3.5 (it
  * exists in 3.6, 3.7)". Undefined for a patch that is newer than the table, because patches may add flags.
  */
-export const whyNoFlag = (version: string, name: string): string | undefined => {
+export const whyFlagNotInTable = (version: string, name: string): string | undefined => {
   const minor = minorOf(version)
   const minors = minorsWith(name)
   if (minors.includes(minor) || isNewerThanTable(version)) return undefined
@@ -72,9 +72,7 @@ export const whyNoFlag = (version: string, name: string): string | undefined => 
 
 /** Checks whether the table has neither this release nor a later patch of its minor. */
 export const isNewerThanTable = (version: string): boolean =>
-  TABLED_RELEASES.every(
-    (release) => minorOf(release) !== minorOf(version) || isOlderRelease(release, version),
-  )
+  KNOWN_RELEASES.every((release) => minorOf(release) !== minorOf(version) || isOlderRelease(release, version))
 
 /** Checks whether release `one` is older than `other`. False if either is not a version. */
 export const isOlderRelease = (one: string, other: string): boolean => {
@@ -141,28 +139,28 @@ export interface FlagCheck {
  * the release that will run the flag; an empty one skips the check that the release knows the flag.
  * `allFlags` is all of `etcd-args`.
  */
-export const judgeFlag = (
+export const checkFlag = (
   version: string,
   flag: EtcdFlag,
   allFlags: readonly EtcdFlag[] = [],
 ): FlagCheck | undefined => {
   const owner = FLAG_CATALOGUE.get(flag.name)?.owner
-  const check = (verdict: FlagRule['verdict'], clause: string): FlagCheck => ({
+  const objection = (verdict: FlagRule['verdict'], clause: string): FlagCheck => ({
     verdict,
     clause,
     flag: `--${flag.name}`,
   })
-  if (owner !== undefined) return check('refused', describeOwningInputs(owner))
+  if (owner !== undefined) return objection('refused', describeOwningInputs(owner))
   const rules = matchingRules(flag, allFlags)
   const worst = rules.find(({ verdict }) => verdict === 'refused') ?? rules[0]
   if (worst?.verdict === 'refused') return checkFromRule(worst, flag)
   const absent = version === '' ? undefined : whyFlagUnknown(version, flag)
-  if (absent !== undefined) return check('refused', absent)
+  if (absent !== undefined) return objection('refused', absent)
   if (worst !== undefined) return checkFromRule(worst, flag)
   const later = removalFor(flag)
   return later === undefined || !acceptsReplacement(version, later.instead)
     ? undefined
-    : check('warned', `was removed in ${later.since}: use ${later.instead} instead`)
+    : objection('warned', `was removed in ${later.since}: use ${later.instead} instead`)
 }
 
 const checkFromRule = (
@@ -185,7 +183,7 @@ export const whyFlagUnknown = (version: string, flag: EtcdFlag): string | undefi
     const { why, use } = unknown
     return `is not known to etcd ${version} (${why})${use === '' ? suggestExperimentalName(version, flag) : `: ${use}`}`
   }
-  const absent = whyNoFlag(version, flag.name)
+  const absent = whyFlagNotInTable(version, flag.name)
   return absent && `${absent}${suggestExperimentalName(version, flag)}`
 }
 
@@ -197,7 +195,7 @@ const suggestExperimentalName = (version: string, { name }: EtcdFlag): string =>
 /** Checks whether a release accepts a flag, as far as the tables know. False without a release. */
 const hasFlag = (version: string, name: string): boolean =>
   minorOf(version) !== '' &&
-  whyNoFlag(version, name) === undefined &&
+  whyFlagNotInTable(version, name) === undefined &&
   explainUnknownFlag(version, { name, value: '' }) === undefined
 
 /**

@@ -1,3 +1,5 @@
+/** Builds the flags of a member in this action's layout. */
+
 import { bindAddresses, hasAddressOptions, localUrl, withAddress } from '../../cluster/addresses.js'
 import {
   type Desired,
@@ -10,7 +12,7 @@ import {
 import { type Member, bareHost, isIpAddress } from '../../cluster/member.js'
 import { tlsFilePaths, walDirFlag } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
-import { inFormOf } from '../releases/downgrade-flags.js'
+import { translateIfTooNew } from '../releases/downgrade-flags.js'
 import { isDropped, translateFlag } from '../releases/upgrade-flags.js'
 import { ALLOWED_CN, ALLOWED_HOSTNAME, canBeAllowed, commonNameIn } from '../settings/peer-names.js'
 import { QUOTA_FLAG, quotaFor } from '../settings/quota.js'
@@ -31,7 +33,7 @@ export const METRICS_URL = metricsUrlAt()
 /** The placeholder for a member's client or peer port in inherited URLs. */
 export const OWN_PORT = '{port}'
 
-/** The flags in which another tool may have given a member more URLs than ours have. */
+/** The flags in which another tool may have given a member more URLs than this action would. */
 export const URL_FLAGS = ['listen-peer-urls', 'listen-client-urls', 'advertise-client-urls'] as const
 
 /** The placeholder for a member's own address in `metrics-urls`. */
@@ -93,7 +95,7 @@ export const metricsPorts = ({
  * yet are translated. One that cannot be translated stays, so that the change of release is refused.
  * `tls: only` ends plain HTTP in the URLs.
  */
-export const inheritedBy = (
+export const inheritedSettingsOf = (
   { etcd, tls, release: { version } }: Desired,
   member: Member,
 ): InheritedSettings | undefined => {
@@ -104,7 +106,7 @@ export const inheritedBy = (
     for (const { name, value } of (version !== '' &&
       isDropped(version, old) &&
       translateFlag(version, old)) ||
-      inFormOf(version, old)) {
+      translateIfTooNew(version, old)) {
       flags.set(name, name === 'feature-gates' && flags.has(name) ? `${flags.get(name)},${value}` : value)
     }
   }
@@ -132,13 +134,13 @@ export interface TuningFlag extends EtcdFlag {
    * Earlier defaults of this action. A member that runs with one keeps it, because updating the action must
    * not cause a restart. Any other value was set by hand, and is corrected.
    */
-  readonly before?: readonly string[]
+  readonly formerDefaults?: readonly string[]
 }
 
 /**
  * The flag for the cluster token. etcd uses it once, with the initial peer URLs, to derive the cluster ID.
  */
-export const TOKEN = 'initial-cluster-token'
+export const TOKEN_FLAG = 'initial-cluster-token'
 
 /** Returns the flags that the named member keeps because the inputs do not set them. */
 export const keptFlags = ({ etcd }: Pick<TargetState, 'etcd'>, name: string): readonly EtcdFlag[] =>
@@ -153,11 +155,13 @@ export const flagsToKeep = (
   currentValue: (name: string) => string | undefined,
   tuning: readonly TuningFlag[],
 ): readonly EtcdFlag[] => [
-  ...(clusterToken === '' ? flagIfSet(TOKEN, currentValue(TOKEN)) : []),
-  ...tuning.flatMap(({ name, before = [] }) => {
+  ...(clusterToken === '' ? flagIfSet(TOKEN_FLAG, currentValue(TOKEN_FLAG)) : []),
+  ...tuning.flatMap(({ name, formerDefaults = [] }) => {
     const value = currentValue(name)
-    const asked = args.some((flag) => flag.name === name)
-    return asked || value === undefined || !before.includes(value) ? [] : flagIfSet(name, value)
+    const isInEtcdArgs = args.some((flag) => flag.name === name)
+    return isInEtcdArgs || value === undefined || !formerDefaults.includes(value)
+      ? []
+      : flagIfSet(name, value)
   }),
 ]
 
@@ -169,7 +173,7 @@ export interface FlagOptions {
   readonly kept?: ReadonlyMap<string, string>
 }
 
-/** kubeasz's tuning values, which `etcd-args` may replace. If you change one, add the old one to `before`. */
+/** kubeasz's tuning values, which `etcd-args` may replace. Add any value you replace to `formerDefaults`. */
 export const TUNING: readonly TuningFlag[] = [
   { name: 'snapshot-count', value: '50000' },
   { name: 'auto-compaction-retention', value: '1' },
@@ -179,8 +183,8 @@ export const TUNING: readonly TuningFlag[] = [
 ]
 
 /**
- * Returns a member's flags: those of kubeasz's setup guide in its order, this action's, then the inherited
- * and the user's, which replace tuning values in place. A member from another tool gets no default tuning.
+ * Returns a member's flags in order: those of kubeasz's setup guide, this action's, the inherited ones and
+ * the user's. The last two replace tuning values in place. A member from another tool gets no default tuning.
  * `options.kept` overrides values.
  */
 export const memberFlags = (
@@ -190,13 +194,13 @@ export const memberFlags = (
 ): readonly EtcdFlag[] => {
   const { layout, etcd, members } = desired
   const paths = tlsFilePaths(layout)
-  const inherited = inheritedBy(desired, member)
+  const inherited = inheritedSettingsOf(desired, member)
   const args = new Map([...(inherited?.flags ?? []), ...etcd.args].map(({ name, value }) => [name, value]))
   limitPeerPort(desired, args)
-  // Every member of this layout has it, further down.
+  // The list below always sets this flag.
   args.delete('client-cert-auth')
   const kept = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]))
-  const token = kept.get(TOKEN) ?? etcd.clusterToken
+  const token = kept.get(TOKEN_FLAG) ?? etcd.clusterToken
   // Our values would change a cluster that has run with etcd's own, for example by compacting its history.
   const tuning = TUNING.filter(({ name }) => inherited === undefined || args.has(name)).map(
     ({ name, value }) => ({ name, value: args.get(name) ?? kept.get(name) ?? value }),
@@ -220,7 +224,7 @@ export const memberFlags = (
       name: 'advertise-client-urls',
       value: inheritedUrls(inherited, 'advertise-client-urls', member.clientUrl) ?? member.clientUrl,
     },
-    ...(token === '' ? [] : [{ name: TOKEN, value: token }]),
+    ...(token === '' ? [] : [{ name: TOKEN_FLAG, value: token }]),
     { name: 'initial-cluster', value: members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',') },
     { name: 'initial-cluster-state', value: 'new' },
     { name: 'data-dir', value: layout.dataDir },
@@ -235,8 +239,9 @@ export const memberFlags = (
 }
 
 /**
- * Adds the flag that admits only members at the peer port to `args`, if the cluster has that and `args` does
- * not say whom it admits. Removes that flag if it is empty: etcd would admit only nameless certificates.
+ * Adds `--peer-cert-allowed-cn` to `args` if the cluster admits only members and `args` has no such
+ * restriction. Removes the flag if it is empty, because etcd would then admit only certificates without a
+ * name.
  */
 const limitPeerPort = ({ etcd, layout, certificates }: Desired, args: Map<string, string>): void => {
   if (args.get(ALLOWED_CN) === '') args.delete(ALLOWED_CN)
@@ -304,8 +309,8 @@ export const databaseQuota = (
   const { inherited, args } = desired.etcd
   const { adopted } = layoutOf(desired, { name })
   const carriedOver = inherited?.find(({ member }) => member === name)?.flags
-  const asked = lastFlag([...(carriedOver ?? []), ...args], QUOTA_FLAG)
-  if (asked !== undefined) return quotaFor(asked)
+  const requested = lastFlag([...(carriedOver ?? []), ...args], QUOTA_FLAG)
+  if (requested !== undefined) return quotaFor(requested)
   if (adopted) return quotaFor(adopted.quotaBytes)
   return quotaFor(lastFlag([...(carriedOver ? [] : TUNING), ...keptFlags(desired, name)], QUOTA_FLAG))
 }

@@ -1,4 +1,4 @@
-/** What etcd does with a flag that it is given more than once. For most flags the last one counts. */
+/** How etcd handles a flag that is given more than once. For most flags the last value takes precedence. */
 import type { EtcdFlag } from '../../cluster/desired.js'
 
 const isUrlList = (name: string): boolean => name.endsWith('-urls') || name === 'cors'

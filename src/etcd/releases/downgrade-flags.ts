@@ -1,8 +1,8 @@
-/** Translates the settings that only later minors know into those that the minor before has for them. */
+/** Translates the flags of a later minor version into their equivalents in the previous one. */
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { compareMinors } from '../../cluster/version.js'
 import { isGoFalse } from '../flags/catalogue.js'
-import { firstMinorWith, TABLED_FLAGS } from '../flags/check-flag.js'
+import { firstMinorWith, KNOWN_FLAGS } from '../flags/check-flag.js'
 import { canonicalValue } from '../settings/config-keys.js'
 import { GATES, gateName, successorOf, UNUSED_BY_MEMBERS } from './upgrade-flags.js'
 
@@ -12,8 +12,8 @@ export const LATER_GATES: ReadonlyMap<string, string> = new Map([
   ['PriorityRequest', '3.7'],
 ])
 
-/** Values that only say what the minors before the flag always do. */
-const AS_BEFORE: ReadonlyMap<string, string> = new Map([
+/** Values that match the fixed behavior of the minor versions before the flag, and so need no translation. */
+const FORMER_BEHAVIOR: ReadonlyMap<string, string> = new Map([
   ['log-format', 'json'],
   ['max-learners', '1'],
   ['warning-unary-request-duration', '300ms'],
@@ -36,24 +36,27 @@ export const isTooNew = (version: string, { name, value }: EtcdFlag): boolean =>
   (name === GATES && gatesIn(value).some((gate) => lacksGate(version, gate)))
 
 /**
- * Returns the flags that mean to release `version` what a flag that is too new for it means to later ones; an
- * empty list if it needs none. Returns undefined if the effect would be lost, or if the value is unknown.
+ * Returns the equivalent flags in release `version` for a flag that is too new for it; an empty list if none
+ * are needed. Returns undefined if the effect would be lost, or if the value is unknown.
  */
-export const translateBack = (
+export const translateForDowngrade = (
   version: string,
   { name, value }: { readonly name: string; readonly value: string | undefined },
 ): readonly EtcdFlag[] | undefined => {
   if (UNUSED_BY_MEMBERS.test(name)) return []
   if (value === undefined) return undefined
-  if (name === GATES) return translateGatesBack(version, gatesIn(value))
-  if (value === '' || AS_BEFORE.get(name) === canonicalValue({ name, value })) return []
+  if (name === GATES) return translateGatesForDowngrade(version, gatesIn(value))
+  if (value === '' || FORMER_BEHAVIOR.get(name) === canonicalValue({ name, value })) return []
   const earlier = `experimental-${name}`
   const isKnown = firstMinorWith(earlier) !== undefined && !predates(version, firstMinorWith(earlier))
   return isKnown ? [{ name: earlier, value }] : undefined
 }
 
-/** Does `translateBack` for feature gates. Those that the release has stay together in one flag. */
-const translateGatesBack = (version: string, gates: readonly string[]): readonly EtcdFlag[] | undefined => {
+/** Translates feature gates for a downgrade. Those that the release has stay together in one flag. */
+const translateGatesForDowngrade = (
+  version: string,
+  gates: readonly string[],
+): readonly EtcdFlag[] | undefined => {
   const staying = gates.filter((gate) => !lacksGate(version, gate))
   const flags = gates.filter((gate) => lacksGate(version, gate)).map(flagsForGate)
   if (!flags.every((some) => some !== undefined)) return undefined
@@ -63,7 +66,7 @@ const translateGatesBack = (version: string, gates: readonly string[]): readonly
 /** Returns the flag that a gate has replaced, none for a new feature that is off, and else undefined. */
 const flagsForGate = (gate: string): readonly EtcdFlag[] | undefined => {
   const value = gate.slice(gate.indexOf('=') + 1).trim()
-  const name = TABLED_FLAGS.find((flag) => {
+  const name = KNOWN_FLAGS.find((flag) => {
     const successor = successorOf({ name: flag, value: 'true' })
     return successor?.name === GATES && gateName(successor.value) === gateName(gate)
   })
@@ -72,6 +75,6 @@ const flagsForGate = (gate: string): readonly EtcdFlag[] | undefined => {
   return isGoFalse(value) && gateName(gate) !== 'AllBeta' ? [] : undefined
 }
 
-/** Returns a flag as release `version` takes it. One that cannot be translated stays, and is refused. */
-export const inFormOf = (version: string, flag: EtcdFlag): readonly EtcdFlag[] =>
-  (isTooNew(version, flag) && translateBack(version, flag)) || [flag]
+/** Returns a flag in the form that `version` accepts. One that cannot be translated stays, and is refused. */
+export const translateIfTooNew = (version: string, flag: EtcdFlag): readonly EtcdFlag[] =>
+  (isTooNew(version, flag) && translateForDowngrade(version, flag)) || [flag]

@@ -123,8 +123,8 @@ const introducedIn = ({ since }: KnownChange, version: string): string | undefin
     : undefined
 }
 
-/** Returns the changes that a member meets when it goes from one release to another, a sentence each. */
-export const changesBetween = (
+/** Returns the changes that affect a member when it goes from one release to another, a sentence each. */
+export const knownChangesBetween = (
   from: string,
   to: string,
   member: MemberFacts,

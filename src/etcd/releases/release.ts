@@ -58,7 +58,7 @@ export const releaseArchive = (baseUrl: string, version: string, arch: Arch): Re
 export const publicUrl = (url: string): string => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1')
 
 /** Returns the version and architecture in the name of an archive's directory, if it has etcd's form. */
-export const releaseOfFolder = (
+export const releaseOfDirectory = (
   name: string,
 ): { readonly version: string; readonly arch: Arch } | undefined => {
   const [, version, given] = /^(?:\.\/)?etcd-v(\d+\.\d+\.\d+)-linux-(\w+)\//.exec(name) ?? []

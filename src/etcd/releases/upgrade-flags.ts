@@ -7,8 +7,9 @@ export const GATES = 'feature-gates'
 
 /**
  * The flag that one step of an upgrade adds to `etcd-args`. A member replays its log from its latest raft
- * snapshot, and saves one after this many entries. The canary writes enough of them during a rolling restart.
- * A drop-in recognises this object and does not record it, so the next step restores the earlier number.
+ * snapshot, and saves one after this many entries. The write probe writes enough of them during a rolling
+ * restart. A drop-in recognizes this object and does not record it, so the next step restores the earlier
+ * number.
  */
 export const SNAPSHOT_COUNT: EtcdFlag = { name: 'snapshot-count', value: '10' }
 

@@ -3,7 +3,7 @@ import { compareVersions, minorOf, parseVersion } from '../../cluster/version.js
 /** A bug in etcd that affects data or access to it, and the releases that fix it. */
 export interface Fix {
   /** The effect of the bug, as one clause. */
-  readonly fault: string
+  readonly bug: string
   /** The first fixed patch of each minor. A missing minor never had the bug, or has no known fix. */
   readonly in: Readonly<Record<string, string>>
   readonly source: string
@@ -14,52 +14,52 @@ export interface Fix {
  */
 export const FIXES: readonly Fix[] = [
   {
-    fault: 'members can end up with different data after a crash',
+    bug: 'members can end up with different data after a crash',
     in: { '3.5': '3.5.3' },
     source: 'etcd issue 13766; CHANGELOG-3.5, 3.5.3',
   },
   {
-    fault: 'defragmenting a member while it receives a snapshot can damage its data',
+    bug: 'defragmenting a member while it receives a snapshot can damage its data',
     in: { '3.5': '3.5.23', '3.6': '3.6.5' },
     source: 'etcd pull requests 20653, 20650',
   },
   {
-    fault: 'a part of a failed transaction can stay written',
+    bug: 'a part of a failed transaction can stay written',
     in: { '3.5': '3.5.17' },
     source: 'etcd pull request 18799',
   },
   {
-    fault: 'a snapshot that a member has just received can be lost in a power failure',
+    bug: 'a snapshot that a member has just received can be lost in a power failure',
     in: { '3.5': '3.5.35', '3.6': '3.6.15', '3.7': '3.7.2' },
     source: 'etcd pull request 22472',
   },
   {
-    fault: 'a power failure after a defragmentation can bring the old database back',
+    bug: 'a power failure after a defragmentation can bring the old database back',
     in: { '3.5': '3.5.37', '3.6': '3.6.18', '3.7': '3.7.5' },
     source: 'the source of 3.5.37, 3.6.18 and 3.7.5, server/storage/backend',
   },
   {
-    fault: "etcd's own users can get around their permissions (CVE-2026-33413, CVE-2026-33343)",
+    bug: "etcd's own users can get around their permissions (CVE-2026-33413, CVE-2026-33343)",
     in: { '3.5': '3.5.30', '3.6': '3.6.11' },
     source: 'etcd CHANGELOG-3.5, 3.5.28 and 3.5.30; CHANGELOG-3.6, 3.6.9 and 3.6.11',
   },
   {
-    fault: 'permissions are not checked while an alarm is raised',
+    bug: 'permissions are not checked while an alarm is raised',
     in: { '3.5': '3.5.36' },
     source: 'etcd pull request 22386',
   },
   {
-    fault: 'a watch can show keys that its user may not read',
+    bug: 'a watch can show keys that its user may not read',
     in: { '3.5': '3.5.33', '3.6': '3.6.14', '3.7': '3.7.1' },
     source: 'GHSA-xg4h-6gfc-h4m8',
   },
   {
-    fault: 'a read with an empty range end can show keys that its user may not read',
+    bug: 'a read with an empty range end can show keys that its user may not read',
     in: { '3.5': '3.5.37', '3.6': '3.6.18', '3.7': '3.7.5' },
     source: 'seen with 3.5.30; repaired in the source of 3.5.37, 3.6.18 and 3.7.5',
   },
   {
-    fault: 'reads can be stale after a change of the leader',
+    bug: 'reads can be stale after a change of the leader',
     in: { '3.5': '3.5.28', '3.6': '3.6.9' },
     source: 'etcd pull requests 21387, 21421, 21378, 21417',
   },
@@ -98,13 +98,14 @@ export interface OldLog {
   readonly warning?: string
 }
 
-/** One step from a minor to the next. */
+/** The rules for an upgrade from one minor version to the next. */
 export interface Hop {
   /** Minors, X.Y. */
   readonly from: string
   readonly to: string
   /** Oldest patch that a member may be upgraded from. */
   readonly minimumFrom: string
+  /** The reason for `minimumFrom`. */
   readonly why: string
   /** Oldest patch that may be upgraded from without a note. Equal to `minimumFrom` if there is no advice. */
   readonly recommendedFrom: string

@@ -28,7 +28,7 @@ export interface MemberVersion {
   readonly keepsVersion?: boolean | undefined
 }
 
-export interface UpgradeQuestion {
+export interface UpgradeRequest {
   readonly from: readonly MemberVersion[]
   /** X.Y.Z. */
   readonly to: string
@@ -43,7 +43,7 @@ export interface UpgradeQuestion {
 export type UpgradeCheck =
   | {
       readonly ok: true
-      /** The upgrade goes to a higher minor. Once the last member runs it, none can be reverted. */
+      /** The upgrade goes to a higher minor. Once the last member runs it, none can be rolled back. */
       readonly minor: boolean
       /** The data must be prepared for an older minor first. */
       readonly enablesDowngrade?: true
@@ -75,8 +75,8 @@ const RESTORE_WITH_34 = `restore a snapshot from before the upgrade with version
  * 3.3, and only to a patch that may be upgraded again (etcd.io docs/v3.6/downgrades). A downgrade that a
  * person has enabled, and for which every member has lowered its storage version, needs no further consent.
  */
-const judgeDowngrade = (
-  { to, allowDowngrade }: UpgradeQuestion,
+const checkDowngrade = (
+  { to, allowDowngrade }: UpgradeRequest,
   members: readonly MemberVersion[],
 ): UpgradeCheck => {
   const target = minorOf(to)
@@ -176,7 +176,7 @@ export const hasOnlyLoggedV2Data = (facts: readonly V2Fact[]): boolean =>
  * raft snapshot has a v2 request, even a /health of 3.4 (etcd issues 20809, 21849;
  * docs/v3.6/upgrades/upgrade_3_6).
  */
-export const judgeV2 = (
+export const checkV2Data = (
   facts: readonly V2Fact[],
   members: readonly { readonly member: string; readonly version: string }[],
 ): V2Check => {
@@ -190,11 +190,11 @@ export const judgeV2 = (
     }
   }
   const checked = facts.map(({ member }) => member)
-  const unasked = members.filter(({ member }) => !checked.includes(member))
+  const unchecked = members.filter(({ member }) => !checked.includes(member))
   const unread = facts.filter(({ kind }) => kind === 'unread-log')
   const unknown = [
     ...facts.filter(({ kind }) => kind === 'unknown'),
-    ...unasked.map(({ member }) => ({ member, reason: 'nothing was checked' })),
+    ...unchecked.map(({ member }) => ({ member, reason: 'nothing was checked' })),
   ]
   return {
     notes: [
@@ -231,9 +231,9 @@ const memberNames = (facts: readonly { readonly member: string }[]): string =>
  * cluster's flags. An interrupted upgrade may continue. It may also be rolled back while one member runs the
  * old minor, because etcd has not raised the cluster version yet (server/etcdserver/version/monitor.go).
  */
-export const judgeUpgrade = (question: UpgradeQuestion): UpgradeCheck => {
-  const { to, flags } = question
-  const known = question.from.filter(({ version }) => parseVersion(version) !== undefined)
+export const checkUpgrade = (request: UpgradeRequest): UpgradeCheck => {
+  const { to, flags } = request
+  const known = request.from.filter(({ version }) => parseVersion(version) !== undefined)
   const [oldest] = [...known].sort((a, b) => compareReleases(a.version, b.version))
   if (oldest === undefined) {
     return refuseUpgrade('no member reports its version', 'bring up a member that does, then run again')
@@ -260,10 +260,10 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeCheck => {
   }
   const check =
     minorOf(oldest.version) === minorOf(to)
-      ? judgePatch(known, to)
+      ? checkPatchChange(known, to)
       : compareReleases(oldest.version, to) > 0
-        ? judgeDowngrade(question, known)
-        : judgeMinorUpgrade(question, known, oldest.version)
+        ? checkDowngrade(request, known)
+        : checkMinorUpgrade(request, known, oldest.version)
   if (!check.ok || bad === undefined) return check
   return { ...check, notes: [...check.notes, `etcd ${to} ${bad.why}`] }
 }
@@ -274,11 +274,13 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeCheck => {
  * the cluster is still at that minor: it may have got that release too early, which the storage version of
  * the other members shows.
  */
-const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeCheck => {
+const checkPatchChange = (known: readonly MemberVersion[], to: string): UpgradeCheck => {
   const ahead = known.filter(({ version }) => minorOf(version) !== minorOf(to))
-  const isHeld = known.some((member) => !ahead.includes(member) && member.storageVersion !== undefined)
+  const answersOnOldMinor = known.some(
+    (member) => !ahead.includes(member) && member.storageVersion !== undefined,
+  )
   const unready = ahead.find(({ storageVersion = '' }) => compareMinors(storageVersion, to) > 0)
-  if (unready !== undefined && !isHeld) {
+  if (unready !== undefined && !answersOnOldMinor) {
     const early = known.filter((member) => !ahead.includes(member))
     return {
       ...refuseUpgrade(
@@ -314,8 +316,8 @@ const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeCheck =
  * Evaluates an upgrade to a higher minor: no minor may be skipped, both patches must be new enough, and
  * neither authentication (3.4) nor v2 data (3.5) may block it. `oldest` is the oldest running release.
  */
-const judgeMinorUpgrade = (
-  { to, facts = {} }: UpgradeQuestion,
+const checkMinorUpgrade = (
+  { to, facts = {} }: UpgradeRequest,
   known: readonly MemberVersion[],
   oldest: string,
 ): UpgradeCheck => {
@@ -348,14 +350,14 @@ const judgeMinorUpgrade = (
       pathBetween(oldest, BEST_PATCH[hop.to] ?? hop.minimumTo),
     )
   }
-  if (hop.from === '3.4' && facts.authentication === true) return AUTHENTICATION
-  const v2 = hop.from === '3.5' ? judgeV2(facts.v2 ?? [], old) : { notes: [] }
+  if (hop.from === '3.4' && facts.authentication === true) return AUTHENTICATION_REFUSAL
+  const v2 = hop.from === '3.5' ? checkV2Data(facts.v2 ?? [], old) : { notes: [] }
   if ('refusal' in v2) return { ...refuseUpgrade(v2.refusal, v2.next), setsFlags: v2.setsFlags }
   return { ok: true, minor: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] }
 }
 
 /** Describes what becomes impossible when a minor upgrade to this release is complete. */
-export const pointOfNoReturn = (to: string, moment = `once the last member runs ${to}`): string => {
+export const describePointOfNoReturn = (to: string, moment = `once the last member runs ${to}`): string => {
   const from = HOPS.find((hop) => hop.to === minorOf(to))?.from ?? 'an older minor version'
   const exception = from === '3.4' ? '' : ' except with allow-downgrade'
   return `${moment}, none can downgrade to ${from}${exception}`
@@ -368,7 +370,7 @@ const minorUpgradeNotes = (
   old: readonly MemberVersion[],
   { authentication }: UpgradeFacts,
 ): readonly string[] => [
-  pointOfNoReturn(to),
+  describePointOfNoReturn(to),
   ...(hop.from === '3.4' ? [`to return to 3.4 after that, ${RESTORE_WITH_34}`] : []),
   ...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
   ...(hop.from === '3.4' && authentication === undefined
@@ -392,7 +394,7 @@ const refuseWithPath = (reason: string, path: readonly string[]): UpgradeCheck =
   next: path.length > 1 ? `go ${path.join(' -> ')}` : 'set version to a release that can be reached',
 })
 
-const AUTHENTICATION = refuseUpgrade(
+const AUTHENTICATION_REFUSAL = refuseUpgrade(
   'authentication is enabled, and etcd does not support 3.4 and 3.5 side by side with it, because they write it to the log differently (etcd.io docs/v3.5/upgrades/upgrade_3_5)',
   'deploy the running version with authentication: false, then this one with authentication: true; users, roles and permissions stay; until then every client can read all keys: block those that must not',
 )

@@ -8,7 +8,7 @@ export interface GivenSetting {
   readonly name: string
   /** Undefined if the value may be secret and was not read. */
   readonly value: string | undefined
-  /** The place that a message points to: `--data-dir`, `/etc/default/etcd, line 3`, `/etc/etcd.yml`. */
+  /** The location that messages show: `--data-dir`, `/etc/default/etcd, line 3`, `/etc/etcd.yml`. */
   readonly source: string
 }
 
@@ -85,9 +85,9 @@ const NESTED_ITEMS = new RegExp(`^[ \\t]*(?:[-?:][ \\t]+){${MAX_DEPTH}}`, 'm')
  */
 export const isNestedTooDeeply = (text: string): boolean => {
   let depth = 0
-  for (const sign of text) {
-    if (sign === '[' || sign === '{') depth++
-    if ((sign === ']' || sign === '}') && depth > 0) depth--
+  for (const character of text) {
+    if (character === '[' || character === '{') depth++
+    if ((character === ']' || character === '}') && depth > 0) depth--
     if (depth > MAX_DEPTH) return true
   }
   return NESTED_ITEMS.test(text)

@@ -1,10 +1,12 @@
+/** Reads etcd's environment variables as systemd sets them, and applies Go's proxy rules to them. */
+
 import { BlockList, isIP, isIPv4, isIPv6 } from 'node:net'
 import { shell } from '../../advised-command.js'
 import { parseEnvironmentFile } from '../../cluster/facts/environment-file.js'
 import type { EnvironmentFact, EnvironmentRow } from '../../cluster/facts/service.js'
 import { expandSpecifiers, type Specifiers, splitWords } from '../unit/parse-unit.js'
 import type { SettingsFormat, GivenSetting } from './config-file.js'
-import { isSecretVariable } from './hidden.js'
+import { isSecretVariable } from './redact.js'
 
 const PREFIX = 'ETCD_'
 
@@ -139,8 +141,8 @@ const withoutQuotes = (word: string): string => word.replace(/^(["'])(.*)\1$/, '
 const describeSource = ({ kind, file, line }: EnvironmentRow): string => {
   if (kind === 'manager') return MANAGER
   if (kind === 'process') return 'the environment of its process'
-  const place = `${file}, line ${line}`
-  return kind === 'passed' ? `${place} (PassEnvironment=)` : place
+  const location = `${file}, line ${line}`
+  return kind === 'passed' ? `${location} (PassEnvironment=)` : location
 }
 
 /** The proxy variables of Go (net/http ProxyFromEnvironment) and of other programs. */

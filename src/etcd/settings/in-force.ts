@@ -5,17 +5,17 @@ import { bareHost, canonicalAddress, isIpAddress, isPlainUrl, type Socket } from
 import { canonicalValue } from './config-keys.js'
 import { QUOTA_FLAG, quotaFor } from './quota.js'
 
-/** What was seen of a running etcd. Each is undefined if it could not be read. */
-export interface Seen {
+/** What was observed of a running etcd. Each field is undefined if it could not be read. */
+export interface ObservedEtcd {
   readonly settings: readonly EtcdFlag[] | undefined
   readonly sockets: readonly Socket[] | undefined
   /** The quota of its database in bytes, as etcd reports it. */
   readonly quotaBytes: number | undefined
 }
 
-export interface InForce {
-  /** A clause for each setting that is not in force. */
-  readonly faults: readonly {
+export interface SettingsCheck {
+  /** One entry for each setting that is not in effect. */
+  readonly mismatches: readonly {
     readonly kind: 'port-still-open' | 'port-not-open' | 'quota-not-in-force'
     readonly problem: string
   }[]
@@ -90,16 +90,16 @@ const describeSocket = ({ address, port }: Socket): string =>
  * Compares an etcd's open sockets with its listen URLs, or their defaults. Returns an error for each surplus
  * socket and each missing one. Reports the check as not made if the sockets or a port are unknown.
  */
-const judgeSockets = (settings: readonly EtcdFlag[], sockets: Seen['sockets']): InForce => {
-  const named = Object.entries(LISTENERS).flatMap(([flag, usual]) =>
-    socketsIn((lastFlag(settings, flag) ?? '') || usual).map((socket) => ({ ...socket, flag })),
+const checkSockets = (settings: readonly EtcdFlag[], sockets: ObservedEtcd['sockets']): SettingsCheck => {
+  const named = Object.entries(LISTENERS).flatMap(([flag, fallback]) =>
+    socketsIn((lastFlag(settings, flag) ?? '') || fallback).map((socket) => ({ ...socket, flag })),
   )
   // The kernel chooses a port for 0.
   if (sockets === undefined || named.some(({ port }) => !port))
-    return { faults: [], unchecked: ['at which addresses it listens'] }
+    return { mismatches: [], unchecked: ['at which addresses it listens'] }
   const surplus = sockets.filter((socket) => !named.some((one) => matchesListenAddress(one, socket)))
   const missing = named.filter((one) => !sockets.some((socket) => matchesListenAddress(one, socket)))
-  const faults: InForce['faults'] = [
+  const mismatches: SettingsCheck['mismatches'] = [
     ...surplus.map((socket) => ({
       kind: 'port-still-open' as const,
       problem: `it listens at ${describeSocket(socket)}, which its settings do not name`,
@@ -109,32 +109,32 @@ const judgeSockets = (settings: readonly EtcdFlag[], sockets: Seen['sockets']): 
       problem: `it does not listen at ${describeSocket(socket)}, which --${socket.flag} names`,
     })),
   ]
-  return { faults, unchecked: [] }
+  return { mismatches, unchecked: [] }
 }
 
 /**
  * Returns an error if the quota that an etcd reports differs from its `--quota-backend-bytes`. A quota that
  * is set but cannot be compared is reported as unchecked.
  */
-const judgeQuota = (settings: readonly EtcdFlag[], reported: Seen['quotaBytes']): InForce => {
+const checkQuota = (settings: readonly EtcdFlag[], reported: ObservedEtcd['quotaBytes']): SettingsCheck => {
   const value = lastFlag(settings, QUOTA_FLAG) ?? ''
   // Go also reads octal and hex numbers. Without a quota there is nothing to report.
   const isDecimal = /^(?:[1-9]\d{0,14}|0|)$/.test(value)
   if (reported === undefined || !isDecimal)
-    return { faults: [], unchecked: value === '' || value.startsWith('-') ? [] : ['which quota it has'] }
+    return { mismatches: [], unchecked: value === '' || value.startsWith('-') ? [] : ['which quota it has'] }
   const expected = quotaFor(value)
   const problem = `it reports a quota of ${reported} bytes, and its settings say ${expected}`
-  return { faults: reported === expected ? [] : [{ kind: 'quota-not-in-force', problem }], unchecked: [] }
+  return { mismatches: reported === expected ? [] : [{ kind: 'quota-not-in-force', problem }], unchecked: [] }
 }
 
 /**
  * Checks whether an etcd's open sockets and quota match its settings, and lists what could not be checked.
  */
-export const judgeInForce = ({ settings, sockets, quotaBytes }: Seen): InForce => {
-  if (settings === undefined) return { faults: [], unchecked: ['whether its settings are in effect'] }
-  const parts = [judgeSockets(settings, sockets), judgeQuota(settings, quotaBytes)]
+export const judgeInForce = ({ settings, sockets, quotaBytes }: ObservedEtcd): SettingsCheck => {
+  if (settings === undefined) return { mismatches: [], unchecked: ['whether its settings are in effect'] }
+  const parts = [checkSockets(settings, sockets), checkQuota(settings, quotaBytes)]
   return {
-    faults: parts.flatMap(({ faults }) => faults),
+    mismatches: parts.flatMap(({ mismatches }) => mismatches),
     unchecked: parts.flatMap(({ unchecked }) => unchecked),
   }
 }

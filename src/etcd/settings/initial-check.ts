@@ -7,7 +7,7 @@ import { type Desired, requestedFlagValues } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitSettings } from './settings.js'
 
-/** Checks whether a boolean setting has a value other than Go's words for false (strconv.ParseBool). */
+/** Checks whether a boolean setting has a value that Go does not parse as false (strconv.ParseBool). */
 const isSetAndNotFalse = (value: string | undefined): boolean =>
   value !== undefined && !/^(?:0|f|false)$/i.test(value)
 

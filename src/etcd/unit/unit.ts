@@ -2,7 +2,7 @@ import { formatAddressOptions } from '../../cluster/addresses.js'
 import type { Layout, Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { logDirectory, toolPath, parentOf, UNIT_HEADING } from '../../cluster/paths.js'
-import { memberFlags, type FlagOptions, inheritedBy } from '../flags/flags.js'
+import { memberFlags, type FlagOptions, inheritedSettingsOf } from '../flags/flags.js'
 import { PROXY_VARIABLES } from '../settings/environment.js'
 import { execStart } from '../settings/settings.js'
 import { quotePath, quoteWord, parseUnit } from './parse-unit.js'
@@ -84,7 +84,7 @@ export const INHERITED_COMMENT =
  * keeps. None if it had no such unit.
  */
 const inheritedLines = (desired: Desired, member: Member): readonly string[] => {
-  const inherited = inheritedBy(desired, member)
+  const inherited = inheritedSettingsOf(desired, member)
   return inherited
     ? [...inherited.lines, [INHERITED_COMMENT, ...inherited.flags.map(({ name }) => name)].join(' ')]
     : []

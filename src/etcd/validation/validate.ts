@@ -6,9 +6,9 @@
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { compareMinors } from '../../cluster/version.js'
 import { visibleLine } from '../../text.js'
-import { firstMinorWith, isNewerThanTable, TABLED_RELEASES, whyFlagUnknown } from '../flags/check-flag.js'
+import { firstMinorWith, isNewerThanTable, KNOWN_RELEASES, whyFlagUnknown } from '../flags/check-flag.js'
 import { isTooNew } from '../releases/downgrade-flags.js'
-import { redactValue } from '../settings/hidden.js'
+import { redactValue } from '../settings/redact.js'
 import type { Setting, Settings } from '../settings/settings.js'
 import { COMBINATIONS, type FlagConflict } from './combinations.js'
 import type { Objection, StartContext } from './context.js'
@@ -80,7 +80,7 @@ const findRejected = (
 export const rejectedArgs = (version: string, args: readonly EtcdFlag[]): readonly RejectedFlag[] => {
   const scope = { mayHaveNewValues: isNewerThanTable(version), usesFlags: false, isComplete: false }
   if (version !== '') return findRejected(args, { ...scope, version })
-  const results = TABLED_RELEASES.map((release) => ({
+  const results = KNOWN_RELEASES.map((release) => ({
     release,
     rejected: findRejected(args, { ...scope, version: release }),
   }))

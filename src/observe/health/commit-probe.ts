@@ -10,7 +10,7 @@ import {
   type EtcdctlAccess,
   type EtcdctlCommand,
   type RunEtcdctl,
-  USUAL_REQUEST_MS,
+  DEFAULT_REQUEST_MS,
 } from '../../etcd/api/etcdctl.js'
 import { toAnswer, parseLeaseGrant } from '../../etcd/api/replies.js'
 import { Failure, errorSentence, withoutPeriod } from '../../failure.js'
@@ -137,7 +137,7 @@ const timeGatewayWrites = async (
   // Some releases grant a lease without a login, so only a write is sure to get the token.
   if (probe.login) await writer.put(keys[0]!, 'x', lease)
   const startsClock = { url: new URL('/version', probe.endpoint) }
-  const timeoutMs = consensusTimeoutMs(probe.requestMs ?? USUAL_REQUEST_MS)
+  const timeoutMs = consensusTimeoutMs(probe.requestMs ?? DEFAULT_REQUEST_MS)
   const timings: Timings[] = []
   const connection = await connect()
   try {

@@ -3,7 +3,7 @@ import { lastFlag } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { type Answer, authenticationRefusal, type StatusEntry } from '../../cluster/status/answers.js'
 import type { DatabaseContents, MemberExamined } from '../../cluster/status/diagnosis.js'
-import { DEFAULT_TIMEOUTS, type MetricsRead, timeoutsInSettings } from '../../etcd/api/vital-signs.js'
+import { DEFAULT_TIMEOUTS, type MemberMetrics, timeoutsInSettings } from '../../etcd/api/vital-signs.js'
 import { keySizesReader } from '../../etcd/storage/key-sizes.js'
 import { errorClause, Failure } from '../../failure.js'
 import { hostSignal } from '../../health/host-signals.js'
@@ -27,7 +27,7 @@ const examinedByMetrics = ({
   quota = 0,
   compactedAgoMs,
   speed,
-}: MetricsRead) => ({
+}: MemberMetrics) => ({
   role,
   version,
   dbSize,

@@ -1,6 +1,7 @@
 /**
- * Decides on the certificates of another tool's member. They are renewed where they are and as they are, and
- * only if the run can sign them and they are due, or if an input asks for a change. CA files never change.
+ * Plans the certificate renewals of an adopted member. Certificates are renewed in place with the same
+ * contents, if they are due and the run can sign them, or if an input requests a change. CA files never
+ * change.
  */
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { FileAtPath } from '../../cluster/facts/files.js'
@@ -16,7 +17,7 @@ import { type HostFinding, when } from '../findings.js'
 import { orOwnLayout } from '../state/adopted.js'
 
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
-interface FoundPair {
+interface FoundKeyPair {
   readonly role: 'server' | 'peer'
   readonly certificate: FileAtPath
   readonly key: FileAtPath
@@ -25,7 +26,7 @@ interface FoundPair {
   readonly caPem: string
 }
 
-export interface PairRenewal extends FoundPair {
+export interface PairRenewal extends FoundKeyPair {
   readonly request: CertificateRequest
 }
 
@@ -43,16 +44,16 @@ export interface AdoptedRenewal {
  * newly issued. Their old text stays, because the CA is the same.
  */
 export const withRenewedInPlace = (files: HostObserved['files']): HostObserved['files'] => {
-  const foreseen = (file: FileAtPath | undefined) => file && { ...file, names: '' }
+  const asRenewed = (file: FileAtPath | undefined) => file && { ...file, names: '' }
   return {
     ...files,
-    serverCertificate: foreseen(files.serverCertificate),
-    peerCertificate: foreseen(files.peerCertificate),
+    serverCertificate: asRenewed(files.serverCertificate),
+    peerCertificate: asRenewed(files.peerCertificate),
   }
 }
 
 /** Omits a pair that is missing or unreadable, or that an earlier step of the run will have issued. */
-const keyPairsOf = ({ files, adopted }: HostObserved): readonly FoundPair[] =>
+const keyPairsOf = ({ files, adopted }: HostObserved): readonly FoundKeyPair[] =>
   (['server', 'peer'] as const).flatMap((role) => {
     const [certificate, key] = [files[`${role}Certificate`], files[`${role}Key`]]
     const leaf = readCertificate(certificate?.text ?? '')
@@ -62,7 +63,7 @@ const keyPairsOf = ({ files, adopted }: HostObserved): readonly FoundPair[] =>
       : []
   })
 
-const renewalRequestFor = (desired: Desired, { leaf }: FoundPair): CertificateRequest => {
+const renewalRequestFor = (desired: Desired, { leaf }: FoundKeyPair): CertificateRequest => {
   const { sans, subject, key } = desired.certificates
   return {
     ...requestLike(leaf, { add: isGiven(desired, 'certificate-sans') ? sans : [] }),
@@ -71,11 +72,11 @@ const renewalRequestFor = (desired: Desired, { leaf }: FoundPair): CertificateRe
   }
 }
 
-const sharesKeyWithOthers = ({ leaf }: FoundPair, others: readonly HostObserved[]): boolean =>
+const sharesKeyWithOthers = ({ leaf }: FoundKeyPair, others: readonly HostObserved[]): boolean =>
   others.flatMap(keyPairsOf).some((other) => other.leaf.x509.publicKey.equals(leaf.x509.publicKey))
 
 /** Returns one clause for each way in which a key and its certificate differ from the inputs that are set. */
-const requestedChanges = (desired: Desired, pair: FoundPair, others: readonly HostObserved[]) => {
+const requestedChanges = (desired: Desired, pair: FoundKeyPair, others: readonly HostObserved[]) => {
   const request = renewalRequestFor(desired, pair)
   const key = isGiven(desired, 'certificate-key') ? pair.leaf.key : request.key
   const wantsOwn = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'per-member'
@@ -86,11 +87,11 @@ const requestedChanges = (desired: Desired, pair: FoundPair, others: readonly Ho
 }
 
 /**
- * Returns why the files of a key and its certificate cannot be replaced safely, or have other uses that a
- * renewal would break, as a clause; undefined if neither is so.
+ * Returns why a key and its certificate cannot be replaced safely, or what else a renewal would break, as a
+ * clause; undefined if they can be replaced.
  */
 const whyPairNotReplaceable = (
-  { certificate, key, leaf }: FoundPair,
+  { certificate, key, leaf }: FoundKeyPair,
   host: HostObserved,
 ): string | undefined => {
   const { ca, peerCa } = host.adopted?.layout.adopted?.files ?? {}
@@ -108,9 +109,9 @@ const whyPairNotReplaceable = (
 
 /**
  * Returns why this run cannot renew a key and its certificate, and what to do; undefined if it can. If an
- * input asks for the renewal (`isAsked`), a run that only plans needs no means to sign.
+ * input requests the renewal (`isRequested`), a run that only plans does not need to be able to sign.
  */
-const renewalObstacle = (desired: Desired, pair: FoundPair, host: HostObserved, isAsked: boolean) => {
+const renewalObstacle = (desired: Desired, pair: FoundKeyPair, host: HostObserved, isRequested: boolean) => {
   const why = whyNotReissuable(pair.leaf) ?? whyPairNotReplaceable(pair, host)
   if (why !== undefined) return { why: `it ${why}`, next: 'renew it with the tool that issued it' }
   const blocked = [pair.certificate, pair.key].find(({ obstacle }) => obstacle === 'name-taken')
@@ -121,8 +122,7 @@ const renewalObstacle = (desired: Desired, pair: FoundPair, host: HostObserved, 
       next: 'remove it',
     }
   }
-  // A plan needs no key to show what an input asks for.
-  if (desired.certificates.issuerPem === undefined && !(isAsked && desired.mode === 'plan')) {
+  if (desired.certificates.issuerPem === undefined && !(isRequested && desired.mode === 'plan')) {
     return { why: 'this run cannot sign', next: 'set ca-key or ca-sign-command' }
   }
   return isFromSameAuthority(pair.certificate.text, desired.certificates, pair.caPem)
@@ -163,7 +163,7 @@ const unrelatedCaFindings = (
 const keyWarnings = (
   desired: Desired,
   host: HostObserved,
-  pair: FoundPair,
+  pair: FoundKeyPair,
   isSharedAfter: boolean,
 ): readonly string[] => {
   const { path, mode } = pair.key
@@ -190,14 +190,15 @@ const keyWarnings = (
  */
 const decidePairRenewal = (
   desired: Desired,
-  pair: FoundPair,
+  pair: FoundKeyPair,
   { host, others, now }: { host: HostObserved; others: readonly HostObserved[]; now: Date },
 ): Omit<AdoptedRenewal, 'notes'> => {
   const { issuerPem = '', renewBeforeMs } = desired.certificates
-  const asked = requestedChanges(desired, pair, others)
+  const requested = requestedChanges(desired, pair, others)
   const due = reviewValidity(pair.leaf, issuerIn(pair.leaf.pem, issuerPem), now, renewBeforeMs)
-  const reasons = [...due, ...asked].map((clause) => `${pair.certificate.path} ${clause}`)
-  const obstacle = reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, asked.length > 0)
+  const reasons = [...due, ...requested].map((clause) => `${pair.certificate.path} ${clause}`)
+  const obstacle =
+    reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, requested.length > 0)
   const renews = reasons.length > 0 && obstacle === undefined
   const warnings = keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others))
   const kept = { pairs: [], renew: [], findings: [], warnings }
@@ -205,7 +206,7 @@ const decidePairRenewal = (
     return { ...kept, pairs: [{ ...pair, request: renewalRequestFor(desired, pair) }], renew: reasons }
   if (obstacle === undefined) return kept
   const problem = `${reasons.join('; ')}, and is not renewed, because ${obstacle.why}`
-  return asked.length === 0 || obstacle.needsOtherRun
+  return requested.length === 0 || obstacle.needsOtherRun
     ? { ...kept, warnings: [`${problem}; ${obstacle.next}`, ...warnings] }
     : { ...kept, findings: [{ kind: 'adopted-pair-not-renewable', problem, next: obstacle.next }] }
 }

@@ -1,6 +1,6 @@
 /**
- * Compares a member of another tool with the inputs. Only an input that is set can make a difference, and one
- * drop-in brings the release and the settings.
+ * Compares an adopted member with the inputs. Only inputs that are set are compared, and a single systemd
+ * drop-in applies both the release and the settings.
  */
 import { type EtcdFlag, isGiven } from '../../cluster/desired.js'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
@@ -22,29 +22,28 @@ import { type HostFinding, when } from '../findings.js'
 import type { FileChange } from '../plan.js'
 import type { Restarted } from '../stage.js'
 import { tlsRequestFor } from '../state/added-tls.js'
-import { type AdoptedMember, orOwnLayout, startOf } from '../state/adopted.js'
-import { type Moved, movedReason } from '../state/moved-members.js'
+import { type AdoptedMember, orOwnLayout, startConfigOf } from '../state/adopted.js'
+import { type MovedMember, movedReason } from '../state/moved-members.js'
 import { servedVersion } from '../state/versions.js'
 import { adoptedRenewal } from './certificates.js'
 import { flagsForPeers } from './lone-member.js'
-import { layoutFindings, overrideRemarks, adoptedUnitWarnings } from './remarks.js'
+import { layoutFindings, dropInRemarks, adoptedUnitWarnings } from './remarks.js'
 
 /**
- * Plans our drop-in for an adopted member twice: as the inputs ask (`asked`), and as if no input were set
- * (`unasked`). `runs` is the member's running version.
+ * Plans our drop-in for an adopted member twice: with the inputs (`requested`), and as if no input were set
+ * (`baseline`).
  */
-const planAskedAndUnaskedDropIns = (
-  desired: TargetState,
-  member: Member,
-  host: AdoptedMember,
-  runs: string,
-) => {
+const planDropIns = (desired: TargetState, member: Member, host: AdoptedMember, runningVersion: string) => {
   const { layout, release, etcd } = desired
-  const start = startOf(host)
-  const present = { folder: parentOf(overridePaths(layout).dropIn), runs, orElse: orOwnLayout(host) }
+  const start = startConfigOf(host)
+  const present = {
+    folder: parentOf(overridePaths(layout).dropIn),
+    runs: runningVersion,
+    orElse: orOwnLayout(host),
+  }
   const metricsUrls = () =>
     memberFlags(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value
-  const asked = planDropIn(start, {
+  const requested = planDropIn(start, {
     ...present,
     version: release.version,
     program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
@@ -54,7 +53,7 @@ const planAskedAndUnaskedDropIns = (
     metricsUrls: isGiven(desired, 'metrics-urls') ? metricsUrls() : undefined,
     localHttpListener: isGiven(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
   })
-  return { asked, unasked: planDropIn(start, { ...present, version: runs }) }
+  return { requested, baseline: planDropIn(start, { ...present, version: runningVersion }) }
 }
 
 const dropInFingerprint = ({ changes, findings, program }: DropInPlan): string =>
@@ -67,36 +66,38 @@ const dropInFingerprint = ({ changes, findings, program }: DropInPlan): string =
  */
 const inputsAskForNewDropIn = (
   desired: TargetState,
-  { asked, unasked }: ReturnType<typeof planAskedAndUnaskedDropIns>,
+  { requested, baseline }: ReturnType<typeof planDropIns>,
 ): boolean =>
-  dropInFingerprint(asked) !== dropInFingerprint(unasked) ||
+  dropInFingerprint(requested) !== dropInFingerprint(baseline) ||
   // An upgrade that stopped after an intermediate release is undone by setting that release.
-  (asked.endsTemporaryFlag === true && desired.release.version !== '' && !desired.release.kept) ||
-  asked.unmet.some((input) =>
+  (requested.endsTemporaryFlag === true && desired.release.version !== '' && !desired.release.kept) ||
+  requested.unmet.some((input) =>
     input === 'etcd-args' ? desired.etcd.args.length > 0 : isGiven(desired, input),
   )
 
 /**
  * Returns the etcd settings that an adopted member has once the inputs are applied, under the names that they
- * have in version `runs`.
+ * have in `runningVersion`.
  */
 export const settingsAfterRun = (
   desired: TargetState,
   member: Member,
   host: AdoptedMember,
-  runs: string,
+  runningVersion: string,
 ): readonly EtcdFlag[] => {
-  const last = desired.tls && { tlsStep: desired.tls === 'only' ? ('close' as const) : ('peers' as const) }
-  const plans = planAskedAndUnaskedDropIns(
-    { ...desired, ...last, release: { ...desired.release, version: runs } },
+  const finalTlsStep = desired.tls && {
+    tlsStep: desired.tls === 'only' ? ('close' as const) : ('peers' as const),
+  }
+  const plans = planDropIns(
+    { ...desired, ...finalTlsStep, release: { ...desired.release, version: runningVersion } },
     member,
     host,
-    runs,
+    runningVersion,
   )
-  const files = inputsAskForNewDropIn(desired, plans) ? plans.asked.files : undefined
+  const files = inputsAskForNewDropIn(desired, plans) ? plans.requested.files : undefined
   const running = runningSettings(host)
   if (files === undefined && running !== undefined) return running.known
-  const start = startOf(host)
+  const start = startConfigOf(host)
   const folder = parentOf(overridePaths(desired.layout).dropIn)
   return foreignSettings(files ? startAfterDropIn(start, folder, files) : start).all.map(
     ({ name, value = '' }) => ({
@@ -108,24 +109,25 @@ export const settingsAfterRun = (
 
 /**
  * Returns the reasons to restart an adopted member, keyed by what the restart changes: release, unit or
- * process. `runs` is the version that it runs, and `dropIn` is undefined if our drop-in stays as it is.
+ * process. `dropIn` is undefined if our drop-in stays as it is.
  */
 const restartParts = (
   { layout, release: { version } }: TargetState,
   host: AdoptedMember,
-  runs: string,
+  runningVersion: string,
   dropIn: DropInPlan | undefined,
 ) => {
   const installed = host.binaries.etcd?.version
   const { activeState, subState } = host.service
   const parts = new Map<Restarted, readonly string[]>()
-  if (installed !== version) parts.set('release', [`${runs || 'etcd'} -> ${version}, in ${layout.binDir}`])
+  if (installed !== version)
+    parts.set('release', [`${runningVersion || 'etcd'} -> ${version}, in ${layout.binDir}`])
   if (dropIn?.files) {
     const changes = dropIn.changes.join(', ') || `it starts ${dropIn.program}`
     parts.set('unit', [`${overridePaths(layout).dropIn}: ${changes}`])
   }
   if (activeState !== 'active') parts.set('process', [`${unitName(layout)} is ${activeState} (${subState})`])
-  else if (installed === version && runs !== version)
+  else if (installed === version && runningVersion !== version)
     parts.set('process', [`its binary is ${version}, which it does not run yet`])
   return parts
 }
@@ -149,22 +151,23 @@ export const adoptedChange = (
   { cluster, hosts }: Observed,
   member: Member,
   host: AdoptedMember,
-  { now, moved = [] }: { readonly now: Date; readonly moved?: readonly Moved[] },
+  { now, moved = [] }: { readonly now: Date; readonly moved?: readonly MovedMember[] },
 ) => {
   const { release } = desired
   const status = cluster?.statuses?.find((one) => one.member === member.name)
   const version = servedVersion(host, cluster)
-  const { asked, unasked } = planAskedAndUnaskedDropIns(desired, member, host, version || release.version)
+  const { requested, baseline } = planDropIns(desired, member, host, version || release.version)
   const keepsRelease = version === release.version && host.binaries.etcd?.version === version
-  const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { asked, unasked }) ? undefined : asked
+  const dropIn =
+    keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested
   const parts = restartParts(desired, host, version, dropIn)
   const relisted = moved.filter((one) => one.member.name === member.name).flatMap(movedReason)
   if (relisted.length > 0) parts.set('address', relisted)
   const pending = [...pendingEditFindings(host), ...forceFlagFindings(desired, host)]
-  const remarks = overrideRemarks(host, version, dropIn ? undefined : unasked)
+  const remarks = dropInRemarks(host, version, dropIn ? undefined : baseline)
   const renewal = adoptedRenewal(desired, host, hosts, now)
   const isActive = host.service.activeState === 'active'
-  // As in our own layout, a new pair brings back a member that waits for its peers, or one without a quorum.
+  // As in our own layout, a new certificate revives a member that waits for its peers, or has no quorum.
   const cutOff =
     renewal.renew.length > 0 &&
     isCutOff(host, hosts, now) &&
@@ -172,7 +175,7 @@ export const adoptedChange = (
   if (!isActive && cutOff) parts.delete('process')
   if (!isActive && !cutOff && renewal.renew.length > 0) parts.set('certificate', renewal.renew)
   const tool = snapshotTool(release.version)
-  const about = (message: Message): Message => ofMember(member.name, message)
+  const withMember = (message: Message): Message => ofMember(member.name, message)
   return {
     member,
     host,
@@ -194,7 +197,7 @@ export const adoptedChange = (
       ...(parts.size > 0 ? pending : []),
     ],
     unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
-    override: { flags: asked.flags, config: dropIn?.files?.config },
+    override: { flags: requested.flags, config: dropIn?.files?.config },
     rewritten: parts.has('unit'),
     warnings: [
       ...pending.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
@@ -207,8 +210,8 @@ export const adoptedChange = (
         `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`,
       ),
       ...adoptedUnitWarnings(desired, host),
-    ].map(about),
-    notes: [...remarks.notes, ...renewal.notes].map(about),
+    ].map(withMember),
+    notes: [...remarks.notes, ...renewal.notes].map(withMember),
   }
 }
 
@@ -216,7 +219,7 @@ export const adoptedChange = (
  * Returns the file changes that give an adopted member this drop-in and, if given, this copy of its config
  * file. The copy may hold secrets, so it gets no diff.
  */
-export const overrideChanges = (
+export const dropInFileChanges = (
   { member, adopted }: AdoptedMember,
   dropIn: string,
   config?: string,

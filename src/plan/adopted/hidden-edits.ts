@@ -1,13 +1,13 @@
 /*
- * Our drop-in repeats the other tool's ExecStart=, or names a copy of its config file, and so hides later
- * edits of those. Whoever has made one because a refusal asked for it must learn why it has not helped.
+ * Our drop-in repeats the other tool's ExecStart=, or points to a copy of its config file, and so hides later
+ * edits of either. If a user made such an edit to fix a refusal, the plan explains why it had no effect.
  */
 import { shell } from '../../advised-command.js'
 import type { Observed } from '../../cluster/observed.js'
 import { parentOf, overridePaths } from '../../cluster/paths.js'
 import { planDropIn } from '../../etcd/drop-in/drop-in.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
+import { type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
 import { servedVersion } from '../state/versions.js'
 
 export const hiddenEditAdvice = ({ adopted }: AdoptedMember): string => {
@@ -19,15 +19,15 @@ export const hiddenEditAdvice = ({ adopted }: AdoptedMember): string => {
 }
 
 const hiddenEditFindings = (host: AdoptedMember, { cluster }: Observed): readonly Finding[] => {
-  const runs = servedVersion(host, cluster)
-  if (host.adopted.override.unitText === undefined || host.unconfirmed || runs === '') return []
+  const version = servedVersion(host, cluster)
+  if (host.adopted.override.unitText === undefined || host.unconfirmed || version === '') return []
   const { dropIn } = overridePaths(host.adopted.layout)
-  const { changes, findings, unmet } = planDropIn(startOf(host), {
+  const { changes, findings, unmet } = planDropIn(startConfigOf(host), {
     folder: parentOf(dropIn),
-    runs,
-    version: runs,
+    runs: version,
+    version,
   })
-  // With findings, the edits must not be applied. With unmet inputs, it is our files that were edited.
+  // With findings, the edits must not be applied. Unmet inputs mean that our own files were edited.
   if (changes.length === 0 || findings.length + unmet.length > 0) return []
   return [
     {
@@ -39,7 +39,7 @@ const hiddenEditFindings = (host: AdoptedMember, { cluster }: Observed): readonl
   ]
 }
 
-export const withHiddenEdits = (plan: Plan, observed: Observed): Plan => {
+export const withHiddenEditFindings = (plan: Plan, observed: Observed): Plan => {
   if (plan.kind !== 'blocked') return plan
   const named = plan.findings.flatMap(({ about }) => (about.kind === 'members' ? about.names : []))
   const hosts = observed.hosts.filter(isAdopted).filter(({ member }) => named.includes(member))

@@ -1,17 +1,17 @@
-/** Opens an adopted cluster's only member to peers. */
+/** Makes the only member of an adopted cluster reachable for new peers. */
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { isIpAddress, type Member, originOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { when } from '../findings.js'
-import { isLocalUrl } from '../locate/places.js'
+import { isLocalUrl } from '../locate/choose-cluster.js'
 import { isAdopted } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
 
 /**
- * Returns the flags that open a cluster's only member to peers; undefined unless it is another tool's, and
- * so far advertises only loopback to them, as etcd does by default.
+ * Returns the flags that make a cluster's only member reachable for peers. Returns undefined unless the
+ * member is adopted and advertises only loopback to peers, as etcd does by default.
  */
 export const flagsForPeers = (
   { peerUrl, address }: Member,

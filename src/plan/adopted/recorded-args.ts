@@ -5,18 +5,18 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { readDropIn } from '../../etcd/drop-in/text.js'
-import { redactValue } from '../../etcd/settings/hidden.js'
+import { redactValue } from '../../etcd/settings/redact.js'
 import { isOurOverrideFile } from '../../etcd/unit/foreign-start.js'
 import type { Message } from '../../message.js'
 import type { Plan, StepPlan } from '../plan.js'
-import { isAdopted, startOf } from '../state/adopted.js'
+import { isAdopted, startConfigOf } from '../state/adopted.js'
 
 /** Adds the flags in force to every finding and warning that has `setsFlags`. */
-export const withRecordedArgs = (plan: Plan, asked: Desired, { hosts }: Observed): Plan => {
-  if (asked.etcd.args.length > 0 || asked.ownLayout) return plan
+export const withRecordedArgs = (plan: Plan, request: Desired, { hosts }: Observed): Plan => {
+  if (request.etcd.args.length > 0 || request.ownLayout) return plan
   const recorded = hosts
     .filter(isAdopted)
-    .flatMap((host) => readDropIn(startOf(host).units.find(isOurOverrideFile)?.text ?? '').args ?? [])
+    .flatMap((host) => readDropIn(startConfigOf(host).units.find(isOurOverrideFile)?.text ?? '').args ?? [])
   const complete = (advice: string, setsFlags: readonly string[] | undefined): string => {
     const others = recorded
       .filter(({ name }) => setsFlags?.includes(name) === false)

@@ -1,4 +1,4 @@
-/** Says what stays as another tool made it, and which input would change it. */
+/** Findings, warnings and notes on what an adopted member keeps from the other tool, and how to change it. */
 import { shell } from '../../advised-command.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -10,7 +10,7 @@ import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
 import { giveToRootAdvice } from '../checks/ownership-advice.js'
 import { type HostFinding, when } from '../findings.js'
-import { fitsOwnLayout, type AdoptedMember, orOwnLayout, startOf } from '../state/adopted.js'
+import { fitsOwnLayout, type AdoptedMember, orOwnLayout, startConfigOf } from '../state/adopted.js'
 import { hiddenEditAdvice } from './hidden-edits.js'
 
 /** Returns a key's last value in a member's unit and drop-ins, in any section; empty if there is none. */
@@ -22,9 +22,9 @@ const hasSandbox = (host: AdoptedMember): boolean =>
 
 /**
  * Reports a member that runs as root, while another user controls its data directory, as KubeKey leaves it. A
- * restore works there as the service's user, and root must not work where others can exchange names.
+ * restore works there as the service's user, and root must not work where other users can swap files.
  */
-export const rootInOpenDataFindings = ({
+export const unsafeDataDirectoryFindings = ({
   adopted,
   dataDir,
   exposed = [],
@@ -40,7 +40,7 @@ export const rootInOpenDataFindings = ({
 }
 
 /** The advice on a sandbox for a member that cannot get this action's unit. */
-export const UNIT_SANDBOX = 'ProtectSystem=full in its unit is a start'
+export const MANUAL_SANDBOX_ADVICE = 'ProtectSystem=full in its unit is a start'
 
 /** Reports a `data-dir`, `wal-dir`, `service-user` or `hardening` that no drop-in can give the member. */
 export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly HostFinding[] => {
@@ -61,10 +61,10 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
     ],
   ] as const
   return rows
-    .filter(([, asked, found]) => asked !== undefined && asked !== found)
-    .map(([input, asked, found]) => ({
+    .filter(([, requested, found]) => requested !== undefined && requested !== found)
+    .map(([input, requested, found]) => ({
       kind: 'needs-own-layout',
-      problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${asked || 'none'}`,
+      problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${requested || 'none'}`,
       next: `leave ${input} out${orOwnLayout(host)}`,
       // A new layout is a migration of its own, and refuses many changes that the same run may ask for.
       advice: { set: { [input]: '' } },
@@ -75,11 +75,11 @@ export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): read
   const { layout } = host.adopted
   const theirBinDir = parentOf(host.adopted.program.path)
   const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {}
-  const settings = foreignSettings(startOf(host))
+  const settings = foreignSettings(startConfigOf(host))
   const [sandbox, guard, move] = fitsOwnLayout(host)
     ? ['layout: own gives it one', 'layout: own prevents that', '; layout: own moves its files there']
     : [
-        UNIT_SANDBOX,
+        MANUAL_SANDBOX_ADVICE,
         'set initial-cluster-state to existing where its settings are, and run the restart operation',
         '',
       ]
@@ -90,7 +90,7 @@ export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): read
         settings.value('initial-cluster-state') !== 'existing',
       `etcd would bootstrap an empty cluster if most members lost their disks; ${guard}`,
     ),
-    ...rootInOpenDataFindings(host).map(({ problem, next }) => `${problem}; ${next}`),
+    ...unsafeDataDirectoryFindings(host).map(({ problem, next }) => `${problem}; ${next}`),
     ...when(
       host.service.unitFileState === 'disabled',
       `${unitName(layout)} does not start at boot; run ${shell`systemctl enable ${layout.serviceName}`} there`,
@@ -102,8 +102,8 @@ export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): read
   ]
 }
 
-/** The traces of tools that write a member's files again whenever they run. */
-const TOOLS: readonly (readonly [tool: string, trace: RegExp])[] = [
+/** Patterns that identify tools that rewrite a member's files whenever they run. */
+const TOOL_SIGNATURES: readonly (readonly [tool: string, trace: RegExp])[] = [
   ['kubespray', /^EnvironmentFile=-?\/etc\/etcd(?:-events)?\.env$/m],
   ['kubeasz', /^ExecStart=\/opt\/kube\/bin\/etcd\b/m],
   ['Ansible', /^#.*\bansible\b/im],
@@ -117,26 +117,26 @@ const ownerNote = (host: AdoptedMember): string => {
   const path = units[0]?.path ?? ''
   const text = [...units.map(({ unitText }) => unitText), config?.lines ?? ''].join('\n')
   const other = /^(?:\/usr)?\/lib\//.test(path) ? 'a package' : 'another tool'
-  const tool = TOOLS.find(([, trace]) => trace.test(text))?.[0] ?? other
+  const tool = TOOL_SIGNATURES.find(([, trace]) => trace.test(text))?.[0] ?? other
   const changes =
-    parseStartLine(startOf(host).units).program === ''
+    parseStartLine(startConfigOf(host).units).program === ''
       ? 'it starts etcd through a script, so no drop-in can apply version or etcd-args'
       : 'version and etcd-args go into a drop-in, which outlasts a rewrite of that unit'
   return `${path} appears to be managed by ${tool}, and is left unchanged; ${changes}`
 }
 
 /**
- * Returns notes and warnings for an adopted member on version `runs`: which tool wrote its unit, which binary
- * and later edits our drop-in hides, and the findings and unmet inputs of `unasked`. `unasked` is the drop-in
- * planned without inputs, and is undefined if this run replaces the drop-in.
+ * Returns notes and warnings for an adopted member: which tool wrote its unit, which binary and later edits
+ * our drop-in hides, and the findings and unmet inputs of `baseline`. `baseline` is the drop-in planned
+ * without inputs, and is undefined if this run replaces the drop-in.
  */
-export const overrideRemarks = (host: AdoptedMember, runs: string, unasked: DropInPlan | undefined) => {
+export const dropInRemarks = (host: AdoptedMember, version: string, baseline: DropInPlan | undefined) => {
   const { program, layout } = host.adopted
   const { dropIn } = overridePaths(layout)
   const isHidden = layout.adopted?.program !== program.path && program.version !== ''
-  const isNewer = isHidden && runs !== '' && isDowngrade([program.version], runs)
-  const hidden = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${runs || 'another etcd'}`
-  const { changes = [], findings = [], unmet = [] } = unasked ?? {}
+  const isNewer = isHidden && version !== '' && isDowngrade([program.version], version)
+  const hidden = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`
+  const { changes = [], findings = [], unmet = [] } = baseline ?? {}
   const inputs = unmet.join(' and ')
   return {
     notes: [ownerNote(host), ...when(isHidden && !isNewer, hidden)],

@@ -1,6 +1,4 @@
-/**
- * Plans for clusters that a deploy must not change: those in containers, and those that were not found whole.
- */
+/** Plans for clusters that a deploy must not change: those in containers, and those found only in part. */
 import {
   type Desired,
   stayingAndLeavingMembers,
@@ -17,7 +15,7 @@ import { ofMember } from '../../message.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { refusalOfDivergence, blockedIfAny, blocked } from '../blocked.js'
-import { listMismatches } from '../locate/places.js'
+import { listMismatches } from '../locate/choose-cluster.js'
 import { aboutInput, aboutMembers, type Finding, type Plan, OWN_LAYOUT_FIRST } from '../plan.js'
 import { allFitOwnLayout } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
@@ -47,7 +45,7 @@ export const containerFindings = ({ hosts }: Pick<Observed, 'hosts'>): readonly 
   )
 
 /** These inputs only help to find and to query a cluster. */
-const LOCATING: readonly string[] = ['bin-dir', 'ca-dir', 'data-dir', 'client-port', 'peer-port']
+const LOCATING_INPUTS: readonly string[] = ['bin-dir', 'ca-dir', 'data-dir', 'client-port', 'peer-port']
 
 const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): readonly string[] => {
   const {
@@ -56,7 +54,7 @@ const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): 
   } = desired
   const isOfOtherCa = ({ files: { serverCertificate: file } }: HostObserved): boolean =>
     file !== undefined && caPem !== '' && !isTrustedBy(file.text, caPem)
-  const asks = {
+  const requestsChange = {
     version: release.version !== '' && cluster?.statuses?.some(({ version }) => version !== release.version),
     hosts: cluster && listMismatches(desired.members, cluster.members).length > 0,
     'etcd-args': desired.etcd.args.length > 0,
@@ -68,8 +66,8 @@ const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): 
       desired.tls && desired.members.some(({ clientUrl, peerUrl }) => [clientUrl, peerUrl].some(isPlainUrl)),
   }
   return [
-    ...Object.entries(asks).flatMap(([input, isAsked]) => (isAsked ? input : [])),
-    ...KEPT_INPUTS.filter((input) => isGiven(desired, input) && !LOCATING.includes(input)),
+    ...Object.entries(requestsChange).flatMap(([input, isRequested]) => (isRequested ? input : [])),
+    ...KEPT_INPUTS.filter((input) => isGiven(desired, input) && !LOCATING_INPUTS.includes(input)),
   ]
 }
 
@@ -79,24 +77,24 @@ const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): 
  * or the members' data differs. Undefined if no member is in a container.
  */
 export const planContainers = (
-  asked: Desired,
+  request: Desired,
   observed: Observed,
 ): { readonly plan: Plan; readonly desired: TargetState } | undefined => {
   const { hosts, cluster } = observed
   const members = containerFindings(observed)
   if (members.length === 0) return undefined
   const versions = cluster?.statuses?.map(({ version }) => version) ?? []
-  const inputs = inputsAskingForChange(asked, observed).map((input) => ({
+  const inputs = inputsAskingForChange(request, observed).map((input) => ({
     kind: 'changes-container' as const,
     about: aboutInput(input),
     problem: 'asks for a change of the members',
     next: 'make it match the cluster, or leave it out',
   }))
   const refusal = refusalOfDivergence(observed)
-  if (refusal) return { plan: refusal, desired: asked }
+  if (refusal) return { plan: refusal, desired: request }
   if (cluster === undefined || inputs.length > 0 || versions.length < hosts.length) {
     const summary = 'this action neither changes nor starts members in containers'
-    return { plan: blocked(summary, { findings: [...inputs, ...members] }), desired: asked }
+    return { plan: blocked(summary, { findings: [...inputs, ...members] }), desired: request }
   }
   const { clusterId } = cluster
   const summary = `nothing to change: ${clusterNamed(clusterId)} has ${count(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`
@@ -110,7 +108,7 @@ export const planContainers = (
   )
   return {
     plan: { kind: 'ready', stages: [], units: [], clusterId, summary, warnings },
-    desired: { ...asked, release: { ...asked.release, version: lowestVersion(versions), kept: true } },
+    desired: { ...request, release: { ...request.release, version: lowestVersion(versions), kept: true } },
   }
 }
 

@@ -7,16 +7,16 @@ import { metricsPorts } from '../../etcd/flags/flags.js'
 import { visibleLine } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { checkHost } from '../checks/checks.js'
-import { environmentFindings, environmentRemarks } from '../checks/environment.js'
-import { type Work, storageNotes } from '../checks/space.js'
+import { environmentFindings, environmentNotesAndWarnings } from '../checks/environment.js'
+import { type HostTask, storageNotes } from '../checks/space.js'
 import { releaseDifferences, differencesOf } from '../differences/differences.js'
 import { unitForFirstStart, unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
-import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
+import { sharedDirectoryFindings } from '../other-etcds/neighbours.js'
 import { conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { bootstrapMarker, sameMarker } from '../state/bootstrap-marker.js'
 import { hostOf } from '../state/hosts.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
@@ -44,15 +44,15 @@ export const newMemberFindings = (
   return withSubject(aboutMembers(member.name), [
     ...portFindings(desired, host),
     ...conflictingEtcdFindings(desired, member, host),
-    ...sharedPlaceFindings(desired, host, 'ours'),
+    ...sharedDirectoryFindings(desired, host, 'ours'),
     ...(expectsFiles ? [] : contentFindings(desired, host)),
-    ...checkHost({ desired, observed, host, works: bootstrapWork(desired, host) }),
+    ...checkHost({ desired, observed, host, tasks: bootstrapWork(desired, host) }),
     ...(desired.layout.adopted ? [] : environmentFindings(desired, member, host)),
   ])
 }
 
-const bootstrapWork = (desired: Desired, host: HostObserved): ReadonlySet<Work> =>
-  new Set<Work>(['bootstrap', ...when(releaseDifferences(desired, host).length > 0, 'install')])
+const bootstrapWork = (desired: Desired, host: HostObserved): ReadonlySet<HostTask> =>
+  new Set<HostTask>(['bootstrap', ...when(releaseDifferences(desired, host).length > 0, 'install')])
 
 const conflictingEtcdFindings = (
   desired: Desired,
@@ -128,7 +128,7 @@ const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): 
 export interface BootstrapOptions {
   readonly now: Date
   readonly kind: 'fresh' | 'unfinished'
-  /** The inputs with the generated token instead of `NEW_TOKEN`. Only units, which are not shown, use it. */
+  /** The inputs with the generated token instead of `TOKEN_PLACEHOLDER`. Only units, which are not shown, use it. */
   readonly withRealToken: Desired
 }
 
@@ -164,7 +164,7 @@ export const planBootstrap = (
     return blocked('the hosts are not ready for a bootstrap', { findings })
   }
   const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of'
-  const remarks = environmentRemarks(desired, observed)
+  const remarks = environmentNotesAndWarnings(desired, observed)
   const notes = [
     ...desired.members.flatMap((member) => storageNotes(hostOf(observed, member), desired.layout)),
     ...remarks.notes,
@@ -174,7 +174,7 @@ export const planBootstrap = (
   const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => riskWarnings(desired, host))]
   return {
     kind: 'ready',
-    stages: stagesFor({
+    stages: planStages({
       ...NO_WORK,
       desired,
       observed,

@@ -8,17 +8,17 @@ import { runningSettings, type Settings, unitSettings } from '../../etcd/setting
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
 import type { KindWithoutRun } from '../finding-kind.js'
 import {
-  dormantOthers,
+  dormantOtherEtcds,
   conflictsWithMember,
-  type othersBeforeBootstrap,
+  type otherEtcdsBeforeBootstrap,
   runningOtherEtcds,
   adviceOnSameServiceName,
 } from '../other-etcds/other-etcds.js'
 import type { Finding } from '../plan.js'
 import { bootstrapMarker, describeMarker, sameMarker } from '../state/bootstrap-marker.js'
-import { managerOf, holdsDataOfUnit, currentMemberOn } from '../state/current-member.js'
+import { managerOf, ourMemberHoldsData, currentMemberOn } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
-import { listedAt } from '../state/member-list.js'
+import { findListedMember } from '../state/member-list.js'
 import { presentMemberOn } from '../state/present-members.js'
 import { keptDirectories } from '../unset-inputs/kept-inputs.js'
 
@@ -67,7 +67,7 @@ export const FINDING_KINDS: Readonly<Record<Evidence['kind'], KindWithoutRun>> =
 
 /** Checks whether a host has a disabled etcd-deploy unit and no data, as after its member was removed. */
 export const hasRetiredUnit = (host: HostObserved): boolean =>
-  managerOf(host) === 'etcd-deploy' && host.service.unitFileState === 'disabled' && !holdsDataOfUnit(host)
+  managerOf(host) === 'etcd-deploy' && host.service.unitFileState === 'disabled' && !ourMemberHoldsData(host)
 
 /**
  * Returns the desired layout with the data and WAL directories from a host's unit. Returns it unchanged if
@@ -123,7 +123,7 @@ export const classifyHost = (desired: Desired, observed: Observed, member: Membe
   }
   // Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
   const { cluster } = observed
-  const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !listedAt(cluster, member.peerUrl)
+  const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !findListedMember(cluster, member.peerUrl)
   const lostLog = hasLeft ? undefined : describeLostLog(desired, member, host)
   if (lostLog !== undefined) return evidence('lost', lostLog)
   const etcd =
@@ -190,7 +190,7 @@ export const stoppedEtcdEvidence = (
   desired: Desired,
   observed: Observed,
   member: Member,
-  findOthers: typeof othersBeforeBootstrap = dormantOthers,
+  findOthers: typeof otherEtcdsBeforeBootstrap = dormantOtherEtcds,
 ): Evidence | undefined => {
   const conflicts = findOthers(desired, member, hostOf(observed, member)).filter(conflictsWithMember)
   const [first] = conflicts

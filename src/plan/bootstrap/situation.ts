@@ -9,11 +9,11 @@ import { count } from '../../text.js'
 import { differentCaCause } from '../change/quorum.js'
 import { deletedDataFindings } from '../checks/database.js'
 import type { KindWithoutRun } from '../finding-kind.js'
-import { othersBeforeBootstrap } from '../other-etcds/other-etcds.js'
+import { otherEtcdsBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { aboutMembers, type Finding } from '../plan.js'
-import { holdsDataOfUnit } from '../state/current-member.js'
+import { ourMemberHoldsData } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
-import { listedAt } from '../state/member-list.js'
+import { findListedMember } from '../state/member-list.js'
 import { type Survivors, findSurvivors } from '../state/survivors.js'
 import { type Evidence, layoutInUnit, stoppedEtcdEvidence, classifyHost, FINDING_KINDS } from './evidence.js'
 /** Decides from the evidence of all hosts whether a cluster exists, may be bootstrapped, or has lost data. */
@@ -52,7 +52,7 @@ export const reportLostMembers = (
   const survivors = cluster === undefined ? findSurvivors(desired, observed) : undefined
   const all = evidence.flatMap((entry): readonly HostState[] => {
     const member = desired.members.find(({ name }) => name === entry.member)
-    const listed = cluster && member && listedAt(cluster, member.peerUrl)
+    const listed = cluster && member && findListedMember(cluster, member.peerUrl)
     const empty = entry.kind === 'bare' || entry.kind === 'marked'
     const gone = entry.kind === 'lost' || entry.kind === 'unlinked'
     if (member === undefined) return []
@@ -184,7 +184,7 @@ export const classifySituation = (desired: Desired, observed: Observed): Situati
   const every = (...kinds: readonly Evidence['kind'][]) => evidence.every(({ kind }) => kinds.includes(kind))
   const some = (kind: Evidence['kind']) => evidence.some((entry) => entry.kind === kind)
   // If no cluster answers, any advice may lead to a bootstrap, so use its stricter search for other etcds.
-  const findOthers = observed.cluster === undefined ? othersBeforeBootstrap : undefined
+  const findOthers = observed.cluster === undefined ? otherEtcdsBeforeBootstrap : undefined
   const fullEvidence = withStoppedEtcds(desired, observed, evidence, ['bare', 'marked', 'lost'], findOthers)
 
   if (observed.cluster?.elsewhere?.length) {
@@ -203,7 +203,7 @@ export const classifySituation = (desired: Desired, observed: Observed): Situati
   if (every('bare', 'marked')) {
     if (observed.cluster !== undefined) return { kind: 'existing', evidence }
     // A marked host was checked for other etcds before it got its marker.
-    const withOthers = withStoppedEtcds(desired, observed, evidence, ['bare'], othersBeforeBootstrap)
+    const withOthers = withStoppedEtcds(desired, observed, evidence, ['bare'], otherEtcdsBeforeBootstrap)
     return withOthers === evidence
       ? { kind: 'fresh', evidence }
       : mixedSituation(OTHER_ETCD_SUMMARY, withOthers, OTHER_ETCD_ADVICE)
@@ -245,14 +245,14 @@ const checkNewHostsCanJoin = (
   const { cluster } = observed
   if (cluster === undefined) return undefined
   const isListed = (entry: Evidence): boolean =>
-    desired.members.some(({ name, peerUrl }) => name === entry.member && listedAt(cluster, peerUrl))
+    desired.members.some(({ name, peerUrl }) => name === entry.member && findListedMember(cluster, peerUrl))
   const unfit = evidence.filter((entry) => !isListed(entry) && !['bare', 'lost'].includes(entry.kind))
   if (unfit.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
     return undefined
   const described = unfit.map((entry) => {
     const host = hostOf(observed, { name: entry.member })
     const { dataOf, process } = host
-    if (entry.kind === 'foreign' && holdsDataOfUnit(host))
+    if (entry.kind === 'foreign' && ourMemberHoldsData(host))
       return { ...entry, next: adviceOnFormerMember(layoutInUnit(desired, host)) }
     if (dataOf === undefined || dataOf.clusterId === cluster.clusterId) return entry
     const runs = process === undefined ? '' : ', which its etcd still runs with and may serve to clients'
@@ -293,7 +293,7 @@ const withStoppedEtcds = (
   observed: Observed,
   evidence: readonly Evidence[],
   kinds: readonly Evidence['kind'][],
-  findOthers?: typeof othersBeforeBootstrap,
+  findOthers?: typeof otherEtcdsBeforeBootstrap,
 ): readonly Evidence[] => {
   const updated = evidence.map((entry) => {
     const member = desired.members.find(({ name }) => name === entry.member)
@@ -319,7 +319,7 @@ const lostDataDespiteMarker = (
   const empty = evidence.filter(({ kind }) => kind === 'marked').map(({ member }) => member)
   const lost = desired.members.filter(({ name, peerUrl }) => {
     // A member publishes its client URLs once it is up (etcd server/etcdserver/server.go publishV3).
-    const listed = observed.cluster && listedAt(observed.cluster, peerUrl)
+    const listed = observed.cluster && findListedMember(observed.cluster, peerUrl)
     return empty.includes(name) && listed !== undefined && listed.clientUrls.length > 0
   })
   const withData = desired.members.filter(({ name }) => !empty.includes(name))
@@ -396,7 +396,7 @@ const withMembership = (
   if (cluster === undefined) return evidence
   return evidence.map((entry) => {
     const member = members.find(({ name }) => name === entry.member)
-    const listed = member && listedAt(cluster, member.peerUrl)
+    const listed = member && findListedMember(cluster, member.peerUrl)
     const other = cluster.elsewhere?.find(({ member }) => member === entry.member)
     if (other !== undefined)
       return { ...entry, clause: `${entry.clause}, and is a member of ${clusterNamed(other.clusterId)}` }

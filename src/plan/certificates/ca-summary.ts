@@ -1,13 +1,13 @@
-/** The sentences of a plan about a CA rotation. */
+/** The summary, notes and warnings of a plan about a CA rotation. */
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { TargetState } from '../../cluster/target.js'
 import { caNames, droppedCaNames, isTrustedBy } from '../../pki/trust.js'
 import { describeRestartOfAll } from '../changes.js'
 import { when } from '../findings.js'
-import type { Trust } from './trust.js'
+import type { TrustCheck } from './trust.js'
 
 /**
- * Describes the step of a change of the CA that renews the certificates, or the one that drops the old CA;
+ * Describes the step of a CA rotation that renews the certificates, or the one that drops the old CA;
  * undefined for any other step.
  */
 export const caSummary = (desired: TargetState): string | undefined => {
@@ -21,19 +21,19 @@ export const caSummary = (desired: TargetState): string | undefined => {
 export const caNotes = (
   desired: TargetState,
   later: readonly TargetState[],
-  { stillAccepted }: Trust,
+  { stillAccepted }: TrustCheck,
 ): readonly string[] => {
-  const has = (step: string): boolean =>
+  const hasStep = (step: string): boolean =>
     [desired, ...later].some(({ certificates }) => certificates.caChange?.step === step)
-  if (!has('renew') && !has('drop')) return []
+  if (!hasStep('renew') && !hasStep('drop')) return []
   return [
     ...when(
-      has('renew'),
+      hasStep('renew'),
       `clients that do not trust ${describeNewCa(desired)} reject each member once it has a certificate from it`,
     ),
     // The step that drops the CA has its own note.
     ...when(
-      later.length > 0 && has('drop') && stillAccepted.length === 0,
+      later.length > 0 && hasStep('drop') && stillAccepted.length === 0,
       `clients with a certificate from ${describeOldCa(desired)} are rejected in the last step`,
     ),
   ]
@@ -47,7 +47,7 @@ export const caWarnings = (
   desired: TargetState,
   later: readonly TargetState[],
   hosts: readonly HostObserved[],
-  { stillAccepted }: Trust,
+  { stillAccepted }: TrustCheck,
 ): readonly string[] => {
   const { caChange } = desired.certificates
   if (caChange?.step !== 'trust' || later.some(({ certificates }) => certificates.caChange?.step === 'renew'))

@@ -29,42 +29,43 @@ import { aboutInput, type Finding, type Plan, type RunRemedy } from '../plan.js'
 import { peerCaOn } from '../state/hosts.js'
 import { mostCommon } from '../state/present-members.js'
 import { hasNoOwnWork } from '../step.js'
-import { subjectOfCertificate } from './foreseen-certificate.js'
+import { subjectOfCertificate } from './forecast-certificate.js'
 
 type Subject = DesiredCertificates['subject']
 
 const hostsOfMembers = (hosts: readonly HostObserved[]): readonly HostObserved[] =>
   hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined)
 
-/** Returns the common name with which a member shows itself to its peers; undefined without a certificate. */
+/** Returns the common name of a member's peer certificate; undefined if it has none. */
 export const peerNameOn = ({ files }: HostObserved): string | undefined => {
   const subject = subjectOfCertificate(files.peerCertificate)
   return subject && commonNameIn(subject)
 }
 
-/** Returns the values of `ALLOWED_CN` that a member runs with and would start with, as far as it has any. */
-const allowedOn = (host: HostObserved): readonly string[] =>
+/** Returns the values of `ALLOWED_CN` that a member runs with and would start with, if any. */
+const allowedNamesOn = (host: HostObserved): readonly string[] =>
   [runningSettings(host), unitSettings(host)].flatMap((settings) => settings?.value(ALLOWED_CN) || [])
 
 /**
- * Checks whether a member has peers, and all of them turn it away for its common name alone. With a
- * certificate of another CA, its own CA file may be wrong too, and a new pair would not bring it back.
+ * Checks whether a member has peers, and all of them reject it only because of its common name. If its
+ * certificate is from another CA, its own CA file may be wrong too, and a new certificate would not help.
  */
-export const isNameTurnedAway = (host: HostObserved, hosts: readonly HostObserved[]): boolean => {
+export const isNameRejected = (host: HostObserved, hosts: readonly HostObserved[]): boolean => {
   const others = hostsOfMembers(hosts).filter(({ member }) => member !== host.member)
-  const turnsAway = (other: HostObserved): boolean =>
-    allowedOn(other).length > 0 && !allowedOn(other).some((one) => admitsName(one, peerNameOn(host) ?? ''))
+  const rejects = (other: HostObserved): boolean =>
+    allowedNamesOn(other).length > 0 &&
+    !allowedNamesOn(other).some((one) => admitsName(one, peerNameOn(host) ?? ''))
   const trusts = (other: HostObserved): boolean =>
     isTrustedBy(host.files.peerCertificate?.text ?? '', peerCaOn(other))
-  return others.every(turnsAway) && others.some(trusts)
+  return others.every(rejects) && others.some(trusts)
 }
 
 /** Returns the value of `ALLOWED_CN` in this action's unit for these inputs; empty if it has no such flag. */
-const allowedBy = (desired: Desired): string =>
+const requestedAllowedNames = (desired: Desired): string =>
   lastFlag(memberFlags(desired, desired.members[0]!), ALLOWED_CN) ?? ''
 
-/** Returns the inputs with this value of `ALLOWED_CN` in `etcd-args`. Empty takes the flag away. */
-const withAllowed = (desired: Desired, value: string): Desired => ({
+/** Returns the inputs with this value of `ALLOWED_CN` in `etcd-args`. An empty value removes the flag. */
+const withAllowedNames = (desired: Desired, value: string): Desired => ({
   ...desired,
   etcd: {
     ...desired.etcd,
@@ -72,43 +73,46 @@ const withAllowed = (desired: Desired, value: string): Desired => ({
   },
 })
 
-/** A stop on the way to another common name. */
+/** An intermediate step in a change of the members' common name. */
 export interface NameStep {
-  /** `admit`: members keep their name, and learn the new one. `renew`: they get it, and still admit both. */
+  /** `admit`: members keep their name, and allow the new one. `renew`: they get it, and still allow both. */
   readonly kind: 'admit' | 'renew'
   readonly desired: Desired
 }
 
 /**
- * Returns the inputs that the next step must follow, so that no member is turned away by another; undefined
- * if `asked` itself will do.
+ * Returns the inputs that the next step must follow, so that no member rejects another; undefined if the
+ * request can be applied directly.
  */
-export const nextNameStep = (asked: Desired, { hosts, cluster }: Observed): NameStep | undefined => {
+export const nextNameStep = (request: Desired, { hosts, cluster }: Observed): NameStep | undefined => {
   // A bootstrap restarts all its members at once, and other tools' members keep their flags.
   const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker)
-  if (asked.operation !== 'deploy' || asked.layouts || isBootstrap) return undefined
+  if (request.operation !== 'deploy' || request.layouts || isBootstrap) return undefined
   const members = hostsOfMembers(hosts)
-  const [inForce, atEnd] = [members.flatMap(allowedOn), allowedBy(asked)]
-  if (inForce.length === 0 && atEnd === '') return undefined
-  const isAdmitted = (name: string): boolean => inForce.every((allowed) => admitsName(allowed, name))
-  // A name that is turned away already is not let in for the sake of a step.
+  const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(request)]
+  if (allowedNow.length === 0 && allowedAtEnd === '') return undefined
+  const isAdmitted = (name: string): boolean => allowedNow.every((allowed) => admitsName(allowed, name))
+  // An intermediate step never allows a name that is rejected now.
   const inUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAdmitted)
-  const meanwhile = (...names: readonly string[]): string =>
-    atEnd === '' || inForce.length === 0 ? '' : allowedCnValue([...atEnd.split(','), ...inUse, ...names])
-  if (isAdmitted(commonNameIn(asked.certificates.subject))) {
-    const isReached = inUse.every((name) => admitsName(atEnd, name))
-    return isReached ? undefined : { kind: 'renew', desired: withAllowed(asked, meanwhile()) }
+  const allowedMeanwhile = (...names: readonly string[]): string =>
+    allowedAtEnd === '' || allowedNow.length === 0
+      ? ''
+      : allowedCnValue([...allowedAtEnd.split(','), ...inUse, ...names])
+  if (isAdmitted(commonNameIn(request.certificates.subject))) {
+    const isReached = inUse.every((name) => admitsName(allowedAtEnd, name))
+    return isReached ? undefined : { kind: 'renew', desired: withAllowedNames(request, allowedMeanwhile()) }
   }
-  const subject = admittedSubject(asked, members, isAdmitted)
+  const subject = admittedSubject(request, members, isAdmitted)
   if (subject === undefined) return undefined
-  const waiting = { ...asked, certificates: { ...asked.certificates, subject } }
-  return { kind: 'admit', desired: withAllowed(waiting, meanwhile(commonNameIn(subject))) }
+  const waiting = { ...request, certificates: { ...request.certificates, subject } }
+  return { kind: 'admit', desired: withAllowedNames(waiting, allowedMeanwhile(commonNameIn(subject))) }
 }
 
 /**
- * Returns the subject that members keep until all admit the new name: the most common one that all admit and
- * trust. If an older release of this action has renamed them past their flag, it is the new subject with the
- * name that they admit. Undefined if they agree on no name, as after an edit of one unit.
+ * Returns the subject that members keep until all allow the new name: the most common one that all allow and
+ * trust. An older release of this action may have given them a name that their flag rejects. The result is
+ * then the new subject with the allowed name. Undefined if they agree on no name, as after an edit of one
+ * unit.
  */
 const admittedSubject = (
   { certificates }: Desired,
@@ -123,19 +127,19 @@ const admittedSubject = (
     .map((file) => subjectOfCertificate(file) ?? [])
     .filter((subject) => isAdmitted(commonNameIn(subject)) && checkSubject(subject).length === 0)
   if (present[0]) return mostCommon(present, present[0])
-  const areAllLimited = members.length > 1 && members.every((host) => allowedOn(host).length > 0)
-  const name = areAllLimited ? allowedOn(members[0]!)[0]?.split(',').find(isAdmitted) : undefined
+  const areAllLimited = members.length > 1 && members.every((host) => allowedNamesOn(host).length > 0)
+  const name = areAllLimited ? allowedNamesOn(members[0]!)[0]?.split(',').find(isAdmitted) : undefined
   const others = certificates.subject.filter(([attribute]) => attribute !== 'CN')
   return name === undefined ? undefined : [...others, ['CN', name]]
 }
 
 /**
- * Returns the plan of a stop on the way to another common name, with a note on what follows. Refuses if the
- * members should learn the name and nothing would teach them.
+ * Adds a note on what follows to the plan of a `NameStep`. Refuses if the members must allow the new name,
+ * but the plan changes nothing, because the flag is set outside their units.
  */
-export const explainNameStep = (plan: Plan, { kind }: NameStep, asked: Desired): Plan => {
+export const explainNameStep = (plan: Plan, { kind }: NameStep, request: Desired): Plan => {
   if (plan.kind === 'blocked') return plan
-  const name = describeName(commonNameIn(asked.certificates.subject))
+  const name = describeName(commonNameIn(request.certificates.subject))
   if (kind === 'admit' && hasNoOwnWork(plan)) {
     const problem = `has ${name}, which members reject because of a --${ALLOWED_CN} that is not in their units`
     const next = 'remove that setting (see systemctl cat of the service), or keep the present common name'
@@ -148,7 +152,7 @@ export const explainNameStep = (plan: Plan, { kind }: NameStep, asked: Desired):
   const note =
     kind === 'admit'
       ? `members get certificates with ${name} once all of them allow those at their peer port`
-      : `the peer port is limited to ${allowedBy(asked)} once all members have certificates with ${name}`
+      : `the peer port is limited to ${requestedAllowedNames(request)} once all members have certificates with ${name}`
   return { ...plan, notes: [...(plan.notes ?? []), note] }
 }
 
@@ -156,27 +160,28 @@ const describeName = (name: string): string => (name === '' ? 'no common name' :
 
 export const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows'
 
-const toAllow = (desired: Desired, value: string, purpose = ''): RunRemedy => ({
+const adviceToAllow = (desired: Desired, value: string, purpose = ''): RunRemedy => ({
   next: `set --${ALLOWED_CN}=${value} in etcd-args${purpose}`,
   setsFlags: [ALLOWED_CN],
   advice: {
     set: {
-      'etcd-args': withAllowed(desired, value)
+      'etcd-args': withAllowedNames(desired, value)
         .etcd.args.map((flag) => `--${flag.name}=${flag.value}`)
         .join('\n'),
     },
   },
 })
 
-const OPENS = ', with nothing after the =, which lets every certificate of the CA impersonate a member'
+const EMPTY_VALUE_CAVEAT =
+  ', with nothing after the =, which lets every certificate of the CA impersonate a member'
 
 /**
- * Reports inputs with which the members would turn each other away, or their peer port would silently open to
+ * Reports inputs with which the members would reject each other, or their peer port would silently open to
  * clients.
  */
 export const peerNameFindings = (desired: Desired, { hosts }: Observed): readonly Finding[] => {
-  if (desired.layouts) return theirPeerNameFindings(desired, hostsOfMembers(hosts))
-  const [allowed, name] = [allowedBy(desired), commonNameIn(desired.certificates.subject)]
+  if (desired.layouts) return adoptedPeerNameFindings(desired, hostsOfMembers(hosts))
+  const [allowed, name] = [requestedAllowedNames(desired), commonNameIn(desired.certificates.subject)]
   const isLeftToUs = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'))
   const canBeWritten = canBeAllowed(name) && !/\s/.test(name)
   return [
@@ -184,25 +189,27 @@ export const peerNameFindings = (desired: Desired, { hosts }: Observed): readonl
       kind: 'peer-name-not-allowed',
       about: aboutInput('etcd-args'),
       problem: `with --${ALLOWED_CN}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
-      ...(canBeWritten ? toAllow(desired, name) : toAllow(desired, '', OPENS)),
+      ...(canBeWritten ? adviceToAllow(desired, name) : adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT)),
     }),
     ...when(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
       kind: 'peer-name-missing',
       about: aboutInput('certificate-subject'),
       problem: `has ${name === '' ? 'no common name' : 'a comma in its common name'}, so the peer port could no longer tell members from clients`,
-      ...toAllow(desired, '', `${OPENS}; or give the subject a CN without a comma`),
+      ...adviceToAllow(desired, '', `${EMPTY_VALUE_CAVEAT}; or give the subject a CN without a comma`),
     }),
   ]
 }
 
-/** Does `peerNameFindings` for another tool's members, whose flags and names change in one step. */
-const theirPeerNameFindings = (desired: Desired, members: readonly HostObserved[]): readonly Finding[] => {
+/** Like `peerNameFindings`, for adopted members, whose flags and names change in one step. */
+const adoptedPeerNameFindings = (desired: Desired, members: readonly HostObserved[]): readonly Finding[] => {
   const given = lastFlag(desired.etcd.args, ALLOWED_CN)
   const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))]
   const refused = names.filter((name) => given !== undefined && !admitsName(given, name))
-  const next = commonNameIn(desired.certificates.subject)
-  const isRenamed = isGiven(desired, 'certificate-subject') && names.some((name) => name !== next)
-  const limit = [...members.flatMap(allowedOn), given ?? ''].find((allowed) => !admitsName(allowed, next))
+  const newName = commonNameIn(desired.certificates.subject)
+  const isRenamed = isGiven(desired, 'certificate-subject') && names.some((name) => name !== newName)
+  const limit = [...members.flatMap(allowedNamesOn), given ?? ''].find(
+    (allowed) => !admitsName(allowed, newName),
+  )
   return [
     ...when(refused.length > 0, {
       kind: 'peer-name-not-allowed',
@@ -213,7 +220,7 @@ const theirPeerNameFindings = (desired: Desired, members: readonly HostObserved[
     ...when(isRenamed && limit !== undefined, {
       kind: 'peer-name-not-allowed',
       about: aboutInput('certificate-subject'),
-      problem: `has ${describeName(next)}, which members with --${ALLOWED_CN}=${limit} reject`,
+      problem: `has ${describeName(newName)}, which members with --${ALLOWED_CN}=${limit} reject`,
       next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${NAME_LISTS_SINCE} or later)`,
       setsFlags: [ALLOWED_CN],
     }),
@@ -221,18 +228,18 @@ const theirPeerNameFindings = (desired: Desired, members: readonly HostObserved[
 }
 
 /** Reports a step whose members would get several names in `ALLOWED_CN`, on a release that takes only one. */
-export const nameListFindings = (asked: Desired, target: Desired): readonly Finding[] => {
+export const nameListFindings = (request: Desired, target: Desired): readonly Finding[] => {
   const { version } = target.release
-  const allowed = target.layouts ? '' : allowedBy(target)
+  const allowed = target.layouts ? '' : requestedAllowedNames(target)
   const isList = allowed.includes(',') && allowed !== commonNameIn(target.certificates.subject)
   return when(isList && !takesNameList(version), {
     kind: 'peer-name-list',
     about: aboutInput('version'),
     problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
-    ...toAllow(
-      asked,
+    ...adviceToAllow(
+      request,
       '',
-      `${OPENS}, and set it to the members' name in a deploy after that; or first upgrade to ${NAME_LISTS_SINCE} or later with the present certificate-subject`,
+      `${EMPTY_VALUE_CAVEAT}, and set it to the members' name in a deploy after that; or first upgrade to ${NAME_LISTS_SINCE} or later with the present certificate-subject`,
     ),
   })
 }
@@ -245,8 +252,8 @@ export const clientNameFindings = (desired: Desired, { hosts }: Observed): reado
   const { clients = [], subject } = desired.certificates
   if (clients.length === 0) return []
   const members = hostsOfMembers(hosts)
-  const asked = desired.layouts ? lastFlag(desired.etcd.args, ALLOWED_CN) : allowedBy(desired)
-  const limits = asked === '' ? [] : [asked ?? '', ...members.flatMap(allowedOn)]
+  const requested = desired.layouts ? lastFlag(desired.etcd.args, ALLOWED_CN) : requestedAllowedNames(desired)
+  const limits = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)]
   const taken = [...members.map(peerNameOn), ...when(!desired.layouts, commonNameIn(subject))].filter(
     (name = '') => limits.some((allowed) => admitsNameExplicitly(allowed, name)),
   )
@@ -254,7 +261,7 @@ export const clientNameFindings = (desired: Desired, { hosts }: Observed): reado
     kind: 'client-named-like-members',
     about: aboutInput('client-certificates'),
     problem: `${name} ${IMPERSONATES_MEMBER}`,
-    next: `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
+    next: `give the client another name; or ${adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT).next}`,
     setsFlags: [ALLOWED_CN],
   }))
 }

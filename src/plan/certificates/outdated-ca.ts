@@ -11,7 +11,7 @@ import { formatTimestamp } from '../../time/format.js'
 import { blockedIfAny } from '../blocked.js'
 import { type HostFinding, when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { startFlagsOf } from '../state/added-tls.js'
+import { nextStartFlags } from '../state/added-tls.js'
 import { isAdopted } from '../state/adopted.js'
 import { peerCaOn } from '../state/hosts.js'
 
@@ -35,7 +35,7 @@ const casInUse = (host: HostObserved): readonly CaInUse[] => {
     ],
   ] as const
   const found = ports.flatMap(([port, certificate, caPem, caPath = '']) => {
-    if (!certificate || (isAdopted(host) && listensOnlyPlain(startFlagsOf(host), port))) return []
+    if (!certificate || (isAdopted(host) && listensOnlyPlain(nextStartFlags(host), port))) return []
     const ca = chainExpiry(certificate.text, caPem)?.ca
     if (ca === undefined) return []
     if (bundleContains(caPem, ca.pem)) return { ca, path: caPath, isInCaFile: true }

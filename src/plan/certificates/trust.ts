@@ -21,7 +21,7 @@ import { expiredCaAdvice } from './outdated-ca.js'
  * The result of checking whether CAs and certificates can change while members run with old and new files
  * side by side.
  */
-export interface Trust {
+export interface TrustCheck {
   /** Every running member trusts the CA that new certificates would come from. */
   readonly mayRenew: boolean
   /** The advice for a member that needs a new certificate while none may be issued. */
@@ -33,18 +33,18 @@ export interface Trust {
 }
 
 /**
- * Returns whether certificates may be renewed now, and findings for members, or else notes on clients, that a
- * rollout of `ca-cert` would lock out. etcd reads its CA file once, and its certificate at every handshake
+ * Returns whether certificates may be renewed now, and who a rollout of `ca-cert` would lock out: findings
+ * for members, and notes for clients. etcd reads its CA file once, and its certificate at every handshake
  * (client/pkg/transport/listener.go). So a CA is never removed while members have certificates from it, and a
  * new CA signs only once every member trusts it.
  */
-export const judgeTrust = (desired: TargetState, all: readonly HostObserved[], now: Date): Trust => {
+export const checkTrust = (desired: TargetState, all: readonly HostObserved[], now: Date): TrustCheck => {
   const { certificates, layout } = desired
   const wanted = certificates.caPem
   const hosts = all.filter((host) => !isDownWithForeignCa(host, all))
   const present = hosts.map(({ files }) => files.ca?.text ?? '')
   const ours = hosts.filter(({ member: name }) => layoutOf(desired, { name }).adopted === undefined)
-  const changes = wanted !== '' && !ours.every(({ files }) => sameCaBundle(files.ca?.text ?? '', wanted))
+  const isCaChanging = wanted !== '' && !ours.every(({ files }) => sameCaBundle(files.ca?.text ?? '', wanted))
   const issuer = certificates.issuerPem ?? wanted
   const mayRenew = hosts.every(
     ({ files, process }) => bundleContains(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true,
@@ -52,10 +52,10 @@ export const judgeTrust = (desired: TargetState, all: readonly HostObserved[], n
   const refused = hosts.filter(({ files }) => {
     const leaf = files.peerCertificate?.text ?? ''
     // A certificate that no member trusts now is no worse off afterwards.
-    return changes && present.some((ca) => isTrustedBy(leaf, ca)) && !isTrustedBy(leaf, wanted)
+    return isCaChanging && present.some((ca) => isTrustedBy(leaf, ca)) && !isTrustedBy(leaf, wanted)
   })
   const accepted = removedButAccepted(desired, ours, now)
-  const dropped = changes ? present.flatMap((ca) => casMissingFrom(ca, wanted)) : []
+  const dropped = isCaChanging ? present.flatMap((ca) => casMissingFrom(ca, wanted)) : []
   const lockedOut = dropped.filter((one) => !accepted.some(({ ca }) => isSameCa(ca, one)))
   return {
     mayRenew,

@@ -1,3 +1,5 @@
+/** Plans the rolling restart and the other changes that bring an existing cluster to one target. */
+
 import { shell } from '../../advised-command.js'
 import { describeCluster } from '../../cluster/desired.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
@@ -6,14 +8,14 @@ import type { TargetState } from '../../cluster/target.js'
 import { describeMixedVersions } from '../../cluster/version.js'
 import type { UpgradeCheck } from '../../etcd/releases/upgrade.js'
 import { count } from '../../text.js'
-import { overrideChanges } from '../adopted/differences.js'
+import { dropInFileChanges } from '../adopted/differences.js'
 import { blockedIfAny } from '../blocked.js'
 import { caNotes, caSummary, caWarnings } from '../certificates/ca-summary.js'
-import { judgeTrust, type Trust } from '../certificates/trust.js'
+import { checkTrust, type TrustCheck } from '../certificates/trust.js'
 import type { MemberChange } from '../changes.js'
-import { environmentRemarks } from '../checks/environment.js'
+import { environmentNotesAndWarnings } from '../checks/environment.js'
 import { linkFindings, proxyWarnings } from '../checks/links.js'
-import { surplusFinding } from '../checks/surplus-members.js'
+import { surplusMemberFinding } from '../checks/surplus-members.js'
 import { unitChange } from '../differences/text-diff.js'
 import { withSubject } from '../findings.js'
 import { onlyFinishesEarlierWork } from '../plan-kind.js'
@@ -30,41 +32,41 @@ import {
   type UpgradePlan,
 } from '../plan.js'
 import {
-  enablingFindings,
-  goesBackAMinor,
+  downgradeEnableFindings,
+  isMinorDowngrade,
   revivedSettingWarnings,
   untranslatedFlagFindings,
 } from '../release/downgrade.js'
 import {
   limitChangesUntilRaftSnapshots,
   oldLogPrecaution,
-  type WhileSnapshotsWait,
+  type SnapshotLimitedChanges,
 } from '../release/raft-snapshots.js'
 import {
   changesVersion,
-  laterFindings,
+  laterReleaseFindings,
   laterReleases,
   snapshotCountNotes,
   incompleteMemberListFindings,
   snapshotToolFindings,
-  judgeRelease,
+  checkRelease,
   releaseFinding,
   staleVersionAdvice,
-  upgradeOf,
+  versionChangeOf,
 } from '../release/upgrade.js'
 import { type Stage, membersIn } from '../stage.js'
-import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
+import { snapshotBeforeRestarts, snapshotMember } from '../stages/change.js'
 import { summariseEarlierTurns } from '../stages/finish-turns.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { isAdopted } from '../state/adopted.js'
 import { membershipDifferences } from '../state/member-list.js'
-import type { Moved } from '../state/moved-members.js'
+import type { MovedMember } from '../state/moved-members.js'
 import { servedVersions } from '../state/versions.js'
 import { knownChangesFor } from '../warnings/known-changes.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
 import { memberChange } from './member.js'
-import { judgeReadiness, judgeQuorum, type QuorumCheck, type Readiness } from './quorum.js'
+import { checkReadiness, checkQuorum, type QuorumCheck, type Readiness } from './quorum.js'
 import { type LimitedChanges, limitRollout, refusalOfPause } from './rollout.js'
 import { summariseChange } from './summary.js'
 
@@ -72,14 +74,18 @@ import { summariseChange } from './summary.js'
  * Reduces a member's change to what is possible without a quorum: no restart, and a new certificate only if
  * all members reject its present one.
  */
-const onlyCutOffRenewal = (change: MemberChange): MemberChange => ({
+const limitWithoutQuorum = (change: MemberChange): MemberChange => ({
   ...change,
   parts: new Map(),
   rewritten: false,
   renew: change.cutOff ? change.renew : [],
 })
 
-const describePresent = (desired: TargetState, observed: Observed, rollout: Rollout | undefined): string => {
+const describeCurrentCluster = (
+  desired: TargetState,
+  observed: Observed,
+  rollout: Rollout | undefined,
+): string => {
   const { members, release } = desired
   if (rollout)
     return `${rollout.updated.length} of ${count(members.length, 'member')} with the requested version and settings`
@@ -96,49 +102,48 @@ const planWithoutChanges = (
   { stages, units }: { readonly stages: readonly Stage[]; readonly units: readonly PlannedUnit[] },
 ): ReadyPlan => {
   const { hosts, cluster } = observed
-  const what = describePresent(desired, observed, limit.rollout)
-  const asAsked = `${cluster ? `${clusterNamed(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`
-  // Markers that an interrupted run has left would be mistaken for an unfinished bootstrap one day.
+  const what = describeCurrentCluster(desired, observed, limit.rollout)
+  const alreadyMatches = `${cluster ? `${clusterNamed(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`
+  // Markers that an interrupted run has left would later be mistaken for an unfinished bootstrap.
   const summary = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
     ? `finish the bootstrap of ${what}: all of them are started`
     : stages.length === 0
-      ? `nothing to change: ${asAsked}`
+      ? `nothing to change: ${alreadyMatches}`
       : stages.every(({ kind }) => kind === 'cancel-downgrade' || kind === 'verify')
-        ? `cancel the downgrade that an earlier run left enabled: ${asAsked}`
+        ? `cancel the downgrade that an earlier run left enabled: ${alreadyMatches}`
         : stages[0]?.kind === 'resume'
-          ? `start the units that an earlier run stopped with etcd: ${asAsked}`
+          ? `start the units that an earlier run stopped with etcd: ${alreadyMatches}`
           : stages[0]?.kind === 'finish-turns'
-            ? `${summariseEarlierTurns(stages)}: ${asAsked}`
-            : `confirm or roll back what an earlier run left unconfirmed: ${asAsked}`
+            ? `${summariseEarlierTurns(stages)}: ${alreadyMatches}`
+            : `confirm or roll back what an earlier run left unconfirmed: ${alreadyMatches}`
   return { kind: 'ready', stages, units, summary }
 }
 
 export interface ChangeOptions extends Pick<PlanOptions, 'now'> {
-  /** Members whose restart also brings them to another address or peer port; absent: none. */
-  readonly moved?: readonly Moved[]
+  /** Members whose restart also moves them to another address or peer port. Defaults to none. */
+  readonly moved?: readonly MovedMember[]
 }
 
 /**
  * Plans the fewest changes that bring an existing cluster to `desired`, one restart at a time; blocked if
- * that is impossible or unsafe. Plans no restart if new certificates may restore a lost quorum. `waypoints`
- * are the run's later targets.
+ * that is impossible or unsafe. Plans no restart if new certificates may restore a lost quorum.
  */
 export const planChange = (
   desired: TargetState,
   observed: Observed,
   options: ChangeOptions,
-  waypoints: readonly TargetState[] = [],
+  laterTargets: readonly TargetState[] = [],
 ): Plan => {
-  const change = assessChange(desired, observed, options, waypoints)
+  const assessment = assessChange(desired, observed, options, laterTargets)
   return (
-    refusalOfImpossible(change) ??
-    refusalOfPause(change.limit.findings) ??
-    blockedIfAny('the hosts are not ready for this change', change.readiness.findings) ??
-    planQuorumRepair(change) ??
-    refusalOfRelease(change) ??
-    refusalOfUnsafe(change) ??
-    refusalOfSnapshot(change) ??
-    planAllowedChange(change)
+    refusalOfImpossibleChange(assessment) ??
+    refusalOfPause(assessment.limit.findings) ??
+    blockedIfAny('the hosts are not ready for this change', assessment.readiness.findings) ??
+    planQuorumRepair(assessment) ??
+    refusalOfRelease(assessment) ??
+    refusalOfUnsafeChange(assessment) ??
+    refusalOfSnapshot(assessment) ??
+    planAllowedChange(assessment)
   )
 }
 
@@ -146,15 +151,15 @@ export const planChange = (
 interface Assessment {
   readonly desired: TargetState
   readonly observed: Observed
-  readonly waypoints: readonly TargetState[]
-  /** The waypoints that bring another release. */
+  readonly laterTargets: readonly TargetState[]
+  /** The later targets that have another release. */
   readonly releases: readonly TargetState[]
   readonly changes: readonly MemberChange[]
   /** The changes that need a restart. */
-  readonly rolling: readonly MemberChange[]
-  readonly trust: Trust
+  readonly restarting: readonly MemberChange[]
+  readonly trust: TrustCheck
   readonly limit: Omit<LimitedChanges, 'changes'>
-  readonly raftSnapshots: Omit<WhileSnapshotsWait, 'changes'>
+  readonly raftSnapshots: Omit<SnapshotLimitedChanges, 'changes'>
   readonly voters: QuorumCheck
   /** There is no quorum, and new certificates or tools may bring it back. */
   readonly repairsQuorum: boolean
@@ -175,40 +180,40 @@ const assessChange = (
   desired: TargetState,
   observed: Observed,
   { now, moved = [] }: ChangeOptions,
-  waypoints: readonly TargetState[],
+  laterTargets: readonly TargetState[],
 ): Assessment => {
-  const releases = laterReleases(desired, waypoints)
-  const trust = judgeTrust(desired, observed.hosts, now)
+  const releases = laterReleases(desired, laterTargets)
+  const trust = checkTrust(desired, observed.hosts, now)
   const wanted = desired.members.map((member) =>
     memberChange(desired, observed, member, { trust, now, moved }),
   )
   const { changes: staged, ...limit } = limitRollout(desired, observed, wanted, releases)
   const { changes, ...raftSnapshots } = limitChangesUntilRaftSnapshots(desired, observed, staged)
-  const rolling = changes.filter(({ parts }) => parts.size > 0)
-  const voters = judgeQuorum(desired, observed, changes, rolling)
+  const restarting = changes.filter(({ parts }) => parts.size > 0)
+  const voters = checkQuorum(desired, observed, changes, restarting)
   const repairsQuorum = !voters.held && mayRestoreQuorum(changes)
-  const restarts = !repairsQuorum && rolling.length > 0
-  const versionChanges = changesVersion(desired, rolling)
+  const hasRestarts = !repairsQuorum && restarting.length > 0
+  const versionChanges = changesVersion(desired, restarting)
   const staysMixed =
     !versionChanges &&
     changes.some(({ keepsVersion, version }) => keepsVersion && version !== desired.release.version)
-  const snapshotOn = restarts ? snapshotMember(desired, changes, versionChanges) : undefined
-  const possible = repairsQuorum ? changes.map(onlyCutOffRenewal) : changes
+  const snapshotOn = hasRestarts ? snapshotMember(desired, changes, versionChanges) : undefined
+  const possible = repairsQuorum ? changes.map(limitWithoutQuorum) : changes
   return {
     desired,
     observed,
-    waypoints,
+    laterTargets,
     releases,
     changes,
-    rolling,
+    restarting,
     trust,
     limit,
     raftSnapshots,
     voters,
     repairsQuorum,
     snapshotOn,
-    readiness: judgeReadiness(desired, observed, possible, { snapshotOn, rolls: 1 + releases.length }),
-    release: restarts && !staysMixed ? judgeRelease(desired, observed, changes, releases) : undefined,
+    readiness: checkReadiness(desired, observed, possible, { snapshotOn, rolls: 1 + releases.length }),
+    release: hasRestarts && !staysMixed ? checkRelease(desired, observed, changes, releases) : undefined,
     staleAdvice: staleVersionAdvice(
       desired.release.version,
       changes.map(({ version }) => version),
@@ -232,7 +237,12 @@ const deadLinkFindings = (
   return linkFindings(desired, observed, new Map(restored), rejected)
 }
 
-const refusalOfImpossible = ({ desired, observed, changes, trust }: Assessment): BlockedPlan | undefined =>
+const refusalOfImpossibleChange = ({
+  desired,
+  observed,
+  changes,
+  trust,
+}: Assessment): BlockedPlan | undefined =>
   blockedIfAny('the cluster differs from the inputs in ways that restarting its members cannot change', [
     ...membershipFindings(desired, observed),
     ...changes.flatMap(({ member, findings }) => withSubject(aboutMembers(member.name), findings)),
@@ -243,17 +253,17 @@ const refusalOfImpossible = ({ desired, observed, changes, trust }: Assessment):
  * Plans a step without restarts whose certificates and tools may bring the quorum back. Undefined if the
  * quorum holds, or they cannot help.
  */
-const planQuorumRepair = (change: Assessment): ReadyPlan | undefined => {
-  if (!change.repairsQuorum) return undefined
-  const { desired, observed, releases, trust, readiness } = change
-  const changes = change.changes.map(onlyCutOffRenewal)
+const planQuorumRepair = (assessment: Assessment): ReadyPlan | undefined => {
+  if (!assessment.repairsQuorum) return undefined
+  const { desired, observed, releases, trust, readiness } = assessment
+  const changes = assessment.changes.map(limitWithoutQuorum)
   return {
     kind: 'ready',
-    stages: stagesFor({ ...NO_WORK, desired, observed, later: releases, changes, skipsVerdict: true }),
+    stages: planStages({ ...NO_WORK, desired, observed, later: releases, changes, skipsVerdict: true }),
     ...summariseChange({
       clusterId: observed.cluster?.clusterId,
       changes,
-      rolling: [],
+      restarting: [],
       upgrade: undefined,
     }),
     notes: [...trust.notes, ...changes.flatMap(({ notes }) => notes), ...readiness.notes, NO_QUORUM],
@@ -263,34 +273,34 @@ const planQuorumRepair = (change: Assessment): ReadyPlan | undefined => {
 
 const NO_QUORUM = 'the cluster has no quorum until these members are back'
 
-const refusalOfRelease = (change: Assessment): BlockedPlan | undefined => {
-  const { desired, observed, releases, changes, rolling, release, staleAdvice } = change
+const refusalOfRelease = (assessment: Assessment): BlockedPlan | undefined => {
+  const { desired, observed, releases, changes, restarting, release, staleAdvice } = assessment
   const advice =
     staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `
   return blockedIfAny('the members cannot be restarted with these inputs', [
     ...(release?.ok === false ? [releaseFinding({ ...release, next: `${advice}${release.next}` })] : []),
-    ...(enablesDowngrade(change) ? enablingFindings(changes) : []),
-    ...(goesBack(change) ? untranslatedFlagFindings(desired, changes) : []),
-    ...laterFindings(desired, releases, observed),
-    ...(rolling.length === 0 ? [] : incompleteMemberListFindings(desired, observed)),
+    ...(enablesDowngrade(assessment) ? downgradeEnableFindings(changes) : []),
+    ...(isMinorDowngradeStep(assessment) ? untranslatedFlagFindings(desired, changes) : []),
+    ...laterReleaseFindings(desired, releases, observed),
+    ...(restarting.length === 0 ? [] : incompleteMemberListFindings(desired, observed)),
   ])
 }
 
 const enablesDowngrade = ({ release }: Assessment): boolean =>
   release?.ok === true && release.enablesDowngrade === true
 
-const goesBack = ({ desired, rolling, changes, release }: Assessment): boolean =>
-  release?.ok === true && goesBackAMinor(upgradeOf(desired, rolling, changes, false))
+const isMinorDowngradeStep = ({ desired, restarting, changes, release }: Assessment): boolean =>
+  release?.ok === true && isMinorDowngrade(versionChangeOf(desired, restarting, changes, false))
 
-const refusalOfUnsafe = ({
+const refusalOfUnsafeChange = ({
   changes,
-  rolling,
+  restarting,
   voters,
   deadLinks,
   raftSnapshots,
 }: Assessment): BlockedPlan | undefined => {
-  if (rolling.length === 0 && changes.every(({ renew }) => renew.length === 0)) return undefined
-  const what = rolling.length > 0 ? 'restarting members' : 'replacing certificates'
+  if (restarting.length === 0 && changes.every(({ renew }) => renew.length === 0)) return undefined
+  const what = restarting.length > 0 ? 'restarting members' : 'replacing certificates'
   return blockedIfAny(`${what} now is not safe`, [
     ...voters.findings,
     ...deadLinks,
@@ -305,13 +315,13 @@ const refusalOfSnapshot = ({ desired, snapshotOn }: Assessment): BlockedPlan | u
     withSubject(aboutMembers(snapshotOn.member.name), snapshotToolFindings(desired, snapshotOn)),
   )
 
-const planAllowedChange = (change: Assessment): ReadyPlan => {
-  const { desired, observed, waypoints, releases, changes, rolling, release } = change
+const planAllowedChange = (assessment: Assessment): ReadyPlan => {
+  const { desired, observed, laterTargets, releases, changes, restarting, release } = assessment
   const clusterId = observed.cluster?.clusterId
-  const upgrade = upgradeOf(desired, rolling, changes, release?.ok === true && release.minor)
-  const { rollout } = change.limit
-  const snapshotOn = snapshotBeforeRoll(change.snapshotOn)
-  const stages = stagesFor({
+  const upgrade = versionChangeOf(desired, restarting, changes, release?.ok === true && release.minor)
+  const { rollout } = assessment.limit
+  const snapshotOn = snapshotBeforeRestarts(assessment.snapshotOn)
+  const stages = planStages({
     ...NO_WORK,
     desired,
     observed,
@@ -320,22 +330,23 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
     snapshotOn,
     upgrade,
     rollout,
-    enablesDowngrade: enablesDowngrade(change),
+    enablesDowngrade: enablesDowngrade(assessment),
     skipsVerdict: false,
   })
   const units = plannedUnits(changes)
   const common = {
     clusterId: clusterId || undefined,
-    ...notesAndWarnings(change, stages, upgrade),
+    ...notesAndWarnings(assessment, stages, upgrade),
     caStep: desired.certificates.caChange?.step,
     ...(rollout && { rollout }),
   }
-  if (onlyFinishesEarlierWork(stages)) return { ...planWithoutChanges(change, { stages, units }), ...common }
+  if (onlyFinishesEarlierWork(stages))
+    return { ...planWithoutChanges(assessment, { stages, units }), ...common }
   const files = changes
     .filter(({ rewritten }) => rewritten)
     .flatMap(({ host, unit, override }) =>
       override && isAdopted(host)
-        ? overrideChanges(host, unit, override.config)
+        ? dropInFileChanges(host, unit, override.config)
         : unitChange(desired, host, unit),
     )
   return {
@@ -344,62 +355,62 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
     ...summariseChange({
       clusterId,
       changes,
-      rolling,
+      restarting,
       upgrade,
-      later: releases.map((waypoint) => waypoint.release.version),
-      saving: membersIn(stages, 'save-snapshots').length,
-      last: waypoints.flatMap((waypoint) => caSummary(waypoint) ?? []),
+      laterVersions: releases.map((target) => target.release.version),
+      raftSnapshots: membersIn(stages, 'save-snapshots').length,
+      laterCaSteps: laterTargets.flatMap((target) => caSummary(target) ?? []),
     }),
     ...common,
     units,
-    quorum: rolling.length > 0 ? change.voters.quorum : undefined,
+    quorum: restarting.length > 0 ? assessment.voters.quorum : undefined,
     upgrade,
     ...(files.length > 0 && { files }),
   }
 }
 
 const notesAndWarnings = (
-  change: Assessment,
+  assessment: Assessment,
   stages: readonly Stage[],
   upgrade: UpgradePlan | undefined,
 ): Pick<ReadyPlan, 'notes' | 'warnings' | 'clientEffects'> => {
-  const { desired, observed, waypoints, changes, release, raftSnapshots, staleAdvice } = change
-  const ours = changes.flatMap(({ member, override }) => (override ? [] : member))
-  const environment = environmentRemarks({ ...desired, members: ours }, observed)
-  const { clientEffects, ...known } = knownChangesFor(desired, observed, change.rolling)
+  const { desired, observed, laterTargets, changes, release, raftSnapshots, staleAdvice } = assessment
+  const inOurLayout = changes.flatMap(({ member, override }) => (override ? [] : member))
+  const environment = environmentNotesAndWarnings({ ...desired, members: inOurLayout }, observed)
+  const { clientEffects, ...known } = knownChangesFor(desired, observed, assessment.restarting)
   const oldLog = oldLogPrecaution(desired, observed, upgrade)
   const notes = [
     ...(release?.ok === true ? release.notes : []),
     ...(typeof oldLog === 'object' ? [oldLog.note] : []),
     ...known.notes,
-    ...snapshotCountNotes(desired, change.releases, observed),
-    ...caNotes(desired, waypoints, change.trust),
-    ...change.trust.notes,
+    ...snapshotCountNotes(desired, assessment.releases, observed),
+    ...caNotes(desired, laterTargets, assessment.trust),
+    ...assessment.trust.notes,
     ...changes.flatMap((member) => member.notes),
     ...raftSnapshots.notes,
-    ...change.readiness.notes,
+    ...assessment.readiness.notes,
     ...environment.notes,
     ...otherEtcdNotes(desired, observed),
   ]
   const mixed = desired.release.kept && describeMixedVersions(observed.cluster?.statuses ?? [])
   const warnings = [
     ...(mixed ? [`${mixed}: to continue or undo it, set version`] : []),
-    ...change.limit.warnings,
+    ...assessment.limit.warnings,
     ...known.warnings,
-    ...(staleAdvice === undefined || enablesDowngrade(change)
+    ...(staleAdvice === undefined || enablesDowngrade(assessment)
       ? []
       : [
           `version asks for etcd ${desired.release.version}, which is older than what the members run: unless that is intended, ${staleAdvice}`,
         ]),
-    ...(goesBack(change) ? revivedSettingWarnings(desired, changes) : []),
-    ...caWarnings(desired, waypoints, observed.hosts, change.trust),
-    ...change.trust.stillAccepted,
+    ...(isMinorDowngradeStep(assessment) ? revivedSettingWarnings(desired, changes) : []),
+    ...caWarnings(desired, laterTargets, observed.hosts, assessment.trust),
+    ...assessment.trust.stillAccepted,
     ...environment.warnings,
     ...observed.hosts.flatMap((host) => riskWarnings(desired, host, keepsOtherLayout(desired, host))),
     ...changes.flatMap((member) => member.warnings),
     ...(membersIn(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
-    ...ours.flatMap((member) => proxyWarnings(desired, observed, member)),
-    ...change.deadLinks.map(({ about, problem, next }) => `${subjectName(about)} ${problem}: ${next}`),
+    ...inOurLayout.flatMap((member) => proxyWarnings(desired, observed, member)),
+    ...assessment.deadLinks.map(({ about, problem, next }) => `${subjectName(about)} ${problem}: ${next}`),
   ]
   return {
     ...(notes.length > 0 && { notes }),
@@ -424,7 +435,7 @@ const membershipFindings = (desired: TargetState, observed: Observed): readonly 
     ? []
     : membershipDifferences(desired, observed.cluster).map(({ kind, about, detail, next }) =>
         about.kind === 'listed'
-          ? surplusFinding(desired, observed, about.row)
+          ? surplusMemberFinding(desired, observed, about.row)
           : {
               kind,
               about,

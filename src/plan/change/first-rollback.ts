@@ -7,19 +7,19 @@ import { quorumOf } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import type { TargetState } from '../../cluster/target.js'
-import { judgeUpgrade } from '../../etcd/releases/upgrade.js'
+import { checkUpgrade } from '../../etcd/releases/upgrade.js'
 import { blockedIfAny } from '../blocked.js'
-import { judgeTrust } from '../certificates/trust.js'
+import { checkTrust } from '../certificates/trust.js'
 import { downtimeFindings } from '../downtime.js'
 import { withSubject } from '../findings.js'
-import { aboutMembers, type Plan, summaryOf } from '../plan.js'
+import { aboutMembers, type Plan, clusterSummary } from '../plan.js'
 import { untranslatedFlagFindings } from '../release/downgrade.js'
 import { releaseFinding } from '../release/upgrade.js'
-import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
+import { snapshotBeforeRestarts, snapshotMember } from '../stages/change.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { memberChange } from './member.js'
-import { judgeReadiness } from './quorum.js'
+import { checkReadiness } from './quorum.js'
 
 /** Returns the names of the voters that answer. */
 export const servingVoters = ({ cluster }: Observed): readonly string[] =>
@@ -40,7 +40,7 @@ export const restartStopsWrites = (observed: Observed): boolean => {
 
 /** Plans or refuses to roll back the first member of `desired`, which has only the members that serve. */
 export const planFirstRollback = (desired: TargetState, observed: Observed, now: Date): Plan => {
-  const trust = judgeTrust(desired, observed.hosts, now)
+  const trust = checkTrust(desired, observed.hosts, now)
   const all = desired.members.map((member) => memberChange(desired, observed, member, { trust, now }))
   const [first, ...others] = all
   // Everything else waits until all members are up.
@@ -50,9 +50,9 @@ export const planFirstRollback = (desired: TargetState, observed: Observed, now:
   const to = desired.release.version
   const from = all.map(({ member, version }) => ({ member: member.name, version }))
   // The member that is about to be removed still counts for etcd.
-  const release = judgeUpgrade({ from: [...from, { member: '', version: to }], to, flags: [] })
+  const release = checkUpgrade({ from: [...from, { member: '', version: to }], to, flags: [] })
   const snapshotOn = snapshotMember(desired, [change], true)
-  const readiness = judgeReadiness(desired, observed, [change], { snapshotOn, rolls: 1 })
+  const readiness = checkReadiness(desired, observed, [change], { snapshotOn, rolls: 1 })
   const { voters, quorum, up } = votersOf(observed)
   const stopsWrites = restartStopsWrites(observed)
   const refusal = blockedIfAny(`${name} must return to ${to} before any member is removed, and cannot now`, [
@@ -73,14 +73,14 @@ export const planFirstRollback = (desired: TargetState, observed: Observed, now:
     kind: 'ready',
     clusterId,
     ...work,
-    ...summaryOf(clusterId, `roll ${name} back to ${to}, so that the upgrade stays reversible`),
-    stages: stagesFor({
+    ...clusterSummary(clusterId, `roll ${name} back to ${to}, so that the upgrade stays reversible`),
+    stages: planStages({
       ...NO_WORK,
       ...work,
       desired,
       observed,
       changes: [change],
-      snapshotOn: snapshotBeforeRoll(snapshotOn),
+      snapshotOn: snapshotBeforeRestarts(snapshotOn),
       skipsVerdict: true,
     }),
     units: [{ member: name, settled: change.unit, ...change.override }],

@@ -1,3 +1,5 @@
+/** Compares one member with its target, and sorts the differences by whether they need a restart. */
+
 import { shell } from '../../advised-command.js'
 import { desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -10,11 +12,11 @@ import { ofMember } from '../../message.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { adoptedChange } from '../adopted/differences.js'
-import type { Trust } from '../certificates/trust.js'
+import type { TrustCheck } from '../certificates/trust.js'
 import type { MemberChange } from '../changes.js'
 import { environmentFindings } from '../checks/environment.js'
 import { foreignDataFindings, memberIdentityFindings } from '../checks/identity.js'
-import { isCutOff, uncoveredSourceAddresses, linksMendedBy, proxyReasons } from '../checks/links.js'
+import { isCutOff, uncoveredSourceAddresses, linksRepairedByRestart, proxyReasons } from '../checks/links.js'
 import { giveToRootAdvice } from '../checks/ownership-advice.js'
 import { differencesOf } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
@@ -23,14 +25,14 @@ import type { Aspect, Difference, RemovedBy } from '../plan.js'
 import type { Restarted } from '../stage.js'
 import { isAdopted } from '../state/adopted.js'
 import { hostOf, isMemberDown } from '../state/hosts.js'
-import { type Moved, movedReason } from '../state/moved-members.js'
+import { type MovedMember, movedReason } from '../state/moved-members.js'
 import { servedVersion } from '../state/versions.js'
 
 export interface ChangeContext {
-  readonly trust: Trust
+  readonly trust: TrustCheck
   readonly now: Date
-  /** Members whose restart also brings them to another address or peer port; absent: none. */
-  readonly moved?: readonly Moved[]
+  /** Members whose restart also moves them to another address or peer port. Defaults to none. */
+  readonly moved?: readonly MovedMember[]
 }
 
 export const memberChange = (
@@ -72,21 +74,21 @@ const changeInOurLayout = (
   const liveReasons = (...aspects: readonly Aspect[]): readonly string[] =>
     matchingDetails(differences, 'nothing', aspects)
   const reasons = liveReasons('certificate')
-  const isRefused =
+  const isRejected =
     reasons.length > 0 &&
     (isCutOff(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host))
-  const renewal = decideRenewal(desired, host, reasons, { trust, isRefused })
-  const cutOff = renewal.renew.length > 0 && isRefused
+  const renewal = decideRenewal(desired, host, reasons, { trust, isRefused: isRejected })
+  const cutOff = renewal.renew.length > 0 && isRejected
   // A process that waits for its peers needs no restart once they accept its certificate.
-  const waits = cutOff && host.process !== undefined
-  // Without a quorum, a member that has exited is started with its new pair, because nothing else can be done
-  // first. A member that moves gets the pair together with its new address.
+  const waitsForPeers = cutOff && host.process !== undefined
+  // Without a quorum, a member that has exited is started with its new certificate, because nothing else can
+  // be done first. A member that moves gets the certificate together with its new address.
   const hasExited =
     cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0
-  const place = atCurrentAddress(member, host)
+  const current = atCurrentAddress(member, host)
   // A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
   // certificate change in one restart.
-  const canSwapWhileRunning = (active && place === member) || waits || hasExited
+  const canSwapWhileRunning = (active && current === member) || waitsForPeers || hasExited
   const links = proxyReasons(desired, observed, member)
   const parts = new Map<Restarted, readonly string[]>(
     (
@@ -109,7 +111,7 @@ const changeInOurLayout = (
     down: isMemberDown(observed, member),
     cutOff: cutOff && canSwapWhileRunning,
     leads: status?.isLeader ?? false,
-    mendsLinks: restarts ? linksMendedBy(desired, observed, member) : undefined,
+    mendsLinks: restarts ? linksRepairedByRestart(desired, observed, member) : undefined,
     version: servedVersion(host, observed.cluster),
     parts,
     correct: liveReasons('modes', 'directories', 'boot', 'unit'),
@@ -128,13 +130,13 @@ const changeInOurLayout = (
         text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,
         setsFlags,
       })),
-      ...openUnitWarnings(desired, host).map((warning) => ofMember(member.name, warning)),
+      ...writableUnitWarnings(desired, host).map((warning) => ofMember(member.name, warning)),
     ],
     notes: [...renewal.notes, ...dropInNotes(host)].map((note) => ofMember(member.name, note)),
   }
 }
 
-const openUnitWarnings = ({ layout }: TargetState, { service }: HostObserved): readonly string[] => {
+const writableUnitWarnings = ({ layout }: TargetState, { service }: HostObserved): readonly string[] => {
   // The unit of a masked service is a link to /dev/null.
   if (service.unit === undefined || service.loadState === 'masked') return []
   const [{ mode, owner }, path] = [service.unit, unitPath(layout)]
@@ -188,23 +190,27 @@ interface RenewalDecision {
 
 /**
  * Decides whether a certificate that is due is renewed now, kept for later, or blocks the plan. Renewal waits
- * until every member trusts the signing CA and, unless the certificate is rejected already, until clients
- * were given time to trust a new CA. A rejected or untrusted one that must wait blocks the plan.
+ * until every member trusts the signing CA. Unless the certificate is already rejected, it also waits until
+ * clients have had time to trust a new CA. A rejected or untrusted certificate that must wait blocks the
+ * plan.
  */
 const decideRenewal = (
   { certificates }: TargetState,
   { files: { serverCertificate: certificate } }: HostObserved,
   reasons: readonly string[],
-  { trust: { mayRenew, remedy }, isRefused }: { readonly trust: Trust; readonly isRefused: boolean },
+  {
+    trust: { mayRenew, remedy },
+    isRefused: isRejected,
+  }: { readonly trust: TrustCheck; readonly isRefused: boolean },
 ): RenewalDecision => {
   if (reasons.length === 0) return { renew: [], notes: [], findings: [] }
-  const waits = certificates.caChange?.step === 'trust' && !isRefused
-  if (mayRenew && !waits) return { renew: reasons, notes: [], findings: [] }
-  const lasts = !isRefused && isTrustedBy(certificate?.text ?? '', certificates.caPem)
-  const until = waits
+  const waitsForClients = certificates.caChange?.step === 'trust' && !isRejected
+  if (mayRenew && !waitsForClients) return { renew: reasons, notes: [], findings: [] }
+  const isStillUsable = !isRejected && isTrustedBy(certificate?.text ?? '', certificates.caPem)
+  const until = waitsForClients
     ? 'until members get certificates from the new CA'
     : 'in this run, and is renewed by the next'
-  return lasts
+  return isStillUsable
     ? { renew: [], notes: [`its certificate stays ${until}: ${reasons.join('; ')}`], findings: [] }
     : {
         renew: [],

@@ -1,3 +1,5 @@
+/** Checks whether the quorum and the hosts allow the planned restarts and certificate renewals. */
+
 import { shell } from '../../advised-command.js'
 import { desiredFor, layoutOf } from '../../cluster/desired.js'
 import { faultTolerance, hasPeerAddress, isPlainUrl, quorumOf } from '../../cluster/member.js'
@@ -16,14 +18,14 @@ import { describeFinding } from '../blocked.js'
 import type { MemberChange } from '../changes.js'
 import { checkHost, restartFindings, restartNotes } from '../checks/checks.js'
 import { rejectedSourceCause } from '../checks/links.js'
-import { type Work, type WorkOnHost, storageNotes } from '../checks/space.js'
+import { type HostTask, type WorkOnHost, storageNotes } from '../checks/space.js'
 import { downtimeFindings } from '../downtime.js'
 import { type ManualFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding, type QuorumPlan } from '../plan.js'
 
 /**
- * If the member runs with a CA that no other member has, returns the kind, problem and advice that replace
- * those of a finding that it is down: a start would not help. Otherwise returns {}.
+ * Explains a member that is down because it uses a CA that no other member has, where a start would not help.
+ * Returns fields that override those of the "member is down" finding, or {} if this is not the cause.
  */
 export const differentCaCause = (
   { layout }: Pick<TargetState, 'layout'>,
@@ -56,9 +58,9 @@ const listedWithOtherScheme = (
 }
 
 /**
- * If the scheme of the members' peer ports was changed by hand and not in the member list, returns what
- * replaces a finding that `change` is down. Otherwise returns {}. One such member, which an interrupted run
- * can leave, still connects to the others, and so is no cause.
+ * Explains a member that is down because the peer scheme was changed by hand, but not in the member list.
+ * Returns fields that override those of the finding, or {}. A single such member, which an interrupted run
+ * can leave, still connects to the others, so at least two are required.
  */
 const peerSchemeCause = (
   observed: Observed,
@@ -93,15 +95,14 @@ export interface QuorumCheck {
 }
 
 /**
- * Returns the cluster's quorum, whether it holds now, and findings against restarting `rolling` one at a time
- * or renewing certificates: there is no quorum, another member stays down, or writes would stop without
- * `allow-downtime`.
+ * Returns the cluster's quorum, whether it holds now, and the findings that block restarts or renewals: there
+ * is no quorum, another member stays down, or writes would stop without `allow-downtime`.
  */
-export const judgeQuorum = (
+export const checkQuorum = (
   desired: TargetState,
   observed: Observed,
   changes: readonly MemberChange[],
-  rolling: readonly MemberChange[],
+  restarting: readonly MemberChange[],
 ): QuorumCheck => {
   const { members, roll, health } = desired
   const { cluster, hosts, silent = [] } = observed
@@ -110,14 +111,14 @@ export const judgeQuorum = (
   const tolerance = faultTolerance(voters)
   const down = changes.filter((change) => change.down)
   const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff)
-  const running = rolling.filter(({ host }) => host.service.activeState === 'active')
+  const running = restarting.filter(({ host }) => host.service.activeState === 'active')
   const held = voters - down.length >= quorum
   const downClause = ({ member, host: { service } }: MemberChange): string => {
     if (service.activeState !== 'active') return `its service is ${service.activeState}`
     const why = silent.find((one) => one.member === member.name)?.reason
     return `does not answer at its client URL${why === undefined ? '' : ` (${why})`}`
   }
-  const waiting = down.filter((change) => !rolling.includes(change) && !change.cutOff)
+  const stayingDown = down.filter((change) => !restarting.includes(change) && !change.cutOff)
   return {
     held,
     quorum: {
@@ -140,7 +141,7 @@ export const judgeQuorum = (
           }))
         : []),
       ...(tolerance > 0 && held && running.some((change) => !change.down)
-        ? waiting.map((change) => ({
+        ? stayingDown.map((change) => ({
             kind: 'restart-while-member-down' as const,
             about: aboutMembers(change.member.name),
             problem: `${downClause(change)}, and no member is restarted while another one is down`,
@@ -148,8 +149,8 @@ export const judgeQuorum = (
             down: true,
           }))
         : []),
-      ...(held && rolling.length === 0 && renewing.some((change) => !change.down)
-        ? waiting
+      ...(held && restarting.length === 0 && renewing.some((change) => !change.down)
+        ? stayingDown
             .filter((change) => change.renew.length === 0 || down.length > 1)
             .map((change) => ({
               kind: 'renewal-while-member-down' as const,
@@ -201,7 +202,7 @@ export interface UpcomingWork {
  * Checks the hosts and the cluster. Returns findings that block these changes, and notes on risky storage and
  * on what would block only a later restart.
  */
-export const judgeReadiness = (
+export const checkReadiness = (
   desired: TargetState,
   observed: Observed,
   changes: readonly MemberChange[],
@@ -212,18 +213,18 @@ export const judgeReadiness = (
     change,
     planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rolls },
   }))
-  const cluster = restartFindings(desired, observed)
+  const clusterFindings = restartFindings(desired, observed)
   return {
     findings: [
       ...hosts.flatMap(({ change: { member }, planned }) =>
         withSubject(aboutMembers(member.name), checkHost(planned)),
       ),
-      ...(restarts ? cluster : []),
+      ...(restarts ? clusterFindings : []),
     ],
     notes: [
       ...(restarts
         ? []
-        : cluster.map(
+        : clusterFindings.map(
             (finding) => `no member can be restarted until this is fixed: ${describeFinding(finding)}`,
           )),
       ...hosts.flatMap(({ change: { member, host }, planned }) => [
@@ -242,7 +243,7 @@ const plannedWork = (
   { member, host, parts, tools, renew, correct }: MemberChange,
   isSnapshotTaken: boolean,
 ): WorkOnHost => {
-  const works: readonly Work[] = [
+  const works: readonly HostTask[] = [
     ...when(parts.size > 0, 'restart'),
     ...when(parts.has('release') || tools.length > 0, 'install'),
     ...when(renew.length > 0, 'renew'),
@@ -253,7 +254,7 @@ const plannedWork = (
     desired: desiredFor(desired, member),
     observed,
     host,
-    works: new Set(works),
+    tasks: new Set(works),
     snapshotOf: isSnapshotTaken ? dbSize : undefined,
   }
 }

@@ -16,9 +16,9 @@ import { membersIn, membersInNewLayout, type Stage } from '../stage.js'
 import { isDowngradeEnabled } from '../state/versions.js'
 
 /** Removes a `stop-after` that includes every member. Any other limit holds at least one member back. */
-export const withoutIneffectiveLimit = (asked: Desired): Desired => {
-  const { stopAfter, ...unlimited } = asked
-  return typeof stopAfter === 'number' && stopAfter >= asked.members.length ? unlimited : asked
+export const withoutIneffectiveStopAfter = (request: Desired): Desired => {
+  const { stopAfter, ...unlimited } = request
+  return typeof stopAfter === 'number' && stopAfter >= request.members.length ? unlimited : request
 }
 
 export interface LimitedChanges {
@@ -43,12 +43,12 @@ export const limitRollout = (
     return { changes: wanted, rollout: undefined, findings: [], warnings: [] }
   const pending = inRolloutOrder(desired, wanted.filter(needsChange))
   const updated = wanted.filter((change) => !pending.includes(change))
-  // Members that join later in the run count toward a number, so it can exceed the present members.
+  // Members that join later in the run count toward `stop-after`, so it can exceed the current members.
   const total = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1)
   const held = pending.slice(Math.max(0, total - updated.length))
   const remaining = wanted.filter((change) => held.includes(change))
   return {
-    changes: wanted.map((change) => (held.includes(change) ? heldBack(change) : change)),
+    changes: wanted.map((change) => (held.includes(change) ? holdBack(change) : change)),
     rollout: held.length === 0 ? undefined : { updated: namesOf(updated), remaining: namesOf(remaining) },
     findings: [...cannotPauseFindings(desired, observed, wanted), ...remaining.flatMap(cannotStartFindings)],
     warnings: heldOnNewerVersionWarnings(desired, remaining),
@@ -65,9 +65,10 @@ const needsChange = (change: MemberChange): boolean =>
   change.parts.has('release') || change.parts.has('unit') || (change.parts.size > 0 && !isStopped(change))
 
 /**
- * Members that already have the release, or else more of the settings, come first, so that neither reaches
- * more members than the limit. Those on another minor version come last. Apart from members that are down,
- * `hosts` decides the rest. The leader must not, or an election would change the plan.
+ * Members that already have the release, or else more of the settings, come first, so that the change reaches
+ * no more members than the limit. Members on another minor version come last. Ties go to members that are
+ * down, then to the order of `hosts`. Leadership must not affect the order, or an election would change the
+ * plan.
  */
 const inRolloutOrder = (
   { release, etcd }: TargetState,
@@ -89,7 +90,7 @@ const inRolloutOrder = (
 }
 
 /** Removes a member's restart. A stopped member is still started, with the files that it has. */
-const heldBack = (change: MemberChange): MemberChange => {
+const holdBack = (change: MemberChange): MemberChange => {
   const { host, parts, override } = change
   const start = [...parts].filter(([part]) => isStopped(change) && ['process', 'certificate'].includes(part))
   return {
@@ -136,7 +137,7 @@ const cannotPauseFindings = (
     ? differences.some((difference) => difference !== 0)
     : differences.length > 0 && differences.every((difference) => difference > 0)
   if (isDowngrading) return [DOWNGRADE_CANNOT_PAUSE]
-  if (desired.tlsStep !== undefined) return [cannotPause('a migration to TLS')]
+  if (desired.tlsStep !== undefined) return [cannotPauseFinding('a migration to TLS')]
   return [
     ...when(
       wanted.some(({ parts }) => parts.has('ca')),
@@ -150,7 +151,7 @@ const cannotPauseFindings = (
       wanted.some((change) => changesAuthToken(desired, change)),
       "a change of --auth-token, during which members reject each other's tokens",
     ),
-  ].map(cannotPause)
+  ].map(cannotPauseFinding)
 }
 
 const changesAuthToken = (desired: TargetState, { member, host, parts, override }: MemberChange): boolean => {
@@ -164,7 +165,7 @@ const changesAuthToken = (desired: TargetState, { member, host, parts, override 
 }
 
 /** The advised run has no `version`, because without `stop-after` it would upgrade every member. */
-const cannotPause = (change: string): Finding => ({
+const cannotPauseFinding = (change: string): Finding => ({
   kind: 'stage-cannot-pause',
   about: aboutInput('stop-after'),
   problem: `cannot pause ${change}`,
@@ -183,18 +184,18 @@ const DOWNGRADE_CANNOT_PAUSE: Finding = {
 export const refusalOfPause = (findings: readonly Finding[]): BlockedPlan | undefined =>
   blockedIfAny('this change cannot be rolled out in stages', findings)
 
-/** Refuses `stop-after` for a step that another planner has made, and that no limit applies to. */
+/** Refuses `stop-after` for a step that it cannot limit: a new layout, a data move or a new common name. */
 export const refusalOfUnlimitedStep = (
-  asked: Desired,
+  request: Desired,
   observed: Observed,
   { stages, changesCommonName }: { readonly stages: readonly Stage[]; readonly changesCommonName: boolean },
 ): BlockedPlan | undefined => {
-  if (asked.stopAfter === undefined) return undefined
+  if (request.stopAfter === undefined) return undefined
   // An interrupted move is finished whatever the inputs are.
   const beginsMove = membersIn(stages, 'relocate').length > 0 && !observed.hosts.some(({ moving }) => moving)
   return refusalOfPause([
-    ...when(membersInNewLayout(stages).length > 0, cannotPause('a change of the layout')),
-    ...when(beginsMove, cannotPause('a move of the data')),
-    ...when(changesCommonName, cannotPause("a change of the members' common name")),
+    ...when(membersInNewLayout(stages).length > 0, cannotPauseFinding('a change of the layout')),
+    ...when(beginsMove, cannotPauseFinding('a move of the data')),
+    ...when(changesCommonName, cannotPauseFinding("a change of the members' common name")),
   ])
 }

@@ -10,7 +10,7 @@ import { type HostFinding, when } from '../findings.js'
 
 const ipFamily = (address: string) => (address.includes(':') ? 'ipv6' : 'ipv4')
 
-/** Returns the IP addresses that these settings bind, except loopback and those that stand for all. */
+/** Returns the IP addresses that these settings bind, except loopback and wildcard addresses. */
 const addressesBoundBy = (settings: readonly EtcdFlag[]): readonly string[] => {
   const urls = settings.flatMap(({ name, value }) => when(name.startsWith('listen-'), value))
   return [...new Set(socketsIn(urls.join()).map(({ address }) => address))].filter(
@@ -19,8 +19,8 @@ const addressesBoundBy = (settings: readonly EtcdFlag[]): readonly string[] => {
 }
 
 /**
- * Returns the addresses in these settings that a host cannot bind; none if its addresses are unknown. One at
- * which its member is running counts as there.
+ * Returns the addresses in these settings that a host cannot bind; none if its addresses are unknown. An
+ * address at which its member is already listening counts as bindable.
  */
 export const unbindableAddresses = (host: HostObserved, settings: readonly EtcdFlag[]): readonly string[] => {
   if (host.addresses === undefined) return []

@@ -10,8 +10,8 @@ export const alarmsAfterRepair = (cluster: Observed['cluster']): readonly string
   )
 
 /**
- * Reports each alarm once, with the members that raised it. None is restarted under an alarm. NOSPACE allows
- * no write that could verify a restart, and with CORRUPT it is unknown whose data is right.
+ * Reports each alarm once, with the members that raised it. An alarm blocks restarts: NOSPACE allows no write
+ * that could verify a restart, and with CORRUPT it is unknown which member's data is correct.
  */
 export const alarmFindings = (cluster: ClusterObserved | undefined): readonly Finding[] => {
   const alarms = cluster?.alarms ?? []

@@ -1,4 +1,4 @@
-/** What a plan makes of members whose authentication refuses the action. */
+/** Findings and warnings for members whose authentication rejects this action. */
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -16,7 +16,7 @@ import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 
 /**
- * Reports members whose authentication refuses the action. Hashes, snapshots and moving the leadership need
+ * Reports members whose authentication rejects the action. Hashes, snapshots and leadership transfers need
  * the role root (server/etcdserver/api/v3rpc/maintenance.go authMaintenanceServer). `purpose` names the work
  * in the message: "take a snapshot".
  */
@@ -25,10 +25,10 @@ export const authenticationFindings = (
   purpose = 'restart members one at a time',
 ): readonly Finding[] => {
   const known = refused.flatMap(({ members }) => members)
-  const mute = silent.flatMap(({ member, reason }) =>
+  const onlySilent = silent.flatMap(({ member, reason }) =>
     when(!known.includes(member), { members: [member], user: '', reason }),
   )
-  return [...refused, ...mute].flatMap(({ members, user, reason }): readonly Finding[] => {
+  return [...refused, ...onlySilent].flatMap(({ members, user, reason }): readonly Finding[] => {
     const refusal = authenticationRefusal(reason)
     if (refusal === undefined) return []
     const who = user === '' || refusal.cause === 'no-name' ? 'this action' : `the user ${user}`
@@ -51,9 +51,9 @@ export const deniesAccess = ({ silent = [] }: Pick<Observed, 'silent'>, name: st
   silent.some(({ member, reason }) => member === name && authenticationRefusal(reason) !== undefined)
 
 /**
- * Returns a refusal in place of the last step of a run, if the members let the action in for nothing. The
- * health check at the end would fail, and another refusal would rest on members that only seem down. A step
- * that `renews` certificates may bring a name that etcd accepts.
+ * Returns a refusal in place of the last step of a run, if the members reject every request of the action.
+ * The final health check would fail, and any other refusal would be based on members that only seem down. A
+ * step that `renews` certificates is allowed, because they may have a name that etcd accepts.
  */
 export const refusalOfLockedOut = (observed: Observed, renews: boolean): Plan | undefined => {
   const causes = [...(observed.refused ?? []), ...(observed.silent ?? [])]
@@ -73,7 +73,7 @@ export const ignoresCertificateNames = (host: HostObserved): boolean => {
   return !isOnValue(settings.value('client-cert-auth') || 'false')
 }
 
-/** Warns of what clients will notice if `etcd-args` brings `--client-cert-auth` to another tool's members. */
+/** Warns of the effects on clients if `etcd-args` adds `--client-cert-auth` to adopted members. */
 export const certificateNameWarnings = ({ etcd }: Desired, { hosts }: Observed): readonly string[] =>
   hasClientCertAuth(etcd.args) && hosts.some((host) => host.adopted && ignoresCertificateNames(host))
     ? [

@@ -1,6 +1,6 @@
 /*
  * The checks before a bootstrap and before every change. There is one list, so that `plan` fails whenever
- * `deploy` would. Each check names the work that it blocks: a member is never stopped if it could not start
+ * `deploy` would. Each check lists the tasks that it blocks: a member is never stopped if it could not start
  * again.
  */
 import { shell } from '../../advised-command.js'
@@ -18,15 +18,15 @@ import { casMissingFrom } from '../../pki/trust.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { separateCaDir } from '../other-etcds/neighbours.js'
 import { aboutMembers, type Finding } from '../plan.js'
-import { isFull } from '../state/database.js'
+import { hasNoSpaceAlarm } from '../state/database.js'
 import { hostOf } from '../state/hosts.js'
 import { alarmFindings } from './alarms.js'
 import { authenticationFindings } from './authentication.js'
 import { deletedDataCheck } from './database.js'
 import { settingsCheck } from './environment.js'
-import { NEEDS } from './needs.js'
+import { REQUIREMENT_CHECKS } from './host-requirements.js'
 import {
-  type Check,
+  type HostCheck,
   type WorkOnHost,
   noexecCheck,
   mountCheck,
@@ -38,18 +38,18 @@ import {
  * Checks that the unit's `User=` and `Group=` exist (systemd.exec(5)), and that no other user has the same
  * UID. A login shell is not needed.
  */
-export const accountCheck: Check = {
+export const accountCheck: HostCheck = {
   name: 'service user and group',
-  stops: ['bootstrap', 'restart', 'start', 'renew', 'correct'],
-  find: ({ desired: { layout }, host, works }) => {
+  blocks: ['bootstrap', 'restart', 'start', 'renew', 'correct'],
+  find: ({ desired: { layout }, host, tasks }) => {
     const { serviceUser: user, dataDir } = layout
     if (user === 'root') return []
     // A bootstrap creates the user.
-    if (!host.userExists) return when(!works.has('bootstrap'), missingUserFinding(user, dataDir))
+    if (!host.userExists) return when(!tasks.has('bootstrap'), missingUserFinding(user, dataDir))
     if (host.account === undefined || layout.adopted) return []
     const { uid, nameOfUid, groupExists, isUnfinished } = host.account
     return [
-      ...when(!groupExists && !(isUnfinished && works.has('bootstrap')), {
+      ...when(!groupExists && !(isUnfinished && tasks.has('bootstrap')), {
         kind: 'group-missing',
         problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
         next: `run ${shell`groupadd --system ${user}`} there, or choose another service-user`,
@@ -57,7 +57,7 @@ export const accountCheck: Check = {
       ...when(nameOfUid !== '' && nameOfUid !== user, {
         kind: 'uid-shared',
         problem: `the users ${user} and ${nameOfUid} have the same UID (${uid}), so each can read and change the other's files`,
-        next: works.has('bootstrap')
+        next: tasks.has('bootstrap')
           ? 'choose another service-user'
           : uid === '0'
             ? `during maintenance, one host at a time, give ${user} another UID (usermod --uid) and chown the member's data, log and key to it`
@@ -91,18 +91,18 @@ const CLOCK_ADVICE = 'synchronise both clocks (NTP)'
  * Compares the host's clock with the runner's, which dates certificates, and with those of the other hosts,
  * which verify them. The error of the measurement is allowed for.
  */
-export const clockCheck: Check = {
+export const clockCheck: HostCheck = {
   name: 'clock',
-  stops: ['bootstrap', 'restart', 'install', 'renew'],
+  blocks: ['bootstrap', 'restart', 'install', 'renew'],
   find: ({ host, observed: { hosts } }) => {
     if (!clockDiffersFromRunner(host)) return hostSkewFindings(host, hosts)
-    const all =
+    const isRunnerWrong =
       hosts.length > 1 &&
       hosts.every(clockDiffersFromRunner) &&
       hosts.every((other) => clocksAgree(host, other))
     const problem = `its clock is ${describeSkew(host.clockSkewMs)} this machine's`
     return [
-      all
+      isRunnerWrong
         ? {
             kind: 'runner-clock-skew',
             problem: `${problem}, and so are those of all hosts: that of this machine may be wrong`,
@@ -135,9 +135,9 @@ const hostSkewFindings = (host: HostObserved, hosts: readonly HostObserved[]): r
   ]
 }
 
-export const systemdCheck: Check = {
+export const systemdCheck: HostCheck = {
   name: 'init',
-  stops: ['bootstrap', 'restart', 'start', 'correct'],
+  blocks: ['bootstrap', 'restart', 'start', 'correct'],
   find: ({ host }) =>
     when(host.init !== 'systemd', {
       kind: 'no-systemd',
@@ -146,9 +146,9 @@ export const systemdCheck: Check = {
     }),
 }
 
-export const architectureCheck: Check = {
+export const architectureCheck: HostCheck = {
   name: 'machine',
-  stops: ['bootstrap', 'install'],
+  blocks: ['bootstrap', 'install'],
   find: ({ host }) =>
     when(!isSupportedArchitecture(host.machine), {
       kind: 'unsupported-architecture',
@@ -158,14 +158,14 @@ export const architectureCheck: Check = {
 }
 
 /** systemd neither starts nor enables a masked unit. */
-export const maskedUnitCheck: Check = {
+export const maskedUnitCheck: HostCheck = {
   name: 'masked unit',
-  stops: ['bootstrap', 'restart', 'start', 'correct'],
-  find: ({ desired: { layout }, host: { service }, works }) =>
+  blocks: ['bootstrap', 'restart', 'start', 'correct'],
+  find: ({ desired: { layout }, host: { service }, tasks }) =>
     when(service.loadState === 'masked', {
       kind: 'unit-masked',
       problem: `${layout.serviceName}.service is masked`,
-      next: `run ${shell`systemctl unmask ${layout.serviceName}`} there${works.has('bootstrap') ? ', or choose another service-name' : ''}`,
+      next: `run ${shell`systemctl unmask ${layout.serviceName}`} there${tasks.has('bootstrap') ? ', or choose another service-name' : ''}`,
     }),
 }
 
@@ -182,16 +182,16 @@ const isSupportedArchitecture = (name: string): boolean => {
  * Checks that only root can write to the directories in which root works, and to their parents. Another user
  * could redirect root's changes with a symbolic link. etcd owns its data directories, but not their parents.
  */
-export const privatePathsCheck: Check = {
+export const privatePathsCheck: HostCheck = {
   name: 'only root can write to parent directories',
-  stops: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
-  find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
+  blocks: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
+  find: ({ desired, host: { exposed = [] }, tasks, snapshotOf }) => {
     // Root follows no link in the data directories of an adopted member (sh/lib/user-owned-paths.sh).
-    const leavesData = hasForeignDirectories(desired.layout)
+    const skipsDataDirectories = hasForeignDirectories(desired.layout)
     const relevant = exposed
-      .filter(({ of }) => !(leavesData && (of === 'data' || of === 'wal')))
+      .filter(({ of }) => !(skipsDataDirectories && (of === 'data' || of === 'wal')))
       .filter(({ of }) =>
-        works.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined,
+        tasks.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined,
       )
     // One directory may be a parent of several.
     return [...new Map(relevant.map((fact) => [fact.path, fact])).values()].map((fact) =>
@@ -205,12 +205,14 @@ const BACKUP_DIRECTORIES: ReadonlySet<ExposedFact['of']> = new Set(['bin', 'snap
 
 const unsafeDirectoryFinding = (desired: Desired, fact: ExposedFact): HostFinding => {
   const { of, path, how } = fact
-  const [input, asked] = DIRECTORY_NAMES[of](desired)
-  const ours =
-    asked === path ? `${input} ${path}` : `${path}, on the path to ${input}${asked && ` ${asked}`},`
+  const [input, configured] = DIRECTORY_NAMES[of](desired)
+  const subject =
+    configured === path
+      ? `${input} ${path}`
+      : `${path}, on the path to ${input}${configured && ` ${configured}`},`
   return {
     kind: 'unsafe-directory',
-    problem: `${ours} is ${how}: users other than root can write there, and could redirect root's changes with a symbolic link`,
+    problem: `${subject} is ${how}: users other than root can write there, and could redirect root's changes with a symbolic link`,
     next: unsafeDirectoryAdvice(fact, input),
   }
 }
@@ -240,29 +242,29 @@ const DIRECTORY_NAMES: Readonly<Record<ExposedFact['of'], (desired: Desired) => 
   }
 
 /**
- * Checks that the CA file gets no other CAs if Kubernetes reads it too, as it does with kubeasz in the
- * default `ca-dir`. A second CA is as bad as another one: its controller manager accepts only one there.
+ * Checks that the CAs in the CA file stay the same if Kubernetes reads it too, as it does with kubeasz in the
+ * default `ca-dir`. Even an added CA breaks Kubernetes, whose controller manager accepts only one there.
  */
-const sharedCaFileCheck: Check = {
+const sharedCaFileCheck: HostCheck = {
   name: 'CA file of Kubernetes',
-  stops: ['bootstrap', 'restart'],
+  blocks: ['bootstrap', 'restart'],
   find: ({ desired: { layout, certificates }, host: { files, kubernetesCertificates = [] } }) => {
-    const theirs = kubernetesCertificates.find((path) => parentOf(path) === layout.caDir)
-    if (theirs === undefined || layout.adopted || !files.ca || certificates.caPem === '') return []
+    const kubernetesFile = kubernetesCertificates.find((path) => parentOf(path) === layout.caDir)
+    if (kubernetesFile === undefined || layout.adopted || !files.ca || certificates.caPem === '') return []
     const [present, wanted] = [files.ca.text, certificates.caPem]
     return when(casMissingFrom(present, wanted).length + casMissingFrom(wanted, present).length > 0, {
       kind: 'ca-file-shared',
-      problem: `${files.ca.path} would get other CAs from ca-cert, but it is next to ${theirs}: Kubernetes reads it too, and would fail`,
+      problem: `${files.ca.path} would get other CAs from ca-cert, but it is next to ${kubernetesFile}: Kubernetes reads it too, and would fail`,
       next: `set ca-dir to a directory that only etcd uses, such as ${separateCaDir(layout.serviceName)}; for a running cluster, deploy that before you change ca-cert`,
     })
   },
 }
 
 /** All checks of a host, for every operation. */
-export const CHECKS: readonly Check[] = [
+export const CHECKS: readonly HostCheck[] = [
   systemdCheck,
   architectureCheck,
-  ...NEEDS,
+  ...REQUIREMENT_CHECKS,
   maskedUnitCheck,
   clockCheck,
   noexecCheck,
@@ -277,33 +279,37 @@ export const CHECKS: readonly Check[] = [
 ]
 
 export const checkHost = (planned: WorkOnHost): readonly HostFinding[] =>
-  CHECKS.filter(({ stops }) => stops.some((work) => planned.works.has(work))).flatMap(({ find }) =>
+  CHECKS.filter(({ blocks }) => blocks.some((task) => planned.tasks.has(task))).flatMap(({ find }) =>
     find(planned),
   )
 
 /** Reports what keeps a member's host from moving or rewriting its data. */
-export const reworkFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] =>
+export const dataChangeFindings = (
+  desired: Desired,
+  observed: Observed,
+  member: Member,
+): readonly Finding[] =>
   withSubject(
     aboutMembers(member.name),
     checkHost({
       desired: desiredFor(desired, member),
       observed,
       host: hostOf(observed, member),
-      works: new Set(['rework']),
+      tasks: new Set(['rework']),
     }),
   )
 
 export const restartFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
   ...authenticationFindings(observed),
   ...alarmFindings(observed.cluster),
-  // Under the alarm, only its own advice can be followed.
-  ...(isFull(observed) ? [] : quotaFindings(desired, observed.cluster)),
+  // Under the NOSPACE alarm, only the alarm's own advice can be followed.
+  ...(hasNoSpaceAlarm(observed) ? [] : quotaFindings(desired, observed.cluster)),
 ]
 
 /** Returns the problems that do not block the planned work, but would block a later restart of the member. */
 export const restartNotes = (planned: WorkOnHost): readonly string[] => {
-  const stopping = checkHost(planned).map(({ problem }) => problem)
-  return checkHost({ ...planned, works: new Set(['restart']) })
+  const blocking = checkHost(planned).map(({ problem }) => problem)
+  return checkHost({ ...planned, tasks: new Set(['restart']) })
     .map(({ problem }) => problem)
-    .filter((problem) => !stopping.includes(problem))
+    .filter((problem) => !blocking.includes(problem))
 }

@@ -6,7 +6,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import type { ManualFinding } from '../findings.js'
-import type { Check } from './space.js'
+import type { HostCheck } from './space.js'
 
 export const deletedDataFindings = (
   desired: Desired,
@@ -49,9 +49,9 @@ const adviceOnDeletedData = (desired: Desired, { hosts, cluster }: Observed, hos
   return isReplaceable ? `${rewrite}; or ${replace}` : `do not stop it: ${rewrite}`
 }
 
-export const deletedDataCheck: Check = {
+export const deletedDataCheck: HostCheck = {
   name: 'data files exist',
-  stops: ['restart', 'start', 'rework'],
+  blocks: ['restart', 'start', 'rework'],
   // A restore replaces the data.
   find: ({ desired, observed, host }) =>
     desired.operation === 'restore' ? [] : deletedDataFindings(desired, observed, host),

@@ -1,7 +1,7 @@
 /*
- * Settings that people have edited since a member started. A restart applies them, and nothing can revert
- * that. If one keeps etcd from starting, that costs one member until it is undone, and stops the run. So only
- * those are refused that would do lasting harm, or that are sure to fail.
+ * Checks the settings that people have edited since a member started. A restart applies them, and no run can
+ * roll them back. An edit that keeps etcd from starting only takes one member down, and stops the run. So an
+ * edit is refused only if it would do lasting damage, or is certain to fail.
  */
 import { type Desired, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -27,11 +27,11 @@ import { rejectedSettings } from '../../etcd/validation/validate.js'
 import { type Edit, editedVariables, pendingEditsOfAdopted } from '../differences/pending-edits.js'
 import { changesBetween, relevantFlags } from '../differences/unit.js'
 import type { HostFinding } from '../findings.js'
-import { isAdopted, startOf } from '../state/adopted.js'
+import { isAdopted, startConfigOf } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
 import { nextStartOf } from './environment.js'
 
-/** Returns the edits that a member's next start applies. An unconfirmed change is no edit of a person. */
+/** Returns the manual edits that a member's next start applies. An unconfirmed change of ours is not one. */
 export const pendingEdits = (desired: Desired, observed: Observed, member: Member): readonly Edit[] => {
   const host = hostOf(observed, member)
   if (host.process === undefined || host.unconfirmed) return []
@@ -41,17 +41,17 @@ export const pendingEdits = (desired: Desired, observed: Observed, member: Membe
     nextStartOf(desiredFor(desired, member), host)?.replaced?.argv ??
     parseExecStart(host.service.unit?.text ?? '') ??
     argv
-  const [now, then] = [
+  const [running, atNextStart] = [
     relevantFlags(argv, { isBootstrap: false }),
     relevantFlags(next, { isBootstrap: false }),
   ]
-  const flags = [...new Set([...now.keys(), ...then.keys()])].flatMap((flag) => {
-    const only = (all: typeof now) => new Map([...all].filter(([name]) => name === flag))
-    return changesBetween(only(now), only(then)).map((shown): Edit => ({
+  const flags = [...new Set([...running.keys(), ...atNextStart.keys()])].flatMap((flag) => {
+    const only = (all: typeof running) => new Map([...all].filter(([name]) => name === flag))
+    return changesBetween(only(running), only(atNextStart)).map((shown): Edit => ({
       kind: 'flag',
       name: isPositional(flag) ? '' : flag.slice(2),
-      from: now.get(flag)?.at(-1) ?? '',
-      to: then.get(flag)?.at(-1) ?? '',
+      from: running.get(flag)?.at(-1) ?? '',
+      to: atNextStart.get(flag)?.at(-1) ?? '',
       shown,
     }))
   })
@@ -63,8 +63,8 @@ const OTHER_NAME = 'the others know it by its name'
 const OTHER_URLS = 'it would no longer be where members, clients or this run reach it'
 const NO_SYNC = 'it would acknowledge writes that are not on its disk'
 
-/** The settings that must stay, each with the reason. */
-const FIXED: ReadonlyMap<string, string> = new Map([
+/** The settings that must not be edited, each with the reason. */
+const FIXED_SETTINGS: ReadonlyMap<string, string> = new Map([
   ['name', OTHER_NAME],
   ['data-dir', OTHER_DATA],
   ['wal-dir', OTHER_DATA],
@@ -102,15 +102,15 @@ const whyEditIsRefused = (
   if (name === 'unsafe-no-fsync' && skipsSyncs(to)) return NO_SYNC
   const isNewFlag = kind === 'flag' && name !== '' && to !== '' && version !== ''
   const unknown = isNewFlag ? whyFlagUnknown(version, { name, value: to }) : undefined
-  return FIXED.get(name) ?? (unknown && `--${name} ${unknown}`)
+  return FIXED_SETTINGS.get(name) ?? (unknown && `--${name} ${unknown}`)
 }
 
 /**
- * Does the same for a config file. What it said before is lost, so it is compared with the running member.
- * The plan checks its quota in any case.
+ * Returns why an edited config file must not be applied. Its earlier contents are unknown, so it is compared
+ * with the running member. The plan checks its quota in any case.
  */
 const whyConfigIsRefused = (member: Member, host: HostObserved, { holdsData }: BootFacts) => {
-  const settings = isAdopted(host) ? foreignSettings(startOf(host)) : undefined
+  const settings = isAdopted(host) ? foreignSettings(startConfigOf(host)) : undefined
   if (settings?.configFile?.isRead !== true) return 'that file cannot be read'
   if (!holdsData)
     return `its process does not have the database and the log open that are named there, so ${OTHER_DATA}`
@@ -120,7 +120,7 @@ const whyConfigIsRefused = (member: Member, host: HostObserved, { holdsData }: B
 }
 
 const editedSettings = (desired: Desired, host: HostObserved): Settings | undefined => {
-  if (isAdopted(host)) return foreignSettings(startOf(host))
+  if (isAdopted(host)) return foreignSettings(startConfigOf(host))
   const start = nextStartOf(desired, host)
   return start?.replaced ? resolveSettings({ ...start, argv: start.replaced.argv }) : unitSettings(host)
 }

@@ -4,8 +4,8 @@ import { aboutInput, allStages, type Plan } from '../plan.js'
 import { membersIn, type Stage } from '../stage.js'
 
 /**
- * Refuses a plan that creates a cluster or removes a member if `hosts` has empty items. Each may stand for a
- * host whose address did not arrive, so the cluster would be smaller than intended.
+ * Refuses a plan that creates a cluster or removes a member if `hosts` has empty items. Each may be a host
+ * whose address variable was not set, so the cluster would be smaller than intended.
  */
 export const blockEmptyHosts = (plan: Plan, { emptyHosts }: Pick<Desired, 'emptyHosts'>): Plan => {
   if (emptyHosts === undefined || plan.kind === 'blocked') return plan

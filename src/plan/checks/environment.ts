@@ -1,3 +1,5 @@
+/** Checks the variables and drop-ins that a member inherits from outside its unit. */
+
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { EnvironmentFact } from '../../cluster/facts/service.js'
@@ -31,13 +33,13 @@ import { readCertificate } from '../../pki/certificate.js'
 import { flagChanges, ONLY_AT_BOOTSTRAP, wantedUnit } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
 import { hostOf } from '../state/hosts.js'
-import type { Check } from './space.js'
+import type { HostCheck } from './space.js'
 
 /** The settings from outside its unit that a member gets at its next start. */
 export interface NextStart {
   /** Variables from systemd, from drop-ins, and from the files that drop-ins name. */
   readonly variables: readonly Variable[]
-  /** The command line that a drop-in starts in place of the unit's; undefined: none does. */
+  /** The command line that a drop-in runs in place of the unit's; undefined if there is none. */
   readonly replaced: { readonly source: string; readonly argv: readonly string[] } | undefined
   /** Environment files that drop-ins require, and that do not exist. */
   readonly missing: readonly { readonly path: string; readonly source: string }[]
@@ -70,7 +72,7 @@ const missingEnvironmentFiles = (rows: EnvironmentFact['given']): NextStart['mis
 export const wantedFlags = (desired: Desired, member: Member): readonly string[] =>
   (parseExecStart(wantedUnit(desired, member)) ?? [])
     .slice(1)
-    .flatMap((word) => /^--([^=]+)=/.exec(word)?.[1] ?? [])
+    .flatMap((arg) => /^--([^=]+)=/.exec(arg)?.[1] ?? [])
 
 /** Returns the command that drop-ins set with `ExecStart=`, and its source; undefined if they set none. */
 const dropInCommand = ({ given }: EnvironmentFact): NextStart['replaced'] => {
@@ -145,10 +147,10 @@ const forceFlagFindingsIn = (settings: Settings | undefined): readonly HostFindi
   })
 }
 
-/** Checks the settings of a member that is started with the unit that it has, whoever wrote that. */
-export const settingsCheck: Check = {
+/** Checks the settings of a member that is started with its existing unit, whichever tool wrote it. */
+export const settingsCheck: HostCheck = {
   name: 'settings of the next start',
-  stops: ['start'],
+  blocks: ['start'],
   find: ({ desired, host }) => [
     ...forceFlagFindings(desired, host),
     ...missingFileFindings({ missing: missingEnvironmentFiles(host.environment?.given ?? []) }),
@@ -227,13 +229,19 @@ const droppedVariableFindings = (
   host: HostObserved,
   { variables }: NextStart,
 ): readonly HostFinding[] => {
-  const runs = host.binaries.etcd?.version ?? ''
+  const runningVersion = host.binaries.etcd?.version ?? ''
   const used = (host.environment && processVariables(host.environment)) ?? []
   const { version } = desired.release
   return variables.flatMap((variable) => {
     const why = whyIgnored(variable, version)
     const inUse = used.some(({ name }) => name === variable.name)
-    if (why === undefined || !inUse || runs === '' || whyIgnored(variable, runs) !== undefined) return []
+    if (
+      why === undefined ||
+      !inUse ||
+      runningVersion === '' ||
+      whyIgnored(variable, runningVersion) !== undefined
+    )
+      return []
     return [
       {
         kind: 'variable-dropped',
@@ -302,7 +310,7 @@ const splitSetting = (setting: string): readonly [string, string] => {
   return [name, value]
 }
 
-export interface EnvironmentRemarks {
+export interface NotesAndWarnings {
   readonly notes: readonly Message[]
   /** Problems that should be fixed, but do not block the plan. */
   readonly warnings: readonly Message[]
@@ -314,7 +322,7 @@ const PROXY_SETTINGS: readonly string[] = [...PROXY_VARIABLES, 'NO_PROXY', 'no_p
  * Returns notes on the variables that members inherit: in effect, changed by the next start, or ignored.
  * Warns of those that differ between members, and of harmful GODEBUG settings.
  */
-export const environmentRemarks = (desired: Desired, observed: Observed): EnvironmentRemarks => {
+export const environmentNotesAndWarnings = (desired: Desired, observed: Observed): NotesAndWarnings => {
   const members = desired.members.map((member) => {
     const host = hostOf(observed, member)
     const next = relevantVariables(nextStartOf(desired, host)?.variables ?? [])

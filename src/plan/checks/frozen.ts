@@ -65,10 +65,10 @@ export const remedyForFrozen = (desired: Desired, observed: Observed, host: Host
         next: 'run the restart operation, which revives that member first',
         advice: { set: { operation: 'restart' }, isFirst: true },
       }
-    : { next: manualRevival(desired, observed, host, canRevive) }
+    : { next: manualRevivalAdvice(desired, observed, host, canRevive) }
 }
 
-const manualRevival = (
+const manualRevivalAdvice = (
   desired: Desired,
   observed: Observed,
   host: HostObserved,

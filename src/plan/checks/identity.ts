@@ -1,3 +1,5 @@
+/** Checks that a host still has the member that the inputs describe: its name, URL, user and data. */
+
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -14,23 +16,23 @@ import {
   conflictsWithMember,
   type OtherEtcd,
   runningOtherEtcds,
-  adviceOnMoved,
+  adviceOnMovedData,
 } from '../other-etcds/other-etcds.js'
-import { listedAt } from '../state/member-list.js'
+import { findListedMember } from '../state/member-list.js'
 
 /**
  * Reports what a restart cannot fix: missing data, another name, directory, peer URL or user than requested,
- * or a conflicting etcd on the host. If the member list is known (`listed`), the flag for the peer URL is not
- * checked, because the list decides.
+ * or a conflicting etcd on the host. If the member list is known, the flag for the peer URL is not checked,
+ * because the list decides.
  */
 export const memberIdentityFindings = (
   desired: Desired,
   member: Member,
   host: HostObserved,
-  listed: boolean,
+  isListKnown: boolean,
 ): readonly HostFinding[] => [
   ...lostDataFindings(desired, member, host),
-  ...identityFlagFindings(desired, member, host, listed),
+  ...identityFlagFindings(desired, member, host, isListKnown),
   ...serviceUserFindings(desired, host),
   ...conflictingEtcds(desired, member, host).map(({ clause, next, advice }) => ({
     kind: 'other-etcd' as const,
@@ -67,12 +69,12 @@ const lostDataFindings = (desired: Desired, member: Member, host: HostObserved):
   )
 }
 
-/** The peer URL is not checked if the member list is known (`listed`) or the member listens at that URL. */
+/** The peer URL is not checked if the member list is known or the member listens at that URL. */
 const identityFlagFindings = (
   desired: Desired,
   member: Member,
   host: HostObserved,
-  listed: boolean,
+  isListKnown: boolean,
 ): readonly HostFinding[] => {
   const file = serviceSettings(host)?.configFile
   // The name and directories are unknown then, so any advice on them could be wrong.
@@ -86,7 +88,7 @@ const identityFlagFindings = (
     ]
   }
   return changedIdentityFlags(desired, member, host)
-    .filter(({ flag }) => flag !== PEER_URL || !(listed || listensAtPeerUrl(member, host)))
+    .filter(({ flag }) => flag !== PEER_URL || !(isListKnown || listensAtPeerUrl(member, host)))
     .map(({ flag, from, to }) => ({
       kind: 'identity-flag-differs' as const,
       problem: `runs with --${flag}=${from}, expected ${to || 'none'} (${IDENTITY_FLAGS[flag].input})`,
@@ -133,7 +135,7 @@ const PEER_URL = 'initial-advertise-peer-urls'
 type Advice = (desired: Desired, host: HostObserved) => string
 
 const adviceToMoveOrKeep: Advice = (desired, host) =>
-  `${adviceOnMoved(desired, host)}; or set move-data to true to have it moved`
+  `${adviceOnMovedData(desired, host)}; or set move-data to true to have it moved`
 
 /** The flags that a restart cannot simply change, each with its input and the advice to give. */
 const IDENTITY_FLAGS = {
@@ -141,7 +143,7 @@ const IDENTITY_FLAGS = {
     input: 'name= in hosts',
     next: () => 'write name=NAME after its address in hosts, with the name that it has now',
   },
-  // With an empty log an old member takes itself for a new one (etcd server/embed/etcd.go, wal.Exist).
+  // With an empty WAL, an old member starts as a new one (etcd server/embed/etcd.go, wal.Exist).
   'data-dir': { input: 'data-dir', next: adviceToMoveOrKeep },
   'wal-dir': { input: 'wal-dir', next: adviceToMoveOrKeep },
   [PEER_URL]: {
@@ -183,7 +185,7 @@ export const foreignDataFindings = (
   cluster: ClusterObserved | undefined,
 ): readonly HostFinding[] => {
   if (cluster === undefined || !host.hasMemberData) return []
-  const listed = listedAt(cluster, member.peerUrl)
+  const listed = findListedMember(cluster, member.peerUrl)
   const stopped = host.service.activeState !== 'active'
   const report = (kind: KindWithoutRun, why: string, next: string): readonly HostFinding[] => [
     {
@@ -276,13 +278,13 @@ export const isAheadOfCluster = ({ raftSnapshot }: HostObserved, cluster: Cluste
 /** Returns the highest term and index that any member reports; undefined if none does. */
 const highestRaftPosition = ({ statuses = [] }: ClusterObserved) => {
   const seen = statuses.flatMap(({ raft }) => (raft === undefined ? [] : [raft]))
-  const most = (values: readonly bigint[]): bigint =>
-    values.reduce((most, value) => (value > most ? value : most))
+  const highest = (values: readonly bigint[]): bigint =>
+    values.reduce((max, value) => (value > max ? value : max))
   return seen.length === 0
     ? undefined
     : {
-        term: most(seen.map(({ term }) => BigInt(term))),
-        index: most(seen.map(({ index }) => BigInt(index))),
+        term: highest(seen.map(({ term }) => BigInt(term))),
+        index: highest(seen.map(({ index }) => BigInt(index))),
       }
 }
 

@@ -1,3 +1,5 @@
+/** Checks the connections between members: rejected certificates, proxies and missing peer connections. */
+
 import { peerAddressOf } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -10,17 +12,18 @@ import { listensOnlyPlain } from '../../etcd/settings/tls.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { splitSansByKind } from '../../pki/der.js'
 import { isTrustedBy } from '../../pki/trust.js'
-import { isNameTurnedAway } from '../certificates/common-name.js'
+import { isNameRejected } from '../certificates/common-name.js'
 import { type ManualFinding, when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
-import { startFlagsOf } from '../state/added-tls.js'
+import { nextStartFlags } from '../state/added-tls.js'
 import { isAdopted } from '../state/adopted.js'
 import { hostOf, peerCaOn } from '../state/hosts.js'
 
 /**
- * Checks whether the member's peer key or certificate is missing, broken, out of date on all clocks, or
- * trusted or admitted by no member, or its server certificate has expired. etcd reads the files at each
- * handshake (client/pkg/transport/listener.go), so replacing them then does no harm. False in doubt.
+ * Checks whether a member's certificate files already cut it off from the cluster. That is the case if its
+ * peer key or certificate is missing, broken, invalid on all clocks, or accepted by no member, or if its
+ * server certificate has expired. etcd reads the files at each handshake (client/pkg/transport/listener.go),
+ * so replacing them is then safe. Returns false if in doubt.
  */
 export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now: Date): boolean => {
   const { handshake, pairRefused } = host
@@ -31,22 +34,22 @@ export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now
     readCertificate(file?.text ?? ''),
   )
   const isUnused = (port: 'client' | 'peer'): boolean =>
-    isAdopted(host) && listensOnlyPlain(startFlagsOf(host), port)
-  // A separate certificate for clients takes the member out of service too.
-  const shown = [...when(!isUnused('peer'), leaf), ...when(!isUnused('client'), served)]
-  if (shown.some((one) => one && clocks.every((clock) => one.notAfter <= clock))) return true
-  // Another tool's peers with plain HTTP, or with certificates of their own making, need no pair.
+    isAdopted(host) && listensOnlyPlain(nextStartFlags(host), port)
+  // An expired server certificate also takes the member out of service.
+  const inUse = [...when(!isUnused('peer'), leaf), ...when(!isUnused('client'), served)]
+  if (inUse.some((one) => one && clocks.every((clock) => one.notAfter <= clock))) return true
+  // Adopted members that use plain HTTP or auto-TLS for peers need no key pair.
   if (host.adopted?.layout.adopted?.files.peerCertificate.path === '') return false
-  // etcd does not start without a pair that its settings name, even if no port uses it.
+  // etcd does not start if a configured key pair is missing, even if no port uses it.
   if (leaf === undefined || key === undefined) return true
   if (isUnused('peer')) return false
-  if (isNameTurnedAway(host, hosts) || clocks.every((clock) => leaf.notBefore > clock)) return true
+  if (isNameRejected(host, hosts) || clocks.every((clock) => leaf.notBefore > clock)) return true
   // The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start.
-  const known = hosts.every(
+  const areCasKnown = hosts.every(
     ({ files, process, adopted }) =>
       files.ca !== undefined && adopted?.peerCaPem !== '' && process?.caChangedSince !== true,
   )
-  return known && !hosts.some((other) => isTrustedBy(certificate?.text ?? '', peerCaOn(other)))
+  return areCasKnown && !hosts.some((other) => isTrustedBy(certificate?.text ?? '', peerCaOn(other)))
 }
 
 /** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */
@@ -95,18 +98,18 @@ const peerProxyVariable = (
  */
 export const proxyReasons = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
   if (desired.etcd.keepProxy) return []
-  const cut = unreachedPeers(desired, observed, member)
-  const proxy = peerProxyVariable(observed, member, cut)
+  const unreached = unreachedPeers(desired, observed, member)
+  const proxy = peerProxyVariable(observed, member, unreached)
   return proxy === undefined
     ? []
-    : [`runs with ${formatVariable(proxy)}, and has no outgoing connection to ${namesWithCommas(cut)}`]
+    : [`runs with ${formatVariable(proxy)}, and has no outgoing connection to ${namesWithCommas(unreached)}`]
 }
 
 /**
  * Returns which connections a restart of the member repairs: `all` if it still listens at an old address, its
  * `own` outgoing ones if a proxy blocks them, otherwise undefined.
  */
-export const linksMendedBy = (
+export const linksRepairedByRestart = (
   desired: Desired,
   observed: Observed,
   member: Member,
@@ -125,41 +128,42 @@ export const proxyWarnings = (desired: Desired, observed: Observed, member: Memb
     desired.members.filter(({ name }) => name !== member.name),
   )
   if (proxy === undefined) return []
-  const then = desired.etcd.keepProxy
+  const outlook = desired.etcd.keepProxy
     ? 'it stays because keep-proxy is set'
     : 'its next restart removes the variable'
   return [
-    `${member.name} runs with ${formatVariable(proxy)}: connections to its peers are made through that proxy; ${then}`,
+    `${member.name} runs with ${formatVariable(proxy)}: connections to its peers are made through that proxy; ${outlook}`,
   ]
 }
 
 /**
- * Reports members without a connection to a running peer: they could lose the leader during a restart.
- * `mended` are members whose restart repairs their connections: one direction is enough for them, and two of
- * them need none. `refused` are members whose rejected certificate is replaced first: they are not checked.
+ * Reports members without a connection to a running peer, which could lose the leader during a restart.
+ * `repaired` has the members whose restart repairs their connections. For them one direction is enough, and
+ * between two of them none is needed. Members in `rejected` get a new certificate first, and are not checked.
  */
 export const linkFindings = (
   desired: Desired,
   observed: Observed,
-  mended: ReadonlyMap<string, LinksFixedByRestart>,
-  refused: readonly string[] = [],
+  repaired: ReadonlyMap<string, LinksFixedByRestart>,
+  rejected: readonly string[] = [],
 ): readonly Finding[] => {
   const uncovered = desired.members.flatMap(({ name }) =>
     when(uncoveredSourceAddresses(hostOf(observed, { name })).length > 0, name),
   )
-  const cut = new Map(
+  const unreached = new Map(
     desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]),
   )
-  const isCut = (from: string, to: string): boolean => cut.get(from)?.some(({ name }) => name === to) ?? false
+  const isUnreached = (from: string, to: string): boolean =>
+    unreached.get(from)?.some(({ name }) => name === to) ?? false
   return desired.members.flatMap(({ name }) => {
-    const others = (cut.get(name) ?? []).filter((other) => {
-      if (refused.includes(name) || refused.includes(other.name)) return false
+    const others = (unreached.get(name) ?? []).filter((other) => {
+      if (rejected.includes(name) || rejected.includes(other.name)) return false
       // The peer whose address is rejected gets the finding.
-      if (uncovered.includes(other.name) && !uncovered.includes(name) && cut.get(other.name)?.length)
+      if (uncovered.includes(other.name) && !uncovered.includes(name) && unreached.get(other.name)?.length)
         return false
-      const [isMended, isOtherMended] = [mended.has(name), mended.has(other.name)]
-      if (isMended && isOtherMended) return false
-      return isCut(other.name, name) || !(isMended || mended.get(other.name) === 'all')
+      const [isRepaired, isOtherRepaired] = [repaired.has(name), repaired.has(other.name)]
+      if (isRepaired && isOtherRepaired) return false
+      return isUnreached(other.name, name) || !(isRepaired || repaired.get(other.name) === 'all')
     })
     if (others.length === 0) return []
     return {
@@ -173,8 +177,8 @@ export const linkFindings = (
 }
 
 /**
- * If peers reject the member's source address, returns the kind, problem and advice that say so, to replace
- * those of a more general finding. Otherwise returns an empty object.
+ * Explains a missing connection if peers reject the member's source address. Returns fields that override
+ * those of a more general finding, or {} if this is not the cause.
  */
 export const rejectedSourceCause = (host: HostObserved): Partial<ManualFinding> => {
   const from = uncoveredSourceAddresses(host).join(', ')

@@ -4,7 +4,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { visibleLine } from '../../text.js'
 
 /**
- * Returns a clause to append to the advice on a full disk, if data that was set aside is on the same disk as
+ * Returns a clause to append to the advice on a full disk, if old data directories are on the same disk as
  * the directory `full`; otherwise an empty string.
  */
 export const oldDataAdvice = (

@@ -1,3 +1,5 @@
+/** The types that all host checks share, and the checks of disk space and mounts. */
+
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { DirectoryFact } from '../../cluster/facts/files.js'
@@ -7,10 +9,10 @@ import { spaceForSnapshot } from '../../cluster/sizes.js'
 import { type Message, ofMember } from '../../message.js'
 import { type HostFinding, when } from '../findings.js'
 import { oldDataAdvice } from './old-data-advice.js'
-import { unmountedDataDisk, unmountedDisk } from './unmounted.js'
+import { unmountedDataDiskFinding, unmountedDiskFinding } from './unmounted.js'
 
 /**
- * A kind of work on a host.
+ * A kind of task on a host.
  * - `bootstrap`: start its member for the first time, or finish that.
  * - `restart`: restart its member in a rolling restart, even if it is down.
  * - `start`: start a stopped member with the files that it has.
@@ -18,11 +20,11 @@ import { unmountedDataDisk, unmountedDisk } from './unmounted.js'
  * - `renew`: replace key and certificate, without a restart.
  * - `correct`: fix modes, owners, the start at boot or the unit's text, without a restart.
  * - `backup`: only take a snapshot.
- * - `restore`: build its member's data from a snapshot. The start that follows is other work.
+ * - `restore`: build its member's data from a snapshot. The start that follows is a separate task.
  * - `cancel-restore`: delete the data of an unfinished restore, and rename the old data back.
  * - `rework`: move its member's data, or rewrite it for `force-new-cluster`.
  */
-export type Work =
+export type HostTask =
   | 'bootstrap'
   | 'restart'
   | 'start'
@@ -39,17 +41,17 @@ export interface WorkOnHost {
   readonly desired: Desired
   readonly observed: Observed
   readonly host: HostObserved
-  readonly works: ReadonlySet<Work>
-  /** Bytes of the database whose snapshot is taken there; absent: none is. */
+  readonly tasks: ReadonlySet<HostTask>
+  /** The size in bytes of the database whose snapshot is taken on this host; absent if none is taken. */
   readonly snapshotOf?: number | undefined
-  /** The number of releases that this run installs one after another; absent: at most one. */
+  /** The number of releases that this run installs one after another. Defaults to 1. */
   readonly rolls?: number
 }
 
-export interface Check {
+export interface HostCheck {
   readonly name: string
-  /** The kinds of work that a finding blocks. */
-  readonly stops: readonly Work[]
+  /** The tasks that a finding blocks. */
+  readonly blocks: readonly HostTask[]
   readonly find: (planned: WorkOnHost) => readonly HostFinding[]
 }
 
@@ -86,7 +88,7 @@ const DATA_AT_START = 64 * MIB
 /** Certificates, units and small scratch files. */
 const SMALL_FILES_BYTES = MIB
 /** A key and a certificate, each written beside the one that it replaces. */
-const PAIR_BYTES = 64 * 1024
+const KEY_PAIR_BYTES = 64 * 1024
 
 const FEW_FILES = 16
 
@@ -94,15 +96,19 @@ const START_REASON = 'at each start etcd allocates two segments of its log, 64 M
 
 /** Returns each directory that the planned work writes to, with the bytes and inodes that it needs. */
 export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
-  const { desired, host, works, snapshotOf, rolls = 1 } = planned
+  const { desired, host, tasks, snapshotOf, rolls = 1 } = planned
   const { layout, snapshot } = desired
-  const does = (...any: readonly Work[]): boolean => any.some((work) => works.has(work))
-  const small = does('bootstrap', 'restart') ? SMALL_FILES_BYTES : does('renew', 'install') ? PAIR_BYTES : 0
-  const files = does('bootstrap', 'restart', 'renew', 'install') ? FEW_FILES : 0
+  const hasTask = (...any: readonly HostTask[]): boolean => any.some((task) => tasks.has(task))
+  const smallBytes = hasTask('bootstrap', 'restart')
+    ? SMALL_FILES_BYTES
+    : hasTask('renew', 'install')
+      ? KEY_PAIR_BYTES
+      : 0
+  const files = hasTask('bootstrap', 'restart', 'renew', 'install') ? FEW_FILES : 0
   // Every start creates a WAL segment.
-  const dataFiles = does('start', 'rework') ? FEW_FILES : files
-  const usesData = does('bootstrap', 'restart', 'start', 'correct', 'rework')
-  const place = (
+  const dataFiles = hasTask('start', 'rework') ? FEW_FILES : files
+  const usesData = hasTask('bootstrap', 'restart', 'start', 'correct', 'rework')
+  const need = (
     path: string,
     fact: DirectoryFact | undefined,
     isUsed: boolean,
@@ -111,30 +117,30 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
     why = '',
   ): readonly SpaceNeed[] => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }])
   const { data, log } = dataAndLogBytes(planned)
-  const why = does('restart', 'start') ? START_REASON : ''
+  const why = hasTask('restart', 'start') ? START_REASON : ''
   const logIsInDataDir = host.walDir === undefined
   return [
-    ...place(
+    ...need(
       layout.binDir,
       host.binDir,
-      does('bootstrap', 'install'),
-      does('install') ? RELEASE_BYTES * Math.min(rolls, MAX_RELEASES) : 0,
+      hasTask('bootstrap', 'install'),
+      hasTask('install') ? RELEASE_BYTES * Math.min(rolls, MAX_RELEASES) : 0,
     ),
-    ...place(layout.caDir, host.caDir, does('bootstrap', 'restart', 'renew', 'correct'), small),
-    ...place(
+    ...need(layout.caDir, host.caDir, hasTask('bootstrap', 'restart', 'renew', 'correct'), smallBytes),
+    ...need(
       'the directory of systemd units',
       host.unitDir,
-      does('bootstrap', 'restart', 'start', 'correct'),
-      small,
+      hasTask('bootstrap', 'restart', 'start', 'correct'),
+      smallBytes,
     ),
-    ...place(
+    ...need(
       'the directory for temporary files',
       host.tempDir,
-      does('bootstrap', 'restart', 'renew', 'install'),
-      small,
+      hasTask('bootstrap', 'restart', 'renew', 'install'),
+      smallBytes,
     ),
-    ...place("the action's state directory", host.stateDir, does('bootstrap', 'restart'), small),
-    ...place(
+    ...need("the action's state directory", host.stateDir, hasTask('bootstrap', 'restart'), smallBytes),
+    ...need(
       layout.dataDir,
       host.dataDir,
       usesData,
@@ -142,8 +148,8 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
       dataFiles,
       logIsInDataDir ? why : '',
     ),
-    ...place(layout.walDir, host.walDir, usesData, log, dataFiles, why),
-    ...place(
+    ...need(layout.walDir, host.walDir, usesData, log, dataFiles, why),
+    ...need(
       snapshot.dir,
       host.snapshotDir,
       snapshotOf !== undefined,
@@ -154,15 +160,15 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
   ]
 }
 
-const whySnapshotNeedsSpace = ({ works, desired: { snapshot }, rolls = 1 }: WorkOnHost): string => {
+const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rolls = 1 }: WorkOnHost): string => {
   const taken = rolls > 1 ? 'before each minor' : 'before the first restart'
-  const reason = works.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`
+  const reason = tasks.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`
   return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason
 }
 
-const dataAndLogBytes = ({ host, works }: WorkOnHost): { readonly data: number; readonly log: number } => {
-  if (works.has('restart') || works.has('start')) return { data: DATA_AT_START, log: LOG_AT_START }
-  if (!works.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
+const dataAndLogBytes = ({ host, tasks }: WorkOnHost): { readonly data: number; readonly log: number } => {
+  if (tasks.has('restart') || tasks.has('start')) return { data: DATA_AT_START, log: LOG_AT_START }
+  if (!tasks.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
     return { data: 0, log: 0 }
   if (host.hasMemberData) return { data: DATA_AT_START, log: LOG_AT_START }
   // NEW_DATA_BYTES includes the log, unless that has its own directory.
@@ -170,18 +176,18 @@ const dataAndLogBytes = ({ host, works }: WorkOnHost): { readonly data: number; 
 }
 
 /** Checks that directories are writable, and that each file system has enough bytes and inodes. */
-export const spaceCheck: Check = {
+export const spaceCheck: HostCheck = {
   name: 'space',
-  stops: ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup', 'rework'],
+  blocks: ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup', 'rework'],
   find: (planned) => {
-    const places = spaceNeeds(planned)
+    const needs = spaceNeeds(planned)
     const down =
-      planned.host.service.activeState !== 'active' && planned.works.has('restart') ? { down: true } : {}
+      planned.host.service.activeState !== 'active' && planned.tasks.has('restart') ? { down: true } : {}
     return [
-      ...places.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
-      ...byFileSystem(places.filter(({ fact }) => fact.writable)).flatMap((needs) => {
-        const advice = oldDataAdvice(planned.host, planned.desired.layout, needs[0]!.fact)
-        return shortageFindings(needs).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }))
+      ...needs.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
+      ...byFileSystem(needs.filter(({ fact }) => fact.writable)).flatMap((group) => {
+        const advice = oldDataAdvice(planned.host, planned.desired.layout, group[0]!.fact)
+        return shortageFindings(group).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }))
       }),
     ].map((finding) => ({ ...finding, ...down }))
   },
@@ -205,22 +211,22 @@ const unwritableFinding = ({ layout, snapshot }: Desired, { path }: SpaceNeed): 
 }
 
 /** Groups needs by file system, and drops empty ones. An unknown file system counts as a separate one. */
-const byFileSystem = (places: readonly SpaceNeed[]): readonly (readonly SpaceNeed[])[] => {
+const byFileSystem = (needs: readonly SpaceNeed[]): readonly (readonly SpaceNeed[])[] => {
   const groups = new Map<string, SpaceNeed[]>()
-  for (const place of places) {
-    if (place.bytes === 0 && place.inodes === 0) continue
-    const id = place.fact.mount?.device ?? place.path
-    groups.set(id, [...(groups.get(id) ?? []), place])
+  for (const need of needs) {
+    if (need.bytes === 0 && need.inodes === 0) continue
+    const id = need.fact.mount?.device ?? need.path
+    groups.set(id, [...(groups.get(id) ?? []), need])
   }
   return [...groups.values()]
 }
 
-const shortageFindings = (places: readonly SpaceNeed[]): readonly HostFinding[] => {
-  const all = totalNeed(places)
+const shortageFindings = (needs: readonly SpaceNeed[]): readonly HostFinding[] => {
+  const all = totalNeed(needs)
   // Directories are reported together only if each would fit by itself.
-  const alone = places.filter((place) => isShort(totalNeed([place])))
+  const alone = needs.filter((need) => isShort(totalNeed([need])))
   return alone.length > 0
-    ? alone.flatMap((place) => bytesOrInodesFindings(totalNeed([place])))
+    ? alone.flatMap((need) => bytesOrInodesFindings(totalNeed([need])))
     : isShort(all)
       ? bytesOrInodesFindings(all)
       : []
@@ -234,15 +240,15 @@ interface TotalNeed {
   readonly free: Pick<DirectoryFact, 'availableBytes' | 'availableInodes'>
 }
 
-const totalNeed = (places: readonly SpaceNeed[]): TotalNeed => {
-  const bytes = places.reduce((sum, place) => sum + place.bytes, 0)
-  const inodes = places.reduce((sum, place) => sum + place.inodes, 0)
-  const why = [...new Set(places.map((place) => place.why).filter((reason) => reason !== ''))].join('; ')
-  const free = places.reduce(
+const totalNeed = (needs: readonly SpaceNeed[]): TotalNeed => {
+  const bytes = needs.reduce((sum, need) => sum + need.bytes, 0)
+  const inodes = needs.reduce((sum, need) => sum + need.inodes, 0)
+  const why = [...new Set(needs.map((need) => need.why).filter((reason) => reason !== ''))].join('; ')
+  const free = needs.reduce(
     (least, { fact }) => (fact.availableBytes < least.availableBytes ? fact : least),
-    places[0]!.fact,
+    needs[0]!.fact,
   )
-  return { paths: places.map(({ path }) => path), bytes, inodes, why, free }
+  return { paths: needs.map(({ path }) => path), bytes, inodes, why, free }
 }
 
 const isShort = ({ bytes, inodes, free }: TotalNeed): boolean =>
@@ -280,9 +286,9 @@ const joinWithAnd = (paths: readonly string[]): string =>
   `${paths.slice(0, -1).join(', ')} and ${paths.at(-1) ?? ''}`
 
 /** Checks that `bin-dir` is not mounted noexec. Our scripts come over SSH, and need no such directory. */
-export const noexecCheck: Check = {
+export const noexecCheck: HostCheck = {
   name: 'bin-dir can be executed from',
-  stops: ['bootstrap', 'restart', 'start', 'install'],
+  blocks: ['bootstrap', 'restart', 'start', 'install'],
   find: ({ desired: { layout }, host: { binDir } }) =>
     when(binDir.mount?.noexec, {
       kind: 'noexec',
@@ -295,19 +301,22 @@ export const noexecCheck: Check = {
  * Checks that the data disks in /etc/fstab are mounted. A later mount would hide the new data, and bring back
  * the old.
  */
-export const mountCheck: Check = {
+export const mountCheck: HostCheck = {
   name: 'disks are mounted',
-  stops: ['bootstrap', 'start'],
+  blocks: ['bootstrap', 'start'],
   find: ({ host: { unmounted = [] } }) =>
-    unmounted.map((point) => unmountedDataDisk(point, "the member's data")),
+    unmounted.map((point) => unmountedDataDiskFinding(point, "the member's data")),
 }
 
 /** Checks that a snapshot goes to the disk that is meant for it. A later mount would hide it. */
-export const snapshotMountCheck: Check = {
+export const snapshotMountCheck: HostCheck = {
   name: 'the disk for snapshots is mounted',
-  stops: spaceCheck.stops,
+  blocks: spaceCheck.blocks,
   find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) =>
-    when(point !== '' && snapshotOf !== undefined, unmountedDisk(point, ', or choose another snapshot-dir')),
+    when(
+      point !== '' && snapshotOf !== undefined,
+      unmountedDiskFinding(point, ', or choose another snapshot-dir'),
+    ),
 }
 
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/

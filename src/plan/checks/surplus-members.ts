@@ -3,24 +3,24 @@ import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import type { Finding, Remedy } from '../plan.js'
-import { holdsDataOfUnit } from '../state/current-member.js'
-import { remedyAtOldPort } from '../state/member-list.js'
+import { ourMemberHoldsData } from '../state/current-member.js'
+import { oldPortAdvice } from '../state/member-list.js'
 
 type Row = Pick<MemberListed, 'id' | 'name' | 'peerUrls'>
 
-export const surplusFinding = (desired: Desired, observed: Observed, row: Row): Finding => ({
+export const surplusMemberFinding = (desired: Desired, observed: Observed, row: Row): Finding => ({
   kind: 'not-in-hosts',
   about: { kind: 'listed', row },
   problem: 'is in the member list but not in hosts',
   next: 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
-  ...(remedyAtOldPort(desired, row) ?? remedyWithoutData(observed, row)),
+  ...(oldPortAdvice(desired, row) ?? pruneAdvice(observed, row)),
 })
 
 /**
  * Advises `prune` for a listed member that has never started, or is down and has no data on the host with its
  * name. Returns undefined for any other, whose line in `hosts` may be missing by mistake.
  */
-export const remedyWithoutData = (observed: Observed, row: Row): Remedy | undefined => {
+export const pruneAdvice = (observed: Observed, row: Row): Remedy | undefined => {
   const advice = { set: { prune: 'true' } }
   if (row.name === '') {
     return {
@@ -29,7 +29,7 @@ export const remedyWithoutData = (observed: Observed, row: Row): Remedy | undefi
     }
   }
   const host = observed.hosts.find(({ member }) => member === row.name)
-  if (!host || host.hasMemberData || holdsDataOfUnit(host) || isUp(observed, row)) return undefined
+  if (!host || host.hasMemberData || ourMemberHoldsData(host) || isUp(observed, row)) return undefined
   return {
     next: 'it is down, and its name is in hosts with another address and no data: set prune to true to remove it, or write the listed address',
     advice,

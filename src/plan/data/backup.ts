@@ -22,11 +22,11 @@ import { when, withSubject } from '../findings.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { snapshotToolFindings } from '../release/upgrade.js'
-import { followerFirst } from '../stages/change.js'
+import { preferFollower } from '../stages/change.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { otherClustersNotes } from '../stages/retention.js'
-import { listedAt } from '../state/member-list.js'
+import { findListedMember } from '../state/member-list.js'
 import { planOldDataRemoval } from './old-data.js'
 
 const REFUSED = 'no snapshot can be taken'
@@ -56,7 +56,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const sources = preferringIntactData(healthy)
   // A member whose raft uses an outdated member list may have missed writes.
   const upToDate = sources.filter(({ member }) => !outdated.some((entry) => entry.member === member.name))
-  const source = followerFirst(upToDate) ?? followerFirst(sources)
+  const source = preferFollower(upToDate) ?? preferFollower(sources)
   if (cluster === undefined || source === undefined) {
     const ifDown = 'there is no healthy member to take a snapshot from'
     return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown })
@@ -91,7 +91,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   ]
   return {
     kind: 'ready',
-    stages: stagesFor({ ...NO_WORK, desired, observed, snapshotOn, removals, skipsVerdict: false }),
+    stages: planStages({ ...NO_WORK, desired, observed, snapshotOn, removals, skipsVerdict: false }),
     summary: `take a snapshot of ${clusterNamed(cluster.clusterId)} on ${name}, without a restart`,
     units: [],
     clusterId: cluster.clusterId,
@@ -152,7 +152,7 @@ export const snapshotSources = (
     const host = hosts.find((one) => one.member === member.name)
     const status = cluster.statuses?.find((one) => one.member === member.name)
     const isElsewhere = cluster.elsewhere?.some((one) => one.member === member.name) === true
-    const isLearner = listedAt(cluster, member.peerUrl)?.isLearner === true
+    const isLearner = findListedMember(cluster, member.peerUrl)?.isLearner === true
     return host === undefined || status?.raft === undefined || isElsewhere || isLearner
       ? []
       : [{ member, host, status, leads: status.isLeader }]
@@ -221,7 +221,7 @@ const snapshotHostFindings = (
   { member, host, status: { dbSize = 0, version } }: SnapshotSource,
 ): readonly Finding[] =>
   withSubject(aboutMembers(member.name), [
-    ...checkHost({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
+    ...checkHost({ desired, observed, host, tasks: new Set(['backup']), snapshotOf: dbSize }),
     ...(host.deleted?.isRewritable && !sendsDeletedDatabase(version)
       ? deletedDataFindings(desired, observed, host)
       : []),

@@ -32,10 +32,10 @@ import { membersIn } from '../stage.js'
 import { describeThreshold } from '../stages/defrag.js'
 import { summariseEarlierTurns } from '../stages/finish-turns.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
-import { isFull, recoversFromNoSpace, estimateDefragGain } from '../state/database.js'
+import { planStages } from '../stages/planners.js'
+import { hasNoSpaceAlarm, recoversFromNoSpace, estimateDefragGain } from '../state/database.js'
 import { membershipDifferences } from '../state/member-list.js'
-import { fullDatabases, quotaOfMember } from '../warnings/risks.js'
+import { membersNearQuota, quotaOfMember } from '../warnings/risks.js'
 
 /**
  * Reports why no member may be taken out of service: another member is missing or down, or denies access.
@@ -116,7 +116,7 @@ export const defragFindings = (
 
 const fullDatabaseFindings = ({ defrag }: Desired, observed: Observed): readonly Finding[] => {
   const { cluster } = observed
-  if (defrag.recoverSpace || !isFull(observed)) return []
+  if (defrag.recoverSpace || !hasNoSpaceAlarm(observed)) return []
   const raised = (cluster?.alarms ?? []).filter(({ alarm }) => alarm === 'NOSPACE')
   return raised.map(({ memberId }) => {
     const listed = cluster?.members.find(({ id }) => id === memberId)
@@ -159,7 +159,7 @@ const silentFindings = (
           state === 'active'
             ? `does not answer${why === undefined ? '' : ` (${why})`}`
             : `its service is ${state}`,
-        next: `check its journal and bring it back first: no member is ${done} while another one is down${isFull({ cluster }) ? MANUAL_DEFRAG_ADVICE : ''}`,
+        next: `check its journal and bring it back first: no member is ${done} while another one is down${hasNoSpaceAlarm({ cluster }) ? MANUAL_DEFRAG_ADVICE : ''}`,
         down: true,
       }
     })
@@ -224,7 +224,7 @@ const stillFullWarnings = (
   observed: Observed,
   members: readonly string[],
 ): readonly Message[] => {
-  const full = fullDatabases(observed)
+  const full = membersNearQuota(observed)
   const near = (observed.cluster?.statuses ?? []).filter(({ member }) => full.includes(member))
   const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
     !isNearQuota(dbSizeInUse, quotaOfMember(observed, member))
@@ -254,7 +254,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
   const { cluster, hosts } = observed
   const refusal = refusalOfDivergence(observed)
   if (refusal) return refusal
-  const stages = stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false })
+  const stages = planStages({ ...NO_WORK, desired, observed, skipsVerdict: false })
   const members = membersIn(stages, 'defragment')
   const findings = defragFindings(desired, observed, members)
   if (findings.length > 0) return blocked('no member can be defragmented now', { findings })

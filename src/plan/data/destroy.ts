@@ -14,8 +14,8 @@ import { refusalByGuards } from '../guards/guards.js'
 import { confirmFindings } from '../guards/identity.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
-import { goneMembersAdvice, isGone, ranOn } from '../state/outdated-rows.js'
+import { planStages } from '../stages/planners.js'
+import { goneMembersAdvice, isInGoneMembers, ranOnHost } from '../state/outdated-rows.js'
 import { dependentEffects } from '../warnings/dependents.js'
 
 export const CANNOT_DESTROY = 'the cluster cannot be destroyed'
@@ -116,7 +116,7 @@ export const planDestroy = (desired: Desired, members: readonly MemberToDestroy[
     return hasWorkLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : []
   })
   const dataAction = removeData ? 'delete the data permanently' : 'rename and keep the data'
-  const stages = stagesFor({
+  const stages = planStages({
     ...NO_WORK,
     desired,
     observed: NOTHING_OBSERVED,
@@ -203,7 +203,7 @@ const unlistedMemberFindings = (
   found: readonly MemberToDestroy[],
   clusterId: string,
 ): readonly Finding[] => {
-  // Unlike `ranOn`, these URLs also match a member that has a name, and a host whose data has no readable ID.
+  // Unlike `ranOnHost`, these URLs also match a member that has a name, and a host whose data has no readable ID.
   const urls = [
     ...members.map(({ peerUrl }) => peerUrl),
     ...found.flatMap(({ home }) => home.peerUrls.split(',')),
@@ -222,7 +222,10 @@ const unlistedMemberFindings = (
   return [...new Map(rows.map((row) => [row.id, row])).values()]
     .filter(({ id }) => !found.some(({ memberId }) => memberId === id))
     .filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes(urlHostname(url))))
-    .filter((row) => !isGone(destroy?.gone ?? [], row) && !emptied.some((host) => ranOn(host, row, rows)))
+    .filter(
+      (row) =>
+        !isInGoneMembers(destroy?.gone ?? [], row) && !emptied.some((host) => ranOnHost(host, row, rows)),
+    )
     .map((row) => ({
       kind: 'destroy-unlisted' as const,
       about: { kind: 'listed', row },

@@ -1,6 +1,6 @@
 /*
- * One list of differences serves both a bootstrap and a change. Each difference has an aspect and a remedy:
- * no restart, a start, a restart, or none that is possible.
+ * Compares a member's files and process with the inputs, for both a bootstrap and a change. Each difference
+ * has an aspect, and an action that removes it: no restart, a start or a restart, unless that is impossible.
  */
 import type { FileFact, DirectoryFact } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
@@ -12,7 +12,7 @@ import { readCertificate } from '../../pki/certificate.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { reviewCertificate } from '../../pki/review.js'
 import { sameCaBundle, droppedCaNames } from '../../pki/trust.js'
-import { whyReplaceForeseenCertificate } from '../certificates/foreseen-certificate.js'
+import { whyReplaceForecastCertificate } from '../certificates/forecast-certificate.js'
 import { when } from '../findings.js'
 import type { Aspect, Difference, RemovedBy } from '../plan.js'
 import { type HostDifference, type MemberPhase, flagChanges, unitDifferences } from './unit.js'
@@ -36,7 +36,7 @@ const caDifferences = (
 ): readonly HostDifference[] => {
   const path = tlsFilePaths(layout).ca
   if (file === undefined) return [{ aspect: 'ca', detail: `there is no ${path}` }]
-  // Without `ca-cert` nothing is asked of the CA.
+  // Without `ca-cert`, any CA is accepted.
   if (certificates.caPem === '' || sameCaBundle(file.text, certificates.caPem)) return []
   return [{ aspect: 'ca', detail: `${path} ${describeCaMismatch(file.text, certificates)}` }]
 }
@@ -60,8 +60,9 @@ const leafDifferences = (
 ): readonly HostDifference[] => {
   const path = tlsFilePaths(layout).serverCertificate
   if (certificate === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
-  const foreseen = whyReplaceForeseenCertificate(certificate, { members, certificates }, member)
-  if (foreseen) return foreseen.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }))
+  const forecastReasons = whyReplaceForecastCertificate(certificate, { members, certificates }, member)
+  if (forecastReasons)
+    return forecastReasons.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }))
   const trustedPem = certificates.caPem || (ca?.text ?? '')
   return reviewCertificate({
     pem: certificate.text,
@@ -74,9 +75,9 @@ const leafDifferences = (
 }
 
 /**
- * Returns a difference if etcd exited over its key, aborts handshakes, or serves another certificate than the
- * one on disk. etcd reads that file at each handshake (client/pkg/transport/listener.go), so the key does not
- * fit or another server answers. A new key and certificate fix the first and expose the second.
+ * Returns a difference if etcd exited because of its key, aborts handshakes, or serves a certificate other
+ * than the one on disk. etcd reads that file at each handshake (client/pkg/transport/listener.go), so either
+ * the key does not match or another server answers. A new key pair fixes the first and exposes the second.
  */
 const servedCertificateDifferences = (
   { layout }: TargetState,
@@ -145,7 +146,7 @@ const privateDirectoryDifferences = (
 
 export interface ProcessOptions {
   readonly phase: MemberPhase
-  /** The unit that is asked for. */
+  /** The text that the unit should have. */
   readonly wanted: string
   /** The differences between the unit on the host and `wanted`. */
   readonly unit: readonly HostDifference[]
@@ -160,11 +161,11 @@ export interface ProcessOptions {
 export const processDifferences = (
   desired: TargetState,
   host: HostObserved,
-  asked: ProcessOptions,
+  options: ProcessOptions,
 ): readonly HostDifference[] => {
   const { process, service } = host
   const { release, layout } = desired
-  const isBootstrap = asked.phase !== 'cluster'
+  const isBootstrap = options.phase !== 'cluster'
   const etcd = host.binaries.etcd
   const name = unitName(layout)
   const differs = (detail: string, aspect: Aspect = 'process'): HostDifference => ({ aspect, detail })
@@ -173,12 +174,12 @@ export const processDifferences = (
     return [differs(`${name} is ${service.activeState} (${service.subState})`)]
   }
   const otherBinary = process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256
-  const otherVersion = asked.served !== undefined && asked.served !== release.version
+  const otherVersion = options.served !== undefined && options.served !== release.version
   // If the unit is rewritten anyway, the next start brings the right flags.
   const flags =
-    process === undefined || unitNeedsRestart(asked)
+    process === undefined || unitNeedsRestart(options)
       ? []
-      : flagChanges(process.argv, asked.wanted, { isBootstrap })
+      : flagChanges(process.argv, options.wanted, { isBootstrap })
   return [
     ...when(
       etcd?.version === release.version && (otherBinary || otherVersion),
@@ -190,7 +191,7 @@ export const processDifferences = (
     ),
     // A bootstrap rewrites and reloads the unit once the member is active.
     ...when(
-      service.needsReload && asked.phase !== 'formed' && !unitNeedsRestart(asked),
+      service.needsReload && options.phase !== 'formed' && !unitNeedsRestart(options),
       differs(`systemd has not read the latest ${name}, and it may run with an older one`),
     ),
     ...when(
@@ -224,7 +225,7 @@ export const releaseDifferences = (
     const binary = host.binaries[name]
     const path = toolPath(layout, name)
     if (binary === undefined) return [{ aspect, detail: `there is no ${path}` }]
-    // A tool's version may be unknown, to save starting it. etcd itself is always asked.
+    // A tool's version may be unknown, to avoid running it. The version of etcd itself is always read.
     if (binary.version === '' && name !== 'etcd') return []
     if (binary.version === '') return [{ aspect, detail: `${path} does not run` }]
     return when(binary.version !== release.version, {
@@ -234,10 +235,8 @@ export const releaseDifferences = (
   })
 }
 
-/**
- * The remedy for each aspect, by the member's phase. An aspect that is not listed is ignored in that phase.
- */
-const REMEDIES: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, RemovedBy>>>>> = {
+/** The action that removes each aspect, by the member's phase. Aspects that are not listed are ignored. */
+const REMOVED_BY: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, RemovedBy>>>>> = {
   starting: {
     user: 'start',
     release: 'start',
@@ -305,14 +304,14 @@ export const differencesOf = (
     ...certificateDifferences(desired, member, host, now),
     ...directoryDifferences(desired, host),
     ...bootDifferences(desired, host),
-    // A bootstrap restarts no process for these, and writes them once the member is active.
+    // A bootstrap does not restart a process for these. It writes them once the member is active.
     ...unit.filter(
       ({ needsNoRestart }) => !(isBootstrap && needsNoRestart !== undefined && host.process !== undefined),
     ),
     ...processDifferences(desired, host, { wanted, unit, phase, served }),
   ]
   return all.flatMap(({ aspect, detail, needsNoRestart }) => {
-    const removedBy = REMEDIES[phase][aspect]
+    const removedBy = REMOVED_BY[phase][aspect]
     if (removedBy === undefined) return []
     return [
       {

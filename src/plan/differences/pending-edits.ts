@@ -1,4 +1,4 @@
-/** Compares how an adopted member runs with how it would start again. */
+/** Finds the settings of an adopted member that were edited since it started. */
 import type { HostObserved } from '../../cluster/observed-host.js'
 import {
   flagForVariable,
@@ -9,7 +9,7 @@ import {
 import { parseFlags, isPositional } from '../../etcd/settings/settings.js'
 import { parseStartLine } from '../../etcd/unit/foreign-start.js'
 import { type HostFinding, when } from '../findings.js'
-import { type AdoptedMember, startOf } from '../state/adopted.js'
+import { type AdoptedMember, startConfigOf } from '../state/adopted.js'
 import { ONLY_AT_BOOTSTRAP } from './unit.js'
 
 /** A setting whose value in the files differs from that in the process. */
@@ -20,7 +20,7 @@ export interface Edit {
   /** Empty if it is not set. Either may be secret. */
   readonly from: string
   readonly to: string
-  /** The edit as a message names it. */
+  /** The description of the edit in messages. */
   readonly shown: string
 }
 
@@ -29,12 +29,13 @@ export const editedVariables = ({ environment }: HostObserved): readonly Edit[] 
   const now = environment && processVariables(environment)
   if (environment === undefined || now === undefined) return []
   const next = nextStartVariables(environment)
-  const named = (all: readonly Variable[], name: string) => all.find((variable) => variable.name === name)
+  const findVariable = (all: readonly Variable[], name: string) =>
+    all.find((variable) => variable.name === name)
   return [...new Set([...now, ...next].map(({ name }) => name))].flatMap((name) => {
     const flag = flagForVariable(name)
-    const { value = '', source = 'removed' } = named(next, name) ?? {}
+    const { value = '', source = 'removed' } = findVariable(next, name) ?? {}
     // systemd expands specifiers such as %H.
-    const from = named(now, name)?.value ?? ''
+    const from = findVariable(now, name)?.value ?? ''
     const isSame = value.includes('%') || value === from
     return isSame || flag === undefined || ONLY_AT_BOOTSTRAP.includes(`--${flag}`)
       ? []
@@ -44,13 +45,13 @@ export const editedVariables = ({ environment }: HostObserved): readonly Edit[] 
 
 /** Returns the edits of flags in ExecStart=. Those that matter only at the bootstrap are left out. */
 const editedFlags = (host: AdoptedMember): readonly Edit[] => {
-  const { path, program, args } = parseStartLine(startOf(host).units)
+  const { path, program, args } = parseStartLine(startConfigOf(host).units)
   if (host.process === undefined || program === '') return []
   const now = parseFlags(host.process.argv)
   const next = new Map<string, string | undefined>(
     args.flatMap(({ name, value }) => (name === '' ? [] : [[`--${name}`, value] as const])),
   )
-  // A word such as $DAEMON_ARGS may stand for any flag.
+  // An argument such as $DAEMON_ARGS may expand to any flag.
   const isComplete = args.every(({ name }) => name !== '')
   return [
     ...[...next].flatMap(([flag, value]) =>
@@ -80,11 +81,11 @@ export const pendingEditsOfAdopted = (host: AdoptedMember): readonly Edit[] => {
 
 /**
  * Reports settings of an adopted member that were edited since it started, and missing environment files. Any
- * restart would be affected by them, and reverting our own change would not help. Reports nothing while a
+ * restart would be affected by them, and rolling back our own change would not help. Reports nothing while a
  * change of ours is unconfirmed.
  */
 export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[] => {
-  // The files of an unconfirmed change are ours, and are reverted or confirmed first.
+  // The files of an unconfirmed change are ours, and are rolled back or confirmed first.
   if (host.unconfirmed) return []
   const edited = pendingEditsOfAdopted(host).map(({ shown }) => shown)
   const missing = (host.environment?.given ?? []).filter(({ kind }) => kind === 'missing')

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitPath } from '../../cluster/paths.js'
-import { redactUnitLines } from '../../etcd/settings/hidden.js'
+import { redactUnitLines } from '../../etcd/settings/redact.js'
 import type { FileChange } from '../plan.js'
 
 export const unitChange = (
@@ -25,16 +25,16 @@ const MAX_LINES = 200
 
 /**
  * Compares two units line by line, cut off after `MAX_LINES`. `-` marks old lines, `+` new ones, and `...`
- * omitted equal ones. Possible secrets are hidden (etcd/settings/hidden.ts).
+ * omitted equal ones. Possible secrets are hidden (etcd/settings/redact.ts).
  */
 export const diffLines = (before: string, after: string): readonly string[] => {
   if (before === after) return []
   const marked = markLines(splitAndRedactUnit(before), splitAndRedactUnit(after))
-  const near = (index: number): boolean =>
+  const isNearChange = (index: number): boolean =>
     marked.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some((line) => !line.startsWith(' '))
   const shown = marked.flatMap((line, index) => {
-    if (near(index)) return [line]
-    return index === 0 || near(index - 1) ? ['...'] : []
+    if (isNearChange(index)) return [line]
+    return index === 0 || isNearChange(index - 1) ? ['...'] : []
   })
   return shown.length > MAX_LINES
     ? [...shown.slice(0, MAX_LINES), `... ${shown.length - MAX_LINES} more lines`]
@@ -59,30 +59,33 @@ const splitAndRedactUnit = (text: string): Side => {
 /** Marks each line as removed, added or equal. Above `MAX_PAIRS` pairs of lines, none counts as equal. */
 const markLines = (
   { lines: old, shown: oldShown }: Side,
-  { lines: young, shown: youngShown }: Side,
+  { lines: fresh, shown: freshShown }: Side,
 ): readonly string[] => {
-  if (old.length * young.length > MAX_PAIRS) {
-    return [...oldShown.map((line) => `-${line}`), ...youngShown.map((line) => `+${line}`)]
+  if (old.length * fresh.length > MAX_PAIRS) {
+    return [...oldShown.map((line) => `-${line}`), ...freshShown.map((line) => `+${line}`)]
   }
-  const width = young.length + 1
+  // A table of the longest common subsequence of each pair of suffixes.
+  const width = fresh.length + 1
   const lengths = new Uint32Array((old.length + 1) * width)
-  const at = (i: number, j: number): number => lengths[i * width + j] ?? 0
+  const commonLength = (i: number, j: number): number => lengths[i * width + j] ?? 0
   for (let i = old.length - 1; i >= 0; i--) {
-    for (let j = young.length - 1; j >= 0; j--) {
+    for (let j = fresh.length - 1; j >= 0; j--) {
       lengths[i * width + j] =
-        old[i] === young[j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1))
+        old[i] === fresh[j]
+          ? commonLength(i + 1, j + 1) + 1
+          : Math.max(commonLength(i + 1, j), commonLength(i, j + 1))
     }
   }
   const marks: string[] = []
   let [i, j] = [0, 0]
-  while (i < old.length || j < young.length) {
-    if (i < old.length && j < young.length && old[i] === young[j]) {
+  while (i < old.length || j < fresh.length) {
+    if (i < old.length && j < fresh.length && old[i] === fresh[j]) {
       marks.push(` ${oldShown[i]}`)
       i++
       j++
-    } else if (j >= young.length || (i < old.length && at(i + 1, j) >= at(i, j + 1)))
+    } else if (j >= fresh.length || (i < old.length && commonLength(i + 1, j) >= commonLength(i, j + 1)))
       marks.push(`-${oldShown[i++]}`)
-    else marks.push(`+${youngShown[j++]}`)
+    else marks.push(`+${freshShown[j++]}`)
   }
   return marks
 }

@@ -4,14 +4,14 @@ import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitPath } from '../../cluster/paths.js'
-import { NOT_SHOWN, redactValue } from '../../etcd/settings/hidden.js'
+import { NOT_SHOWN, redactValue } from '../../etcd/settings/redact.js'
 import { isPositional, parseFlags, groupValues, unitSettings } from '../../etcd/settings/settings.js'
 import { bootstrapMemberId } from '../../etcd/storage/data.js'
 import { parseExecStart, parseUnit } from '../../etcd/unit/parse-unit.js'
 import { unitRequiresWal, renderUnit } from '../../etcd/unit/unit.js'
 import { when } from '../findings.js'
 import type { Difference } from '../plan.js'
-import { listedAt } from '../state/member-list.js'
+import { findListedMember } from '../state/member-list.js'
 
 /**
  * The phase that a member is in.
@@ -21,7 +21,7 @@ import { listedAt } from '../state/member-list.js'
  */
 export type MemberPhase = 'starting' | 'formed' | 'cluster'
 
-/** A difference on a host, before its member and its remedy are added. */
+/** A difference on a host, without `member` and `removedBy`. */
 export type HostDifference = Pick<Difference, 'aspect' | 'detail'> & {
   /** Set if the change applies only from the `next-start`, or affects only the `text` of the unit. */
   readonly needsNoRestart?: 'next-start' | 'text'
@@ -60,7 +60,7 @@ const describeValues = (values: Values): string =>
 /**
  * The flags that etcd ignores once a member has a WAL (server/etcdserver/bootstrap.go
  * bootstrapClusterWithWAL). A unit that differs only in these is neither rewritten nor restarted. The prefix
- * is not a test: `--initial-election-tick-advance` applies at every start.
+ * `--initial-` does not identify them: `--initial-election-tick-advance` applies at every start.
  */
 export const ONLY_AT_BOOTSTRAP = [
   '--initial-cluster',
@@ -215,7 +215,7 @@ export const unitForExistingMember = (
       return value === undefined ? [] : [[flag, value] as const]
     }),
   )
-  // A search of the hosts has only this flag to find the peer address by.
+  // Discovery finds the peer address only through this flag, so it must be current.
   if (hasAddressOptions(member)) kept.delete('initial-advertise-peer-urls')
   const token =
     kept.get('initial-cluster-token') ?? (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN)
@@ -225,6 +225,6 @@ export const unitForExistingMember = (
 
 /** Checks by its ID whether a member was added after the bootstrap; false if it is not listed. */
 const joinedAfterBootstrap = ({ peerUrl }: Member, token: string, cluster: Observed['cluster']): boolean => {
-  const listed = cluster && listedAt(cluster, peerUrl)
+  const listed = cluster && findListedMember(cluster, peerUrl)
   return listed !== undefined && listed.id !== bootstrapMemberId(listed.peerUrls, token)
 }

@@ -1,4 +1,4 @@
-/** The guard step. Before an operation is planned, it checks the cluster's identity and unfinished work. */
+/** The guards, which check the cluster's identity and any unfinished work before an operation is planned. */
 import type { Desired } from '../../cluster/desired.js'
 import type { Operation } from '../../cluster/operations.js'
 import type { BlockedPlan } from '../plan.js'
@@ -8,7 +8,7 @@ import { type BlockingWork, refusalOfUnfinishedWork, type UnfinishedWork } from 
 
 /**
  * Where an operation enforces `expect-cluster-id`.
- * - `guard`: in this step.
+ * - `guard`: here, before planning.
  * - `health`: in the health check, which also works without hosts, and reports it with all other problems.
  * - `restore`: together with `confirm`, because a restore changes the ID (restore/old-cluster.ts).
  * - `nowhere`: the operation only lists files, each with its cluster ID. That list is needed most when the
@@ -76,7 +76,7 @@ export const GUARDS: Readonly<
   defrag: { identity: 'guard', work: DISRUPTIVE },
   restart: { identity: 'guard', work: { ...DISRUPTIVE, downgrade: 'finish' } },
   reboot: { identity: 'guard', work: { ...DISRUPTIVE, downgrade: 'finish' } },
-  // These two end the cluster, and must work on one that no deploy can repair.
+  // Restore and destroy replace or remove the cluster, and must work even if no deploy can repair it.
   restore: {
     identity: 'restore',
     work: { ...DISRUPTIVE, restore: 'finish', 'authentication-switch': 'proceed' },

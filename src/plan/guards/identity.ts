@@ -13,7 +13,7 @@ import type { UnfinishedWork } from './unfinished-work.js'
 /** Refuses hosts that belong to another cluster than the expected one. Hosts without a cluster pass. */
 export const refusalOfOtherCluster = (desired: Desired, state: GuardedState): BlockedPlan | undefined => {
   const expected = desired.health.expectClusterId
-  const found = clusterIdToActOn(desired, state)
+  const found = observedClusterId(desired, state)
   if (expected === '' || found === undefined || found === expected) return undefined
   // The ID changes in the middle of a restore, so the input may well be correct.
   const isBeingRestored = state.hosts.some(({ unfinishedRestore: record }) =>
@@ -30,8 +30,8 @@ export const refusalOfOtherCluster = (desired: Desired, state: GuardedState): Bl
   })
 }
 
-/** A cluster that is stopped, has expired certificates or denies access is identified by its data. */
-const clusterIdToActOn = (
+/** A cluster that is stopped, has expired certificates or denies access is identified by its data on disk. */
+const observedClusterId = (
   { force }: Desired,
   { cluster, hosts, offlineData = [] }: GuardedState,
 ): string | undefined => {

@@ -20,9 +20,9 @@ export const refusalOfUnfinishedRestore = (hosts: readonly GuardedHost[]): Block
   blockedIfAny(UNFINISHED, unfinishedRestoreFindings(hosts))
 
 /**
- * Adds an unfinished restore to a plan. A ready plan only gets a warning, since a backup of the old cluster
- * is most valuable then. A blocked plan gets a finding in place of those on stopped members, whose advice
- * would be wrong, or of all if no cluster answers.
+ * Adds an unfinished restore to a plan. A ready plan only gets a warning, because a backup of the old cluster
+ * is most valuable then. In a blocked plan, the restore's finding replaces the findings on stopped members,
+ * whose advice would be wrong. If no cluster answers, it replaces all findings.
  */
 export const withUnfinishedRestore = (plan: Plan, observed: GuardedState): Plan => {
   const [finding] = unfinishedRestoreFindings(observed.hosts)

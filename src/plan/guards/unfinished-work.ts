@@ -2,7 +2,7 @@
 import type { Operation } from '../../cluster/operations.js'
 import { blockedIfAny } from '../blocked.js'
 import type { KindWithRun } from '../finding-kind.js'
-import { type FindingFacts, aboutMembers, type BlockedPlan, DEPLOY_FIRST } from '../plan.js'
+import { type FindingDetails, aboutMembers, type BlockedPlan, DEPLOY_FIRST } from '../plan.js'
 import type { GuardedHost, GuardedState } from './state.js'
 import { refusalOfUnfinishedRestore } from './unfinished-restore.js'
 
@@ -14,8 +14,8 @@ type TimedWork = (typeof TIMED_WORK)[number]
 export type BlockingWork = TimedWork | 'restore'
 
 /**
- * Every kind of work that another operation can come across. Staged files have no effect, and the markers of
- * `restart`, `reboot` and `destroy` only tell the same operation where to continue.
+ * Every kind of unfinished work that can affect another operation. Staged files have no effect, and the
+ * markers of `restart`, `reboot` and `destroy` only tell the same operation where to continue.
  */
 export type UnfinishedWork = BlockingWork | 'bootstrap' | 'downgrade' | 'user-change' | 'stopped-dependents'
 
@@ -29,7 +29,7 @@ const DETECTORS: Readonly<
     (
       host: GuardedHost,
       operation: Operation,
-    ) => (FindingFacts & { readonly kind: KindWithRun }) | false | undefined
+    ) => (FindingDetails & { readonly kind: KindWithRun }) | false | undefined
   >
 > = {
   'data-move': ({ moving }, operation) =>

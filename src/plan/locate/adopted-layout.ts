@@ -30,11 +30,11 @@ import {
 } from '../../etcd/settings/environment.js'
 import { etcdCommand, startSettings } from '../../etcd/unit/found-start.js'
 import { expandSpecifiers, parseExecStart, parseUnit } from '../../etcd/unit/parse-unit.js'
-import { quotaOf } from './places.js'
-import { decideDiscovery, programPaths, wantedFiles } from './toolkit.js'
+import { quotaOf } from './choose-cluster.js'
+import { decideDiscovery, binaryCandidates, filesToCheckForDiscovery } from './client-tools.js'
 
 /** A service that runs the chosen etcd, with the files that were read so far. */
-export interface Examined {
+export interface ExaminedService {
   readonly etcd: EtcdCandidate
   readonly service: DiscoveredService
   readonly files: readonly CheckedFile[]
@@ -50,19 +50,19 @@ const variableValuesByName = (variables: readonly Variable[] = []) =>
   Object.fromEntries(variables.map(({ name, value = '' }) => [name, value]))
 
 /**
- * Returns the command line, variables and working directory of a service's next start: from `all` its unit
- * files, or only from `theirs`, without our drop-in.
+ * Returns the command line, variables and working directory of a service's next start. `all` uses all of its
+ * unit files, and `theirs` only the other tool's, without our drop-in.
  */
 const nextStart = (service: DiscoveredService, files: 'all' | 'theirs'): EtcdStart => {
   const unitText = joinUnits(files === 'all' ? service.units : unitFilesWithoutOurDropIn(service))
   const specifiers = specifiersIn(service.environment)
   const command = parseExecStart(unitText, specifiers) ?? []
   const without = files === 'all' ? {} : { without: overridePaths(service).dropIn }
-  const folder = parseUnit(unitText).findLast(({ key }) => key === 'WorkingDirectory')?.value ?? ''
+  const directory = parseUnit(unitText).findLast(({ key }) => key === 'WorkingDirectory')?.value ?? ''
   return {
     argv: etcdCommand(command) ?? command,
     variables: variableValuesByName(nextStartVariables(service.environment, without)),
-    folder: expandSpecifiers(folder.replace(/^-/, ''), specifiers),
+    folder: expandSpecifiers(directory.replace(/^-/, ''), specifiers),
   }
 }
 
@@ -70,7 +70,7 @@ const nextStart = (service: DiscoveredService, files: 'all' | 'theirs'): EtcdSta
  * Returns the command line, variables and working directory of the running etcd, or else those of its
  * service's next start.
  */
-const presentStart = ({ etcd, service }: Examined): EtcdStart =>
+const currentStart = ({ etcd, service }: ExaminedService): EtcdStart =>
   etcd.running
     ? {
         argv: etcd.argv,
@@ -86,9 +86,9 @@ const configPath = (start: EtcdStart): string => startSettings(start)?.configFil
  * Returns requests to read the config files of an etcd's present and next start. They are read first, because
  * they name its TLS files.
  */
-export const wantedConfigs = (examined: Examined): readonly FileToCheck[] => {
+export const configFilesToCheck = (examined: ExaminedService): readonly FileToCheck[] => {
   const starts = [
-    presentStart(examined),
+    currentStart(examined),
     nextStart(examined.service, 'all'),
     nextStart(examined.service, 'theirs'),
   ]
@@ -103,13 +103,13 @@ const filesToCheck = (kind: FileToCheck['kind'], paths: readonly string[]): read
  * not usable.
  */
 const usableFileAt = (
-  { files }: Examined,
+  { files }: ExaminedService,
   path: string,
   kind?: FileToCheck['kind'],
 ): CheckedFile | undefined =>
   files.find((file) => file.path === path && file.state === 'ok' && (kind ?? file.kind) === file.kind)
 
-const configTextAt = (examined: Examined, path: string): ConfigText | undefined => {
+const configTextAt = (examined: ExaminedService, path: string): ConfigText | undefined => {
   const file = usableFileAt(examined, path, 'text')
   return file && { path, lines: file.pem }
 }
@@ -118,38 +118,38 @@ const configTextAt = (examined: Examined, path: string): ConfigText | undefined 
 const SYSTEMD_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin']
 
 /** Returns the paths that a service's etcd may have if its unit names it without one; otherwise none. */
-const pathsOfBareProgram = (service: DiscoveredService, files: 'all' | 'theirs'): readonly string[] =>
-  nextStart(service, files).argv[0] === 'etcd' ? SYSTEMD_PATH.map((folder) => `${folder}/etcd`) : []
+const systemdPathCandidates = (service: DiscoveredService, files: 'all' | 'theirs'): readonly string[] =>
+  nextStart(service, files).argv[0] === 'etcd' ? SYSTEMD_PATH.map((directory) => `${directory}/etcd`) : []
 
 /**
  * Returns the path of the etcd binary that a service starts, with our drop-in (`all`) or without it
  * (`theirs`). If the unit starts a script, only the running process shows the path, and the result is empty
  * if no process runs.
  */
-const programOf = (examined: Examined, files: 'all' | 'theirs'): string => {
+const etcdBinaryOf = (examined: ExaminedService, files: 'all' | 'theirs'): string => {
   const { etcd, service } = examined
   const [program = ''] = nextStart(service, files).argv
   if (/^\/.*\/etcd(?:-?v?[\d.]+)?$/.test(program)) return program
   const running = etcd.running?.program ?? ''
-  // The process shows best what a name without a path means, unless it is stopped or runs our release.
-  const isTheirs = running !== '' && !running.startsWith(`${adoptedBinDir(service.serviceName)}/`)
-  const found = pathsOfBareProgram(service, files).find((path) => usableFileAt(examined, path, 'release'))
-  return isTheirs ? running : (found ?? running)
+  // For a bare name, prefer the running process's binary, unless it is stopped or runs our release.
+  const runsOtherToolBinary = running !== '' && !running.startsWith(`${adoptedBinDir(service.serviceName)}/`)
+  const found = systemdPathCandidates(service, files).find((path) => usableFileAt(examined, path, 'release'))
+  return runsOtherToolBinary ? running : (found ?? running)
 }
 
 /**
  * Returns an adopted service as a running etcd with the other tool's binary, even if the service is stopped,
- * so that a toolkit can be chosen for it.
+ * so that client tools can be chosen for it.
  */
-export const asRunningEtcd = (examined: Examined) => {
-  const start = presentStart(examined)
+export const asRunningEtcd = (examined: ExaminedService) => {
+  const start = currentStart(examined)
   const config = configTextAt(examined, configPath(start))
   const { owner, running } = examined.etcd
   const { serviceName, privileges } = examined.service
   const etcd = { ...start, ...(config && { config }), owner, serviceName }
   const settings = startSettings(etcd)!
   const dataDir = settings.path('data-dir') || running?.dataDir || settings.dataDir
-  const program = programOf(examined, 'theirs')
+  const program = etcdBinaryOf(examined, 'theirs')
   return {
     ...etcd,
     running: { process: running?.process ?? privileges, program, dataDir, hasHostNetwork: true },
@@ -157,18 +157,21 @@ export const asRunningEtcd = (examined: Examined) => {
 }
 
 /** Returns the binaries and TLS files that must be checked before `describeAdopted`. */
-export const filesToCheckForAdopted = (examined: Examined, given: GivenPaths): readonly FileToCheck[] => {
+export const filesToCheckForAdopted = (
+  examined: ExaminedService,
+  given: GivenPaths,
+): readonly FileToCheck[] => {
   const etcd = asRunningEtcd(examined)
   const { path } = startSettings(etcd)!
-  const store = adoptedBinDir(etcd.serviceName)
+  const releaseDir = adoptedBinDir(etcd.serviceName)
   const all = [
-    ...wantedFiles(etcd, given),
+    ...filesToCheckForDiscovery(etcd, given),
     ...filesToCheck('release', [
-      programOf(examined, 'all'),
+      etcdBinaryOf(examined, 'all'),
       etcd.running.program,
-      ...pathsOfBareProgram(examined.service, 'theirs'),
+      ...systemdPathCandidates(examined.service, 'theirs'),
     ]),
-    ...filesToCheck('program', [`${store}/etcdctl`, `${store}/etcdutl`]),
+    ...filesToCheck('program', [`${releaseDir}/etcdctl`, `${releaseDir}/etcdutl`]),
     ...filesToCheck(
       'certificate',
       ['cert-file', 'peer-cert-file', 'trusted-ca-file', 'peer-trusted-ca-file'].map(path),
@@ -182,7 +185,7 @@ export const filesToCheckForAdopted = (examined: Examined, given: GivenPaths): r
  * Derives the layout of another tool's member from its service, its settings and its TLS files. `binDir` is
  * the directory for releases that this action installs, not the directory of the member's current binary.
  */
-const adoptedLayoutOf = (examined: Examined, { toolkit, metricsUrl }: Discovery) => {
+const adoptedLayoutOf = (examined: ExaminedService, { toolkit, metricsUrl }: Discovery) => {
   const etcd = asRunningEtcd(examined)
   const { path } = startSettings(etcd)!
   const { serviceName, user, group } = examined.service
@@ -190,7 +193,7 @@ const adoptedLayoutOf = (examined: Examined, { toolkit, metricsUrl }: Discovery)
     const { mode = '', owner = '', group = '' } = usableFileAt(examined, path(flag))?.stat ?? {}
     return { path: path(flag), mode, owner, group }
   }
-  const asks = typeof toolkit === 'string' ? path('cert-file') : toolkit.tls?.certificate
+  const clientCertificate = typeof toolkit === 'string' ? path('cert-file') : toolkit.tls?.certificate
   return {
     binDir: adoptedBinDir(serviceName),
     caDir: parentOf(path('cert-file')),
@@ -199,7 +202,7 @@ const adoptedLayoutOf = (examined: Examined, { toolkit, metricsUrl }: Discovery)
     serviceName,
     serviceUser: user,
     adopted: {
-      program: programOf(examined, 'all'),
+      program: etcdBinaryOf(examined, 'all'),
       files: {
         ca: file('trusted-ca-file'),
         peerCa: file('peer-trusted-ca-file'),
@@ -208,7 +211,7 @@ const adoptedLayoutOf = (examined: Examined, { toolkit, metricsUrl }: Discovery)
         peerCertificate: file('peer-cert-file'),
         peerKey: file('peer-key-file'),
       },
-      ...(asks && { clientPair: asks === path('cert-file') ? 'server' : 'peer' }),
+      ...(clientCertificate && { clientPair: clientCertificate === path('cert-file') ? 'server' : 'peer' }),
       serviceGroup: group,
       quotaBytes: quotaOf(etcd),
       ...(metricsUrl?.startsWith('http://127.0.0.1:') && { metricsUrl }),
@@ -217,21 +220,21 @@ const adoptedLayoutOf = (examined: Examined, { toolkit, metricsUrl }: Discovery)
 }
 
 /** Returns the digest and the version of an etcd binary; undefined if the binary cannot be used. */
-const releaseAt = (examined: Examined, path: string) => {
+const releaseAt = (examined: ExaminedService, path: string) => {
   const text = usableFileAt(examined, path, 'release')?.pem
   return text === undefined
     ? undefined
     : { sha256: text.slice(0, 64), version: /Version: (\d+\.\d+\.\d+\S*)/.exec(text)?.[1] ?? '' }
 }
 
-const isNewerThanProcess = (examined: Examined, path: string): boolean =>
+const isNewerThanProcess = (examined: ExaminedService, path: string): boolean =>
   (usableFileAt(examined, path)?.stat?.modified ?? 0) >
   (examined.service.startedAt ?? Infinity) + CLOCK_GRAIN_S
 
-const adoptedFactOf = (examined: Examined, layout: Layout, { metricsUrl }: Discovery): AdoptedFact => {
+const adoptedFactOf = (examined: ExaminedService, layout: Layout, { metricsUrl }: Discovery): AdoptedFact => {
   const { service } = examined
   const ours = overridePaths(service)
-  const path = programOf(examined, 'theirs')
+  const path = etcdBinaryOf(examined, 'theirs')
   const dropIn = service.units.find((unit) => unit.path === ours.dropIn)
   const config = configTextAt(examined, configPath(nextStart(service, 'theirs')))
   const copy = configTextAt(examined, ours.config)
@@ -241,39 +244,40 @@ const adoptedFactOf = (examined: Examined, layout: Layout, { metricsUrl }: Disco
     program: { path, version: releaseAt(examined, path)?.version ?? '' },
     ...(config && { config }),
     override: { ...(dropIn && { unitText: dropIn.unitText }), ...(copy && { config: copy }) },
-    ...(isNewerThanProcess(examined, configPath(presentStart(examined))) && { configChangedSince: true }),
+    ...(isNewerThanProcess(examined, configPath(currentStart(examined))) && { configChangedSince: true }),
     peerCaPem: usableFileAt(examined, layout.adopted?.files.peerCa.path ?? '')?.pem ?? '',
     ...(metricsUrl !== undefined && { metricsUrl }),
   }
 }
 
 /**
- * Gives a toolkit the etcd that the service starts, and prefers our etcdctl and etcdutl in `store`. The other
- * tool's stay as a fallback, because a rolling restart may install or remove ours at any time.
+ * Points the client tools at the etcd that the service starts, and prefers our etcdctl and etcdutl in
+ * `store`. The other tool's stay as a fallback, because a rolling restart may install or remove ours at any
+ * time.
  */
-const preferInstalledPrograms = (
-  examined: Examined,
+const preferInstalledBinaries = (
+  examined: ExaminedService,
   toolkit: Discovery['toolkit'],
   store: string,
 ): Discovery['toolkit'] => {
   if (typeof toolkit === 'string') return toolkit
-  // Before 3.6, etcdctl can stand in for a missing etcdutl.
+  // Before 3.6, etcdctl can replace a missing etcdutl.
   const theirs = { ...toolkit.programs, etcdutl: toolkit.programs.etcdutl || toolkit.programs.etcdctl }
   const best = (tool: 'etcdctl' | 'etcdutl') =>
     usableFileAt(examined, `${store}/${tool}`)?.path ?? theirs[tool]
-  const programs = { etcd: programOf(examined, 'all'), etcdctl: best('etcdctl'), etcdutl: best('etcdutl') }
+  const programs = { etcd: etcdBinaryOf(examined, 'all'), etcdctl: best('etcdctl'), etcdutl: best('etcdutl') }
   return { ...toolkit, programs, store: { folder: store, fallback: theirs } }
 }
 
 /**
- * Returns the digest and version of an adopted member's etcd, and an entry without either for each of etcdctl
- * and etcdutl that is usable.
+ * Returns the digest and version of an adopted member's etcd. A usable etcdctl or etcdutl gets a placeholder
+ * entry.
  */
-const binariesOf = (examined: Examined, given: GivenPaths): HostObserved['binaries'] => {
-  const etcd = releaseAt(examined, programOf(examined, 'all'))
+const binariesOf = (examined: ExaminedService, given: GivenPaths): HostObserved['binaries'] => {
+  const etcd = releaseAt(examined, etcdBinaryOf(examined, 'all'))
   const has = {
-    // Without the other tool's etcdctl the host has no toolkit, whatever else it has.
-    etcdctl: programPaths(asRunningEtcd(examined), given, 'etcdctl').some((path) =>
+    // Without the other tool's etcdctl, the host has no client tools, whatever else is installed.
+    etcdctl: binaryCandidates(asRunningEtcd(examined), given, 'etcdctl').some((path) =>
       usableFileAt(examined, path),
     ),
     etcdutl: examined.files.some(({ path, state }) => state === 'ok' && path.endsWith('/etcdutl')),
@@ -292,13 +296,13 @@ const binariesOf = (examined: Examined, given: GivenPaths): HostObserved['binari
  */
 export const describeAdopted = (
   member: Member,
-  examined: Examined,
+  examined: ExaminedService,
   given: GivenPaths,
 ): { readonly discovery: Discovery; readonly facts: AdoptedHost } => {
   const found = decideDiscovery(member, asRunningEtcd(examined), given, examined.files)
   const layout = adoptedLayoutOf(examined, found)
   const { files } = layout.adopted
-  const placed = ({ path, mode, owner }: AdoptedFile) => {
+  const fileFact = ({ path, mode, owner }: AdoptedFile) => {
     const text = usableFileAt(examined, path, 'certificate')?.pem ?? ''
     const obstacle = usableFileAt(examined, path)?.obstacle
     return mode === '' ? undefined : { path, mode, owner, text, ...(obstacle && { obstacle }) }
@@ -308,7 +312,7 @@ export const describeAdopted = (
       ...found,
       layout,
       dataDir: layout.dataDir,
-      toolkit: preferInstalledPrograms(examined, found.toolkit, layout.binDir),
+      toolkit: preferInstalledBinaries(examined, found.toolkit, layout.binDir),
     },
     facts: {
       adopted: adoptedFactOf(examined, layout, found),
@@ -316,13 +320,13 @@ export const describeAdopted = (
       given: examined.service.environment.given,
       binaries: binariesOf(examined, given),
       files: {
-        ca: placed(files.ca),
-        serverCertificate: placed(files.serverCertificate),
-        serverKey: placed(files.serverKey),
-        peerCertificate: placed(files.peerCertificate),
-        peerKey: placed(files.peerKey),
+        ca: fileFact(files.ca),
+        serverCertificate: fileFact(files.serverCertificate),
+        serverKey: fileFact(files.serverKey),
+        peerCertificate: fileFact(files.peerCertificate),
+        peerKey: fileFact(files.peerKey),
       },
-      configInUse: configPath(presentStart(examined)),
+      configInUse: configPath(currentStart(examined)),
       caChangedSince: [files.ca, files.peerCa].some(({ path }) => isNewerThanProcess(examined, path)),
     },
   }
@@ -336,8 +340,8 @@ export const discoveryFromLayout = (layout: Layout): Discovery | undefined => {
   const { adopted, binDir, serviceName, dataDir } = layout
   if (adopted === undefined) return undefined
   const { files, clientPair: pair, program, metricsUrl } = adopted
-  const beside = parentOf(program)
-  const programs = { etcd: program, etcdctl: `${beside}/etcdctl`, etcdutl: `${beside}/etcdutl` }
+  const directory = parentOf(program)
+  const programs = { etcd: program, etcdctl: `${directory}/etcdctl`, etcdutl: `${directory}/etcdutl` }
   const ca = files.ca.path || files.peerCa.path || files.serverCertificate.path
   const toolkit = {
     process: { pid: 0, uid: layout.serviceUser, gid: adopted.serviceGroup, groups: '', container: '' },

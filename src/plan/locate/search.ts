@@ -7,7 +7,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { type GivenPaths, overridePaths } from '../../cluster/paths.js'
-import { dormantOthers, runningOtherEtcds } from '../other-etcds/other-etcds.js'
+import { dormantOtherEtcds, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 
@@ -23,20 +23,24 @@ const hasOtherUnit = (host: HostObserved): boolean =>
  */
 export const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): boolean => {
   const { layout, ownLayout } = desired
-  const theirs = hosts.filter(hasOtherUnit)
-  const gives = (...inputs: Parameters<typeof isGiven>[1][]) =>
+  const withOtherUnit = hosts.filter(hasOtherUnit)
+  const isAnyGiven = (...inputs: Parameters<typeof isGiven>[1][]) =>
     inputs.some((input) => isGiven(desired, input))
-  const isAtOurPlaces = ({ files, binaries, service: { dropIns = [] } }: HostObserved): boolean =>
+  const isAtOurPaths = ({ files, binaries, service: { dropIns = [] } }: HostObserved): boolean =>
     files.serverCertificate !== undefined &&
     binaries.etcd !== undefined &&
     !dropIns.includes(overridePaths(layout).dropIn)
-  const hasOurUser = theirs.every(({ dataDir }) => dataDir.owner === layout.serviceUser)
-  const isAsked =
+  const hasOurUser = withOtherUnit.every(({ dataDir }) => dataDir.owner === layout.serviceUser)
+  const isRequested =
     hosts.some(hostHasOurUnit) ||
-    gives('service-user') ||
-    (hasOurUser && gives('bin-dir', 'ca-dir', 'hardening'))
+    isAnyGiven('service-user') ||
+    (hasOurUser && isAnyGiven('bin-dir', 'ca-dir', 'hardening'))
   return (
-    !ownLayout && !layout.inheritsDirectories && isAsked && theirs.length > 0 && theirs.every(isAtOurPlaces)
+    !ownLayout &&
+    !layout.inheritsDirectories &&
+    isRequested &&
+    withOtherUnit.length > 0 &&
+    withOtherUnit.every(isAtOurPaths)
   )
 }
 
@@ -44,11 +48,11 @@ export const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserve
  * Checks whether a port but no `service-name` is given, and an etcd outside the observed service has a
  * member's address and port.
  */
-const isOtherServiceMeant = (desired: Desired, observed: Observed, given: GivenPaths): boolean =>
+const portsMatchOtherService = (desired: Desired, observed: Observed, given: GivenPaths): boolean =>
   given.serviceName === undefined &&
   (given.peerPort ?? given.clientPort) !== undefined &&
   stayingAndLeavingMembers(desired).some((member) =>
-    [runningOtherEtcds, dormantOthers].some((others) =>
+    [runningOtherEtcds, dormantOtherEtcds].some((others) =>
       others(desired, member, hostOf(observed, member)).some(({ relation }) => relation === 'member'),
     ),
   )
@@ -57,13 +61,13 @@ const isOtherServiceMeant = (desired: Desired, observed: Observed, given: GivenP
  * Returns the service name, ports and directories by which to search the hosts for the members; undefined if
  * the observation shows no need for a search.
  */
-export const placesToSearchFor = (
+export const searchCriteria = (
   desired: Desired,
   observed: Observed,
   given: GivenPaths,
 ): GivenPaths | undefined => {
   const { hosts } = observed
-  if (isOtherServiceMeant(desired, observed, given)) return given
+  if (portsMatchOtherService(desired, observed, given)) return given
   if (!isRestartOperation(desired.operation) && isTakeOverByInputs(desired, hosts)) return undefined
   if (hosts.some(hostHasOurUnit))
     return hosts.some(hasOtherUnit) ? { ...given, serviceName: desired.layout.serviceName } : undefined

@@ -18,12 +18,12 @@ import type { MembershipChange } from '../changes.js'
 import { unbindableFindings } from '../checks/addresses.js'
 import { sha256 } from '../differences/text-diff.js'
 import { type HostFinding, when } from '../findings.js'
-import type { Copy, MemberSetup } from '../member-setup.js'
+import type { CopiedInstallation, MemberSetup } from '../member-setup.js'
 import { aboutMembers, type Aspect, type Difference, type FileChange, type Finding } from '../plan.js'
-import { startFlagsOf } from '../state/added-tls.js'
-import { type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
+import { nextStartFlags } from '../state/added-tls.js'
+import { type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
-import { listedAt } from '../state/member-list.js'
+import { findListedMember } from '../state/member-list.js'
 import {
   blankHostFindings,
   pathFactAt,
@@ -101,7 +101,7 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
 const missingUserFindings = (
   { etcdUser }: Desired,
   { users }: Observed,
-  { pairs, etcdctlPair }: Copy,
+  { pairs, etcdctlPair }: CopiedInstallation,
 ): readonly HostFinding[] => {
   const pair = pairs.find(({ certificate }) => certificate.path === etcdctlPair?.CERT)
   const name = commonNameIn(pair?.request.subject ?? [])
@@ -154,7 +154,7 @@ const planJoinUnderExistingUnit = (
   // An interrupted run may have left the drop-in.
   const units = host.adopted.units.filter(({ path }) => path !== paths.dropIn)
   const adopted = { ...host.adopted, units }
-  const unitText = startOf({ ...host, adopted })
+  const unitText = startConfigOf({ ...host, adopted })
     .units.map(({ text }) => text)
     .join('\n')
   const canOverride = startsEtcd(host) && joinFlags.every(({ value }) => isPlainValue(value))
@@ -187,7 +187,7 @@ const whyFilesCannotJoin = (
   const certificate = host.files.peerCertificate
   const belongsToCluster =
     cluster &&
-    (listedAt(cluster, member.peerUrl) !== undefined ||
+    (findListedMember(cluster, member.peerUrl) !== undefined ||
       host.dataOf?.clusterId === cluster.clusterId ||
       isUnitOfCluster(host, cluster) ||
       namesOnlyItself(settings, member))
@@ -232,7 +232,8 @@ const wasUpgradedFrom = (release: string, { binaries, adopted }: AdoptedMember):
   compareMinors(binaries.etcd?.version ?? '', release) === 1
 
 const hasPeerCertificate = (host: AdoptedMember): boolean =>
-  Boolean(lastFlag(startFlagsOf(host), 'peer-cert-file')) || usesAutoTls(startFlagsOf(host), 'peer-auto-tls')
+  Boolean(lastFlag(nextStartFlags(host), 'peer-cert-file')) ||
+  usesAutoTls(nextStartFlags(host), 'peer-auto-tls')
 
 /** etcdadm leaves `initial-cluster` like this on a member that bootstrapped a cluster by itself. */
 const namesOnlyItself = (settings: ReadonlyMap<string, string>, { name, peerUrl }: Member): boolean =>
@@ -287,7 +288,7 @@ export const unverifiedMemberFindings = (
   members.flatMap((member) => {
     const { adopted, dataOf } = hostOf(observed, member)
     const { cluster } = observed
-    const row = cluster && listedAt(cluster, member.peerUrl)
+    const row = cluster && findListedMember(cluster, member.peerUrl)
     if (!adopted || (row && dataOf?.memberId === row.id && dataOf.clusterId === cluster.clusterId)) return []
     return {
       kind: 'member-not-proven' as const,

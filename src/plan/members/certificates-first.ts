@@ -4,21 +4,21 @@ import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { blocked } from '../blocked.js'
-import { namesOfCertificate } from '../certificates/foreseen-certificate.js'
-import { judgeTrust } from '../certificates/trust.js'
+import { namesOfCertificate } from '../certificates/forecast-certificate.js'
+import { checkTrust } from '../certificates/trust.js'
 import { memberChange } from '../change/member.js'
-import { judgeReadiness } from '../change/quorum.js'
+import { checkReadiness } from '../change/quorum.js'
 import { summariseChange } from '../change/summary.js'
 import type { MemberChange } from '../changes.js'
 import type { Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
-import { listedAt } from '../state/member-list.js'
+import { findListedMember } from '../state/member-list.js'
 import { findMovedMembers } from '../state/moved-members.js'
 import { hasDataForQuorum, findSurvivors } from '../state/survivors.js'
-import type { Planned } from '../step.js'
-import { caChangeSteps } from '../steps/waypoints.js'
+import type { PlannerResult } from '../step.js'
+import { caChangeSteps } from '../steps/intermediate-targets.js'
 import { uncoveredRoutes } from './networks.js'
 import { withOldAddresses } from './new-address.js'
 import { hostRole } from './membership-change.js'
@@ -46,7 +46,7 @@ export const planRejectedCertificatesFirst = (
 const isVoterWithData = (observed: Observed, member: Member): boolean => {
   const { hasMemberData, damaged } = hostOf(observed, member)
   const { cluster } = observed
-  const votes = cluster === undefined || listedAt(cluster, member.peerUrl)?.isLearner === false
+  const votes = cluster === undefined || findListedMember(cluster, member.peerUrl)?.isLearner === false
   return hasMemberData && damaged === undefined && votes
 }
 
@@ -59,7 +59,7 @@ export const planCertificatesBeforeJoins = (
   requested: Desired,
   observed: Observed,
   now: Date,
-): Planned | undefined => {
+): PlannerResult | undefined => {
   const { cluster, networks } = observed
   if (cluster === undefined || networks === undefined || requested.layouts) return undefined
   const { leaving, prune, ...inputs } = requested
@@ -95,19 +95,19 @@ const planOnlyRenewals = (
   isUrgent: (change: MemberChange) => boolean,
 ): Plan | undefined => {
   const hosts = desired.members.map((member) => hostOf(observed, member))
-  const trust = judgeTrust(desired, hosts, now)
+  const trust = checkTrust(desired, hosts, now)
   const changes = desired.members
     .map((member) => memberChange(desired, { ...observed, hosts }, member, { trust, now }))
     .filter((change) => isUrgent(change) && change.findings.length === 0)
     .map((change) => ({ ...change, parts: new Map(), rewritten: false, correct: [], tools: [] }))
   if (changes.length === 0 || trust.findings.length > 0) return undefined
-  const { findings, notes } = judgeReadiness(desired, observed, changes, { snapshotOn: undefined, rolls: 1 })
+  const { findings, notes } = checkReadiness(desired, observed, changes, { snapshotOn: undefined, rolls: 1 })
   if (findings.length > 0) return blocked('the hosts are not ready for new certificates', { findings })
   const clusterId = observed.cluster?.clusterId
   return {
     kind: 'ready',
-    stages: stagesFor({ ...NO_WORK, desired, observed, changes, skipsVerdict: true }),
-    ...summariseChange({ clusterId, changes, rolling: [], upgrade: undefined }),
+    stages: planStages({ ...NO_WORK, desired, observed, changes, skipsVerdict: true }),
+    ...summariseChange({ clusterId, changes, restarting: [], upgrade: undefined }),
     clusterId,
     notes,
     units: [],

@@ -18,7 +18,7 @@ import { whyNotReissuable } from '../../pki/reissue.js'
 import { daysLeft, isFromSameAuthority, isTrustedBy } from '../../pki/trust.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
 import { type HostFinding, when } from '../findings.js'
-import type { Copy, NewFile, NewPair } from '../member-setup.js'
+import type { CopiedInstallation, NewFile, NewKeyPair } from '../member-setup.js'
 import { withoutAddedTls } from '../state/added-tls.js'
 import { fitsOwnLayout } from '../state/adopted.js'
 import {
@@ -94,7 +94,7 @@ const hasCertificateAndKey = (host: HostObserved, { certificate, key }: TlsPort)
   [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined)
 
 /** Returns the certificates and keys that a new member's host lacks, with request, owner and mode. */
-const certificatesToIssue = (request: CopyRequest): readonly NewPair[] =>
+const certificatesToIssue = (request: CopyRequest): readonly NewKeyPair[] =>
   uniqueBy(tlsFilesByPort(request), ({ certificate }) => certificate.path).flatMap((port) => {
     const wanted = certificateRequestForNewMember(request.desired, request.model, request, port.role)
     if (wanted === undefined || hasCertificateAndKey(request.host, port)) return []
@@ -136,7 +136,10 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
  * Plans the users, binary, certificates and files that make a blank host like the model's. The users include
  * the owners of `directories`, which are created on the blank host.
  */
-export const planFilesOfBlankHost = (request: CopyRequest, directories: readonly AdoptedFile[]): Copy => {
+export const planFilesOfBlankHost = (
+  request: CopyRequest,
+  directories: readonly AdoptedFile[],
+): CopiedInstallation => {
   const { model, host, layout, flags } = request
   const pairs = certificatesToIssue(request)
   const caFiles = uniqueBy(tlsFilesByPort(request), ({ ca }) => ca.path)
@@ -273,7 +276,7 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
 /** Returns the facts that a blank host will have once its member runs. Later steps are planned from them. */
 export const forecastOfNewHost = (
   { desired, model, host, layout, flags }: CopyRequest,
-  { files, flags: inEnvironment }: Copy,
+  { files, flags: inEnvironment }: CopiedInstallation,
 ): Partial<HostObserved> => {
   const {
     adopted: { configChangedSince, ...adopted },

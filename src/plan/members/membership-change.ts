@@ -16,23 +16,23 @@ import { isClosedToPeers } from '../adopted/lone-member.js'
 import { blockedIfAny } from '../blocked.js'
 import { stoppedEtcdEvidence, classifyHost } from '../bootstrap/evidence.js'
 import {
-  type Joining,
+  type JoiningMember,
   type ReplacedMember,
   UNKNOWN_MEMBER_ID,
-  type Leaving,
+  type LeavingMember,
   type MembershipChange,
 } from '../changes.js'
 import { isAheadOfCluster } from '../checks/identity.js'
-import { linksMendedBy } from '../checks/links.js'
-import { surplusFinding, isUp } from '../checks/surplus-members.js'
+import { linksRepairedByRestart } from '../checks/links.js'
+import { surplusMemberFinding, isUp } from '../checks/surplus-members.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan } from '../plan.js'
 import { hostOf } from '../state/hosts.js'
-import { listedAt } from '../state/member-list.js'
-import { memberOfRow, type Moved } from '../state/moved-members.js'
+import { findListedMember } from '../state/member-list.js'
+import { memberOfRow, type MovedMember } from '../state/moved-members.js'
 
 /** `taken`: the host has its member. `unclear`: other checks must decide. `Joining`: a member joins there. */
-export type HostRole = 'taken' | 'unclear' | Joining
+export type HostRole = 'taken' | 'unclear' | JoiningMember
 
 /**
  * Decides whether a host has its member in the running cluster (`taken`), or needs one added or replaced (a
@@ -45,7 +45,7 @@ export const hostRole = (
   member: Member,
 ): HostRole => {
   const host = hostOf(observed, member)
-  const listed = listedAt(cluster, member.peerUrl)
+  const listed = findListedMember(cluster, member.peerUrl)
   if (host.hasMemberData) return roleOfHostWithData(host, cluster, member, listed)
   // During a migration to TLS, a lost voter may be listed with another scheme than its replacement gets.
   const row = listed ?? cluster.members.find((one) => !one.isLearner && hasPeerAddress(one, member.peerUrl))
@@ -132,7 +132,7 @@ const roleOfHostWithData = (
     : { member, reason: `${holds}, and none of member ${row.id}`, replaces: replacedMember(row) }
 }
 
-type RemovedFirst = Pick<Leaving, 'member' | 'votes'> & Pick<ReplacedMember, 'serves'>
+type RemovedFirst = Pick<LeavingMember, 'member' | 'votes'> & Pick<ReplacedMember, 'serves'>
 
 /**
  * Returns the members that are removed before any is added: those that are replaced, or leave and are down.
@@ -158,7 +158,7 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
   const newMembers = roles.filter((role) => typeof role === 'object')
   // etcd has one learner at a time.
   const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)]
-  const known = stayingAndLeavingMembers(desired).map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
+  const known = stayingAndLeavingMembers(desired).map(({ peerUrl }) => findListedMember(cluster, peerUrl)?.id)
   const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? [])
   const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id))
   const leaving = [
@@ -171,7 +171,7 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
     joining,
     leaving,
     findings: [
-      ...(desired.prune === true ? [] : surplus.map((row) => surplusFinding(desired, observed, row))),
+      ...(desired.prune === true ? [] : surplus.map((row) => surplusMemberFinding(desired, observed, row))),
       ...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
     ],
   }
@@ -184,7 +184,7 @@ const wrongHostFindings = (
   member: Member,
 ): readonly Finding[] => {
   const { dataOf } = hostOf(observed, member)
-  const row = listedAt(cluster, member.peerUrl)
+  const row = findListedMember(cluster, member.peerUrl)
   if (row === undefined || dataOf === undefined || dataOf.memberId === row.id) return []
   const owner = cluster.members.find(({ id }) => id === dataOf.memberId)
   const isOurs = dataOf.clusterId === cluster.clusterId
@@ -200,8 +200,12 @@ const wrongHostFindings = (
 }
 
 /** Returns the removal of a member that is marked `leave`, or nothing if it has been fully removed. */
-const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Member): readonly Leaving[] => {
-  const row = listedAt(cluster, member.peerUrl)
+const removalByLeave = (
+  observed: Observed,
+  cluster: ClusterObserved,
+  member: Member,
+): readonly LeavingMember[] => {
+  const row = findListedMember(cluster, member.peerUrl)
   if (row !== undefined) {
     return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }]
   }
@@ -215,7 +219,7 @@ const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Me
 }
 
 /** The host of a pruned member is not touched. */
-const removalByPrune = (observed: Observed, row: MemberListed): Leaving => ({
+const removalByPrune = (observed: Observed, row: MemberListed): LeavingMember => ({
   ...listedState(observed, row),
   member: memberOfRow(row),
   reason: 'it is not listed in hosts, and prune is true',
@@ -333,14 +337,14 @@ export const mustRestartFirst = (
   current: Desired,
   observed: Observed,
   change: Pick<MembershipChange, 'staying' | 'joining'>,
-  moving: readonly Moved[],
+  moving: readonly MovedMember[],
 ): boolean => {
   const currentAmong = (members: readonly Member[]): readonly Member[] =>
     current.members.filter(({ name }) => members.some((member) => member.name === name))
   const staying = currentAmong(change.staying)
   const needsRestart = (member: Member): boolean =>
     hostOf(observed, member).service.activeState !== 'active' ||
-    linksMendedBy(current, observed, member) !== undefined ||
+    linksRepairedByRestart(current, observed, member) !== undefined ||
     moving.some((entry) => entry.member.name === member.name)
   if (currentAmong(change.joining.map(({ member }) => member)).length > 0) return false
   return staying.some(needsRestart) || isClosedToPeers(staying, observed)
@@ -353,7 +357,7 @@ export const mustRestartFirst = (
  */
 export const joiningFlags = (
   present: readonly MemberListed[],
-  joining: readonly Joining[],
+  joining: readonly JoiningMember[],
 ): readonly (readonly EtcdFlag[])[] =>
   joining.map((_, index) => {
     const members = [

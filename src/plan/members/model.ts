@@ -32,7 +32,7 @@ import { readCertificate } from '../../pki/certificate.js'
 import type { CertificateRequest } from '../../pki/issue.js'
 import { requestLike } from '../../pki/reissue.js'
 import { when } from '../findings.js'
-import { type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
+import { type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
 
 export interface Model {
   readonly member: Member
@@ -59,16 +59,16 @@ export const chooseModelMember = (desired: Desired, hosts: readonly HostObserved
 
 /** The map is keyed by setting name. A setting whose value is unknown is empty. */
 export const nextStartSettings = (host: AdoptedMember): ReadonlyMap<string, string> =>
-  new Map(foreignSettings(startOf(host)).all.map(({ name, value = '' }) => [name, value]))
+  new Map(foreignSettings(startConfigOf(host)).all.map(({ name, value = '' }) => [name, value]))
 
 /** Checks whether a unit starts etcd itself, and not a script whose settings are unknown. */
 export const startsEtcd = (host: AdoptedMember): boolean =>
-  parseStartLine(startOf(host).units).program !== '' ||
+  parseStartLine(startConfigOf(host).units).program !== '' ||
   etcdCommand(parseExecStart(host.service.unit?.text ?? '') ?? []) !== undefined
 
 /** Checks whether a member finds its peers by discovery. etcd then rejects `--initial-cluster`. */
 export const usesDiscovery = (host: AdoptedMember): boolean =>
-  foreignSettings(startOf(host)).all.some(
+  foreignSettings(startConfigOf(host)).all.some(
     ({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name),
   )
 
@@ -300,7 +300,7 @@ export const environmentPaths = (host: AdoptedMember): readonly string[] => unit
  * `units` has the drop-ins, followed by the unit. Drop-ins that apply to all services are omitted.
  */
 export const startFiles = (host: AdoptedMember) => {
-  const { units, configs = [] } = startOf(host)
+  const { units, configs = [] } = startConfigOf(host)
   // A distribution installs some drop-ins for all services.
   return { configs, units: units.filter(({ path }) => !path.includes('/service.d/')).reverse() }
 }

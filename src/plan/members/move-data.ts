@@ -10,21 +10,21 @@ import { listensAt, runningSettings, serviceSettings } from '../../etcd/settings
 import { urlsInEffect } from '../../etcd/settings/tls.js'
 import type { AdvisedRun } from '../../failure.js'
 import { blockedIfAny, blocked } from '../blocked.js'
-import { reworkFindings } from '../checks/checks.js'
+import { dataChangeFindings } from '../checks/checks.js'
 import { flagValueFindings } from '../checks/environment.js'
 import { foreignDataFindings, memberIdentityFindings } from '../checks/identity.js'
-import { linksMendedBy } from '../checks/links.js'
-import { remedyWithoutData } from '../checks/surplus-members.js'
+import { linksRepairedByRestart } from '../checks/links.js'
+import { pruneAdvice } from '../checks/surplus-members.js'
 import { unitChange } from '../differences/text-diff.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { downtimeFindings } from '../downtime.js'
 import { when, withSubject } from '../findings.js'
-import { summaryOf, aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
-import { NO_WORK, type Relocated } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { clusterSummary, aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
+import { NO_WORK, type MemberDataMove } from '../stages/planned-work.js'
+import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
-import { listedAt, remedyAtOldPort, seemsMeantBy } from '../state/member-list.js'
-import { changesOnlyScheme, type Moved } from '../state/moved-members.js'
+import { findListedMember, oldPortAdvice, matchesNameOrAddress } from '../state/member-list.js'
+import { changesOnlyScheme, type MovedMember } from '../state/moved-members.js'
 import { servedVersion } from '../state/versions.js'
 import { unknownFlagFindings } from '../unset-inputs/release-and-token.js'
 import { memberChangeFindings } from './plan-members.js'
@@ -42,7 +42,7 @@ interface Directories {
  * If any must move, the result includes members that an interrupted run moved and left stopped, because they
  * must serve again before another member is stopped.
  */
-export const findDataMoves = (desired: Desired, observed: Observed): readonly Relocated[] => {
+export const findDataMoves = (desired: Desired, observed: Observed): readonly MemberDataMove[] => {
   const { cluster } = observed
   if (cluster === undefined || desired.moveData !== true) return []
   const to: Directories = { data: desired.layout.dataDir, log: walDirFlag(desired.layout) }
@@ -50,7 +50,7 @@ export const findDataMoves = (desired: Desired, observed: Observed): readonly Re
     const host = hostOf(observed, member)
     // A move would replace an adopted member's unit. The refusal for such a member advises `layout: own`.
     const from = layoutOf(desired, member).adopted ? undefined : currentDirectories(host)
-    if (from === undefined || listedAt(cluster, member.peerUrl) === undefined) return []
+    if (from === undefined || findListedMember(cluster, member.peerUrl) === undefined) return []
     const moves = movesBetween(from, to)
     const isLeftStopped =
       host.service.activeState === 'inactive' && hasOwnData(desired, cluster, member, host)
@@ -73,9 +73,9 @@ export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Pl
   )
   if (elsewhere.length === 0 || membershipChange(desired, observed)) return undefined
   const changesMembers =
-    prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !listedAt(cluster, peerUrl))
+    prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !findListedMember(cluster, peerUrl))
   const dataDirs = members
-    .filter(({ peerUrl }) => listedAt(cluster, peerUrl))
+    .filter(({ peerUrl }) => findListedMember(cluster, peerUrl))
     .flatMap((member) => currentDirectories(hostOf(observed, member))?.data ?? [])
   const isSplit =
     new Set(dataDirs).size > 1 && elsewhere.some(({ member }) => !hostOf(observed, member).hasMemberData)
@@ -101,7 +101,7 @@ const hasOwnData = (
   host.hasMemberData &&
   host.damaged === undefined &&
   host.dataOf?.clusterId === cluster.clusterId &&
-  host.dataOf.memberId === listedAt(cluster, member.peerUrl)?.id &&
+  host.dataOf.memberId === findListedMember(cluster, member.peerUrl)?.id &&
   foreignDataFindings(desired, member, host, cluster).length === 0
 
 const currentDirectories = (host: HostObserved): Directories | undefined => {
@@ -124,19 +124,20 @@ const movesBetween = (from: Directories, to: Directories): readonly DirectoryMov
 export const planDataMoves = (
   desired: Desired,
   observed: Observed,
-  relocated: readonly Relocated[],
+  relocated: readonly MemberDataMove[],
 ): Plan => {
   const names = relocated.map(({ member }) => member.name)
   const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []))
   const staying = stayingAndLeavingMembers(desired).filter(
-    ({ name, peerUrl }) => !names.includes(name) && listedAt(observed.cluster!, peerUrl) !== undefined,
+    ({ name, peerUrl }) =>
+      !names.includes(name) && findListedMember(observed.cluster!, peerUrl) !== undefined,
   )
   const hosts = relocated.map(({ member }) => hostOf(observed, member))
   const runningVersion = lowestVersion(hosts.map((host) => servedVersion(host, observed.cluster)))
   const findings = [
     ...hosts.flatMap((host) => missingDataFindings(desired, host)),
     ...relocated.flatMap(({ member, moves }) =>
-      moves.length > 0 ? reworkFindings(desired, observed, member) : [],
+      moves.length > 0 ? dataChangeFindings(desired, observed, member) : [],
     ),
     ...relocated.flatMap((one) => moveTargetExistsFindings(one, hostOf(observed, one.member))),
     ...learnerDuringMoveFindings(observed.cluster!),
@@ -175,14 +176,14 @@ export const planDataMoves = (
     files: units
       .map(({ member, settled }) => unitChange(desired, hostOf(observed, { name: member }), settled))
       .filter(({ before, after }) => before !== after),
-    stages: stagesFor({
+    stages: planStages({
       ...NO_WORK,
       desired,
       observed,
       skipsVerdict: true,
       relocated,
     }),
-    ...summaryOf(
+    ...clusterSummary(
       clusterId,
       `move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`,
     ),
@@ -207,7 +208,8 @@ const notInHostsDuringMoveFindings = (
 ): readonly Finding[] =>
   cluster.members
     .filter(
-      (row) => !stayingAndLeavingMembers(desired).some(({ peerUrl }) => listedAt(cluster, peerUrl) === row),
+      (row) =>
+        !stayingAndLeavingMembers(desired).some(({ peerUrl }) => findListedMember(cluster, peerUrl) === row),
     )
     .map((row) => ({
       kind: 'unreached-during-move',
@@ -215,12 +217,10 @@ const notInHostsDuringMoveFindings = (
       problem:
         'is in the member list but not in hosts, and data is moved only while every member can be checked',
       next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
-      ...(stayingAndLeavingMembers(desired).some((member) => seemsMeantBy(member, row)) &&
+      ...(stayingAndLeavingMembers(desired).some((member) => matchesNameOrAddress(member, row)) &&
         CHANGE_ADDRESS_FIRST),
-      ...(desired.prune === true
-        ? { advice: DEPLOY_WITH_OLD_DIRECTORIES }
-        : remedyWithoutData(observed, row)),
-      ...remedyAtOldPort(desired, row),
+      ...(desired.prune === true ? { advice: DEPLOY_WITH_OLD_DIRECTORIES } : pruneAdvice(observed, row)),
+      ...oldPortAdvice(desired, row),
     }))
 
 /**
@@ -229,8 +229,8 @@ const notInHostsDuringMoveFindings = (
  */
 const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   desired.members
-    .filter((member) => listedAt(observed.cluster!, member.peerUrl))
-    .filter((member) => linksMendedBy(desired, observed, member) === 'all')
+    .filter((member) => findListedMember(observed.cluster!, member.peerUrl))
+    .filter((member) => linksRepairedByRestart(desired, observed, member) === 'all')
     .map(({ name, peerUrl }) => ({
       kind: 'old-address-during-move',
       about: aboutMembers(name),
@@ -259,7 +259,7 @@ const learnerDuringMoveFindings = ({ members }: ClusterObserved): readonly Findi
  * because that directory may then be the data itself.
  */
 const moveTargetExistsFindings = (
-  { member, moves }: Relocated,
+  { member, moves }: MemberDataMove,
   { process, unitHolds = [], dataFolders = [] }: HostObserved,
 ): readonly Finding[] => {
   const isAtSource = (from: string): boolean =>
@@ -294,7 +294,7 @@ const missingDataFindings = (
 export const planAddressCorrection = (
   desired: Desired,
   observed: Observed,
-  moved: readonly Moved[],
+  moved: readonly MovedMember[],
 ): Plan | undefined => {
   const unlisted = moved.filter(({ member, row, up }) => {
     const settings = runningSettings(hostOf(observed, member))
@@ -316,8 +316,8 @@ export const planAddressCorrection = (
     kind: 'ready',
     clusterId,
     units: [],
-    stages: stagesFor({ ...NO_WORK, desired, observed, unlisted, skipsVerdict: true }),
-    ...summaryOf(
+    stages: planStages({ ...NO_WORK, desired, observed, unlisted, skipsVerdict: true }),
+    ...clusterSummary(
       clusterId,
       `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`,
     ),

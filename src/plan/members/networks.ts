@@ -27,12 +27,12 @@ import { serviceSettings } from '../../etcd/settings/settings.js'
 import { hasAddressesOf } from '../../etcd/unit/read-unit.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { reachabilityFindings } from '../bootstrap/bootstrap.js'
-import { namesOfCertificate } from '../certificates/foreseen-certificate.js'
+import { namesOfCertificate } from '../certificates/forecast-certificate.js'
 import { unbindableFindings } from '../checks/addresses.js'
 import { unresolvedNameFindings } from '../checks/names.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
-import { startFlagsOf } from '../state/added-tls.js'
+import { nextStartFlags } from '../state/added-tls.js'
 import { isAdopted, orOwnLayout } from '../state/adopted.js'
 import { unitTextOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
@@ -116,7 +116,7 @@ const firstStartFindings = (
   if (staysAdopted && isAdopted(host)) {
     const next = 'correct that with the tool that set it up, or give the host that address'
     return startsAnew
-      ? unbindableFindings(member, host, startFlagsOf(host)).map((one) => ({ ...one, next }))
+      ? unbindableFindings(member, host, nextStartFlags(host)).map((one) => ({ ...one, next }))
       : []
   }
   if (layoutOf(desired, member).adopted || !(startsAnew || getsOtherAddresses(member, host))) return []

@@ -5,18 +5,18 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { splitSansByKind } from '../../pki/der.js'
 import { blockedIfAny, blocked } from '../blocked.js'
-import { namesOfCertificate } from '../certificates/foreseen-certificate.js'
+import { namesOfCertificate } from '../certificates/forecast-certificate.js'
 import { when } from '../findings.js'
 import { type Finding, type Plan, aboutMembers } from '../plan.js'
 import { hostOf } from '../state/hosts.js'
-import { listedAt, seemsMeantBy } from '../state/member-list.js'
-import { memberOfRow, type Moved, findMovedMembers, rowOfHost } from '../state/moved-members.js'
+import { findListedMember, matchesNameOrAddress } from '../state/member-list.js'
+import { memberOfRow, type MovedMember, findMovedMembers, rowOfHost } from '../state/moved-members.js'
 
 /**
  * Checks whether a member that gets a new address or port could still serve at its listed address: it is up,
  * or its host still has that address.
  */
-export const hasOldAddress = (observed: Observed, { member, row, up }: Moved): boolean => {
+export const hasOldAddress = (observed: Observed, { member, row, up }: MovedMember): boolean => {
   const { address } = memberOfRow(row)
   return (
     up || address === peerAddressOf(member) || hostOf(observed, member).addresses?.includes(address) === true
@@ -31,7 +31,7 @@ export const hasOldAddress = (observed: Observed, { member, row, up }: Moved): b
 export const refusalOfAddressChange = (
   desired: Desired,
   observed: Observed,
-  moved: readonly Moved[],
+  moved: readonly MovedMember[],
 ): Plan | undefined => {
   const findings = [
     ...moved.flatMap(otherNameFindings),
@@ -44,7 +44,7 @@ export const refusalOfAddressChange = (
 const oldAddressFindings = (
   { certificates: { sans } }: Desired,
   { cluster, networks }: Observed,
-  moved: readonly Moved[],
+  moved: readonly MovedMember[],
 ): readonly Finding[] => {
   if (cluster === undefined || cluster.members.length === 1) return []
   const uncovered = moved.flatMap(({ member, row, up, was }) => {
@@ -70,7 +70,7 @@ const leavingAtOtherUrlFindings = (desired: Desired, observed: Observed): readon
   if (cluster === undefined || desired.prune) return []
   const listed = stayingAndLeavingMembers(desired).filter(
     (member) =>
-      cluster.members.some((row) => seemsMeantBy(member, row)) ||
+      cluster.members.some((row) => matchesNameOrAddress(member, row)) ||
       rowOfHost(desired, hostOf(observed, member), cluster),
   )
   return findMovedMembers({ ...desired, members: desired.leaving ?? [] }, observed).map(
@@ -84,7 +84,7 @@ const leavingAtOtherUrlFindings = (desired: Desired, observed: Observed): readon
   )
 }
 
-const otherNameFindings = ({ member, row }: Moved): readonly Finding[] =>
+const otherNameFindings = ({ member, row }: MovedMember): readonly Finding[] =>
   when(row.name !== member.name, {
     kind: 'moved-under-other-name',
     about: { kind: 'asked', member },
@@ -92,7 +92,7 @@ const otherNameFindings = ({ member, row }: Moved): readonly Finding[] =>
     next: `to move that member there, write name=${row.name} after its new address`,
   })
 
-export const withOldAddresses = (desired: Desired, moved: readonly Moved[]): Desired => ({
+export const withOldAddresses = (desired: Desired, moved: readonly MovedMember[]): Desired => ({
   ...desired,
   members: desired.members.map((member) => {
     const move = moved.find((one) => one.member.name === member.name)
@@ -104,7 +104,7 @@ export const withOldAddresses = (desired: Desired, moved: readonly Moved[]): Des
  * Returns a moved member at its old addresses. With `listen=` or `peer=`, its certificate covers the new ones
  * too, because its host connects from them to members that have already moved.
  */
-const atListedAddress = ({ member, row, was }: Moved): Member => {
+const atListedAddress = ({ member, row, was }: MovedMember): Member => {
   const listed = { ...memberOfRow(row), name: member.name, ssh: member.ssh }
   if (was === undefined) return listed
   const { detours } = member
@@ -124,12 +124,15 @@ export const isInPeerCertificate = (observed: Observed, member: Member, address:
   namesOfCertificate(hostOf(observed, member).files.peerCertificate).includes(address)
 
 /** Returns the moved members with `listen=` or `peer=` whose certificates lack their new peer address. */
-export const movedWithoutCertificate = (observed: Observed, moved: readonly Moved[]): readonly Moved[] =>
+export const movedWithoutCertificate = (
+  observed: Observed,
+  moved: readonly MovedMember[],
+): readonly MovedMember[] =>
   observed.cluster?.members.length === 1 || !moved.every(({ up }) => up)
     ? []
     : moved.filter(({ member, was }) => was && !isInPeerCertificate(observed, member, peerAddressOf(member)))
 
-export const refusalWithoutCertificate = (moved: readonly Moved[]): Plan =>
+export const refusalWithoutCertificate = (moved: readonly MovedMember[]): Plan =>
   blocked('member addresses cannot be changed now', {
     findings: moved.map(({ member }) => ({
       kind: 'new-address-not-in-certificate',
@@ -144,7 +147,7 @@ export const refusalWithoutCertificate = (moved: readonly Moved[]): Plan =>
  * Returns `observed` with the moved members listed at their new peer URLs, as they will be after their
  * restart.
  */
-export const withNewAddresses = (observed: Observed, moved: readonly Moved[]): Observed =>
+export const withNewAddresses = (observed: Observed, moved: readonly MovedMember[]): Observed =>
   observed.cluster === undefined || moved.length === 0
     ? observed
     : {
@@ -198,7 +201,7 @@ const describeClonedData = (
   )
   if (cluster === undefined) return twin && `holds the data of the same member as ${twin.member}`
   const owner = cluster.members.find(({ id }) => id === dataOf.memberId)
-  const ownRow = listedAt(cluster, member.peerUrl)
+  const ownRow = findListedMember(cluster, member.peerUrl)
   if (owner === undefined || owner === ownRow || dataOf.clusterId !== cluster.clusterId) return undefined
   // A member may have moved to an unlisted host, but not while it serves at its old one.
   const isElsewhere = ownRow ?? twin ?? hosts.find(({ peers }) => peers?.includes(owner.id))

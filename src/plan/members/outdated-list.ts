@@ -6,9 +6,9 @@ import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { type RaftMismatch, findRaftMismatch } from '../../cluster/status/raft-members.js'
 import { blocked } from '../blocked.js'
-import type { Joining, MembershipChange } from '../changes.js'
-import { summaryOf, aboutMembers, type Finding, type Plan } from '../plan.js'
-import { listedAt, remedyAtOldPort } from '../state/member-list.js'
+import type { JoiningMember, MembershipChange } from '../changes.js'
+import { clusterSummary, aboutMembers, type Finding, type Plan } from '../plan.js'
+import { findListedMember, oldPortAdvice } from '../state/member-list.js'
 import { findMovedMembers } from '../state/moved-members.js'
 import { withOldAddresses } from './new-address.js'
 import { planMembers } from './plan-members.js'
@@ -52,7 +52,7 @@ export const planOutdatedListRepair = (
     return undefined
   const { leaving, prune, ...desired } = withOldAddresses(requested, findMovedMembers(requested, observed))
   const everyone = stayingAndLeavingMembers({ ...desired, ...(leaving && { leaving }) })
-  const listed = everyone.filter(({ peerUrl }) => listedAt(cluster, peerUrl) !== undefined)
+  const listed = everyone.filter(({ peerUrl }) => findListedMember(cluster, peerUrl) !== undefined)
   const isOutdated = ({ name }: Member): boolean => outdated.some(({ member }) => member === name)
   const upToDate = listed.filter((member) => !isOutdated(member) && hasStatus(cluster, member))
   if (upToDate.length === 0) {
@@ -62,11 +62,11 @@ export const planOutdatedListRepair = (
     }
   }
   const interrupted = unfinishedRepair(desired, observed, everyone)
-  const known = everyone.map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
+  const known = everyone.map(({ peerUrl }) => findListedMember(cluster, peerUrl)?.id)
   const unlisted = everyone.filter((member) => !listed.includes(member))
   const unknown = cluster.members
     .filter(({ id }) => !known.includes(id))
-    .map((row) => ({ ...notInHostsFinding(row), ...remedyAtOldPort({ members: unlisted }, row) }))
+    .map((row) => ({ ...notInHostsFinding(row), ...oldPortAdvice({ members: unlisted }, row) }))
   const affected = listed.find(isOutdated)
   const joining = interrupted ?? (affected && replacementFor(cluster, affected, outdated))
   if (joining === undefined)
@@ -90,7 +90,7 @@ export const planOutdatedListRepair = (
     ...planned,
     plan: {
       ...planned.plan,
-      ...summaryOf(
+      ...clusterSummary(
         cluster.clusterId,
         `replace ${joining.member.name}, which ${interrupted ? 'an earlier run began to repair' : 'uses an outdated member list'}`,
       ),
@@ -119,19 +119,19 @@ const unfinishedRepair = (
   desired: Desired,
   observed: Observed,
   everyone: readonly Member[],
-): Joining | undefined => {
+): JoiningMember | undefined => {
   const roles = everyone.map((member) => hostRole(desired, observed, observed.cluster!, member))
   return roles.find(
     (role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false),
-  ) as Joining | undefined
+  ) as JoiningMember | undefined
 }
 
 const replacementFor = (
   cluster: ClusterObserved,
   member: Member,
   outdated: readonly RaftMismatch[],
-): Joining => {
-  const { id, isLearner } = listedAt(cluster, member.peerUrl)!
+): JoiningMember => {
+  const { id, isLearner } = findListedMember(cluster, member.peerUrl)!
   return {
     member,
     reason: `it ${outdated.find((entry) => entry.member === member.name)!.says}`,

@@ -6,14 +6,14 @@ import { type Observed, hasDowngradeMarker } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import type { TargetState } from '../../cluster/target.js'
 import { lowestVersion, minorOf } from '../../cluster/version.js'
-import { judgeUpgrade } from '../../etcd/releases/upgrade.js'
+import { checkUpgrade } from '../../etcd/releases/upgrade.js'
 import { renderUnit } from '../../etcd/unit/unit.js'
 import { droppedCaNames } from '../../pki/trust.js'
 import { isClosedToPeers } from '../adopted/lone-member.js'
 import { blocked } from '../blocked.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
 import { differentCaCause } from '../change/quorum.js'
-import type { MembershipChange, Joining } from '../changes.js'
+import type { MembershipChange, JoiningMember } from '../changes.js'
 import { restartFindings } from '../checks/checks.js'
 import { preferringIntactData } from '../checks/database.js'
 import { foreignDataFindings } from '../checks/identity.js'
@@ -21,9 +21,9 @@ import { linkFindings } from '../checks/links.js'
 import { storageNotes } from '../checks/space.js'
 import { differencesOf } from '../differences/differences.js'
 import { when, withSubject } from '../findings.js'
-import { isLocalUrl } from '../locate/places.js'
+import { isLocalUrl } from '../locate/choose-cluster.js'
 import {
-  summaryOf,
+  clusterSummary,
   aboutInput,
   aboutMembers,
   type Finding,
@@ -33,13 +33,13 @@ import {
 } from '../plan.js'
 import { enabledDowngradeFindings } from '../release/downgrade.js'
 import { oldestAcceptedMinor } from '../release/point-of-no-return.js'
-import { followerFirst } from '../stages/change.js'
+import { preferFollower } from '../stages/change.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
 import { installedVersion, isDowngradeEnabled, servedVersion } from '../state/versions.js'
-import type { Planned } from '../step.js'
-import { caChangeSteps } from '../steps/waypoints.js'
+import type { PlannerResult } from '../step.js'
+import { caChangeSteps } from '../steps/intermediate-targets.js'
 import {
   unknownFlagFindings,
   releaseOfCluster,
@@ -175,7 +175,7 @@ const trustFindings = (
  * If a joining member is already listed (lost, or not voting yet), no restart can install a CA, so the advice
  * is to deploy once with the previous CA.
  */
-const adviceOnNewCa = (existing: readonly Member[], joining: readonly Joining[]): RunRemedy => {
+const adviceOnNewCa = (existing: readonly Member[], joining: readonly JoiningMember[]): RunRemedy => {
   const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined)
   if (listed.length === 0) {
     return {
@@ -235,9 +235,9 @@ export const planMembers = (
   observed: Observed,
   change: MembershipChange,
   now: Date,
-): Planned => {
+): PlannerResult => {
   const { staying, joining, leaving } = change
-  const refuse = (plan: Plan): Planned => ({ plan, desired: requested })
+  const refuse = (plan: Plan): PlannerResult => ({ plan, desired: requested })
   // Every old member may be removed, once new ones have taken their places.
   const serving = leaving.flatMap(({ member, up, reached }) => (up && reached ? [member] : []))
   const old = [...staying, ...serving].map(({ name }) => name)
@@ -289,7 +289,7 @@ export const planMembers = (
     leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
   }))
   const snapshotSource =
-    requested.snapshot.when === 'never' ? undefined : followerFirst(preferringIntactData(snapshotCandidates))
+    requested.snapshot.when === 'never' ? undefined : preferFollower(preferringIntactData(snapshotCandidates))
   const description = describeMembershipChange(cluster.members, change)
   return {
     desired,
@@ -299,7 +299,7 @@ export const planMembers = (
       units: firstStarts.map(({ unit }) => unit),
       ...(files.length > 0 && { files }),
       ...(warnings.length > 0 && { warnings }),
-      stages: stagesFor({
+      stages: planStages({
         ...NO_WORK,
         desired,
         observed,
@@ -310,7 +310,7 @@ export const planMembers = (
         },
         membership: { ...change, firstStarts },
       }),
-      ...summaryOf(cluster.clusterId, description.summary),
+      ...clusterSummary(cluster.clusterId, description.summary),
       quorum: description.quorum,
       notes: [
         ...joining.flatMap(({ member }) => storageNotes(hostOf(observed, member), layoutOf(desired, member))),
@@ -326,7 +326,7 @@ export const planMembers = (
 }
 
 /** A joining member with its settings and, in another tool's layout, its setup. */
-type PlannedJoiner = Joining & Partial<PlannedSetup> & { readonly joinFlags: readonly EtcdFlag[] }
+type PlannedJoiner = JoiningMember & Partial<PlannedSetup> & { readonly joinFlags: readonly EtcdFlag[] }
 
 const planJoiners = (
   desired: Desired,
@@ -396,7 +396,7 @@ const versionForNewMembers = (
     .map(({ member }) => installedVersion(hostOf(observed, member)))
     .filter((version) => minorOf(version) === minorOf(runningVersion))
   const isSafe = (to: string): boolean =>
-    judgeUpgrade({
+    checkUpgrade({
       from: [runningVersion, `${minorOf(to)}.0`].map((version) => ({ member: '', version })),
       to,
       flags: [],

@@ -8,11 +8,11 @@ import type { Observed } from '../../cluster/observed.js'
 import { layoutInUnit } from '../bootstrap/evidence.js'
 import type { Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { certifiedIn, stagesFor } from '../stages/planners.js'
-import { holdsDataOfUnit } from '../state/current-member.js'
+import { membersWithNewCertificate, planStages } from '../stages/planners.js'
+import { ourMemberHoldsData } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
-import { listedAt } from '../state/member-list.js'
-import type { Planned } from '../step.js'
+import { findListedMember } from '../state/member-list.js'
+import type { PlannerResult } from '../step.js'
 import { planMembers } from './plan-members.js'
 import { membershipChange } from './membership-change.js'
 
@@ -26,7 +26,7 @@ export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan 
   return {
     kind: 'ready',
     units: [],
-    stages: stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }),
+    stages: planStages({ ...NO_WORK, desired, observed, skipsVerdict: false }),
     summary: `finish or roll back the move of the data of ${names.join(' and ')}, which an earlier run began`,
     notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
   }
@@ -41,7 +41,7 @@ export const planLearnersAndLostMembers = (
   requested: Desired,
   actual: Observed,
   now: Date,
-): Planned | undefined => {
+): PlannerResult | undefined => {
   const { cluster } = actual
   if (cluster === undefined) return undefined
   const learner = learnerOf(requested, actual)
@@ -52,7 +52,7 @@ export const planLearnersAndLostMembers = (
     layout: learner ? layoutInUnit(requested, hostOf(actual, learner)) : requested.layout,
     members: requested.members.filter((member) => {
       const memberId = hostOf(actual, member).dataOf?.memberId
-      return listedAt(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId)
+      return findListedMember(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId)
     }),
   }
   const change = membershipChange({ ...desired, leaving }, observed)
@@ -77,9 +77,9 @@ export const planLearnersAndLostMembers = (
 
 /** etcd has one learner at a time. */
 export const learnerOf = ({ members }: Desired, { cluster }: Observed): Member | undefined =>
-  members.find(({ peerUrl }) => cluster && listedAt(cluster, peerUrl)?.isLearner)
+  members.find(({ peerUrl }) => cluster && findListedMember(cluster, peerUrl)?.isLearner)
 
-export const hasUntrustedCa = ({ plan }: Planned): boolean =>
+export const hasUntrustedCa = ({ plan }: PlannerResult): boolean =>
   plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted')
 
 /**
@@ -89,16 +89,18 @@ export const hasUntrustedCa = ({ plan }: Planned): boolean =>
 const planWithCasOfLearner = (
   learner: Member,
   ...[desired, observed, change, now]: Parameters<typeof planMembers>
-): Planned | undefined => {
+): PlannerResult | undefined => {
   const caPem = hostOf(observed, learner).files.ca?.text
   if (caPem === undefined) return undefined
   const certificates = { ...desired.certificates, caPem, issuerPem: caPem }
   const planned = planMembers({ ...desired, certificates }, observed, change, now)
-  return planned.plan.kind === 'ready' && certifiedIn(planned.plan.stages).length === 0 ? planned : undefined
+  return planned.plan.kind === 'ready' && membersWithNewCertificate(planned.plan.stages).length === 0
+    ? planned
+    : undefined
 }
 
 /** An observation sets `hasMemberData` only for the directories of the inputs. */
 const withDataInUnitDirectories = (observed: Observed): Observed => ({
   ...observed,
-  hosts: observed.hosts.map((host) => (holdsDataOfUnit(host) ? { ...host, hasMemberData: true } : host)),
+  hosts: observed.hosts.map((host) => (ourMemberHoldsData(host) ? { ...host, hasMemberData: true } : host)),
 })

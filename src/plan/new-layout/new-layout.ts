@@ -13,7 +13,7 @@ import { count } from '../../text.js'
 import { blockedIfAny } from '../blocked.js'
 import { refusalOfClusterState } from '../bootstrap/cluster-state.js'
 import { classifyHost } from '../bootstrap/evidence.js'
-import { judgeQuorum } from '../change/quorum.js'
+import { checkQuorum } from '../change/quorum.js'
 import type { MemberChange } from '../changes.js'
 import { checkHost, restartFindings } from '../checks/checks.js'
 import { environmentFindings } from '../checks/environment.js'
@@ -22,11 +22,11 @@ import { differencesOf } from '../differences/differences.js'
 import { unitChange } from '../differences/text-diff.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { when, withSubject } from '../findings.js'
-import { summaryOf, aboutMembers, type Aspect, type Plan } from '../plan.js'
+import { clusterSummary, aboutMembers, type Aspect, type Plan } from '../plan.js'
 import { limitChangesUntilRaftSnapshots } from '../release/raft-snapshots.js'
-import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
+import { snapshotBeforeRestarts, snapshotMember } from '../stages/change.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { type AdoptedMember, isAdopted } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
@@ -69,7 +69,7 @@ const REFUSED = 'the layout of the members cannot be changed now'
 const planUnconfirmedChanges = (desired: Desired, observed: Observed): Plan => ({
   kind: 'ready',
   units: [],
-  stages: stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }),
+  stages: planStages({ ...NO_WORK, desired, observed, skipsVerdict: false }),
   summary: 'confirm or roll back what an earlier run left unconfirmed',
 })
 
@@ -88,7 +88,7 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
     (member) => planLayoutChange(target, observed, member, now) ?? [],
   )
   const changes = layoutChanges.map(({ change }) => change)
-  const voters = judgeQuorum(target, observed, changes, changes)
+  const voters = checkQuorum(target, observed, changes, changes)
   const evidence = target.members.map((member) => classifyHost(target, observed, member))
   const refusal =
     refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
@@ -107,11 +107,11 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
   if (refusal) return refusal
   const { clusterId } = observed.cluster!
   const destinations = layoutChanges.map(({ destination }) => destination)
-  const snapshotOn = snapshotBeforeRoll(snapshotMember(target, changes, false))
+  const snapshotOn = snapshotBeforeRestarts(snapshotMember(target, changes, false))
   return {
     kind: 'ready',
     clusterId,
-    stages: stagesFor({
+    stages: planStages({
       ...NO_WORK,
       desired: target,
       observed,
@@ -120,7 +120,7 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
       snapshotOn,
       skipsVerdict: true,
     }),
-    ...summaryOf(clusterId, `restart ${count(changes.length, 'member')} in a new layout, one at a time`),
+    ...clusterSummary(clusterId, `restart ${count(changes.length, 'member')} in a new layout, one at a time`),
     quorum: voters.quorum,
     units: changes.map(({ member, unit }) => ({ member: member.name, settled: unit })),
     files: changes.map(({ host, unit }) => unitChange(target, host, unit)),
@@ -174,7 +174,7 @@ const planLayoutChange = (
     renew: [],
     findings: [
       ...memberObstacles(target, observed, host, destination),
-      ...checkHost({ desired: target, observed, host: withServiceUser(destination), works }),
+      ...checkHost({ desired: target, observed, host: withServiceUser(destination), tasks: works }),
       ...environmentFindings(target, member, withoutOldUnit(host, target.layout)),
     ],
     unit,

@@ -14,15 +14,15 @@ import { ignoresCertificateNames } from '../checks/authentication.js'
 import { pendingEditFindings } from '../differences/pending-edits.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
-import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
+import { sharedDirectoryFindings } from '../other-etcds/neighbours.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
-import { startFlagsOf } from '../state/added-tls.js'
-import { fitsOwnLayout, type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
+import { nextStartFlags } from '../state/added-tls.js'
+import { fitsOwnLayout, type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
-import { listedAt } from '../state/member-list.js'
+import { findListedMember } from '../state/member-list.js'
 import { localDropIns } from '../state/old-unit.js'
-import { flagsToInherit, maybeSecret } from '../state/present-members.js'
+import { flagsToInherit, mayHoldSecret } from '../state/present-members.js'
 import { listUnits } from '../warnings/dependents.js'
 import { adviseLayoutLast, adviseSeparateRuns } from './advice.js'
 
@@ -90,7 +90,7 @@ const membershipObstacles = (
   fixes: ReturnType<typeof adviseSeparateRuns>,
 ): readonly HostFinding[] => {
   const { cluster } = observed
-  const row = cluster && listedAt(cluster, member.peerUrl)
+  const row = cluster && findListedMember(cluster, member.peerUrl)
   if (!cluster?.statuses?.some((status) => status.member === member.name)) {
     const fix = row ? adviseLayoutLast(desired, observed) : fixes.members
     return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...fix }]
@@ -100,7 +100,7 @@ const membershipObstacles = (
   const advice = { set: { layout: '' } }
   const host = hostOf(observed, member)
   // A port with plain HTTP gets a CA from `tls`.
-  if (isAdopted(host) && (isPlain ? servesWithAutoTls(startFlagsOf(host)) : lacksCaFile(host))) {
+  if (isAdopted(host) && (isPlain ? servesWithAutoTls(nextStartFlags(host)) : lacksCaFile(host))) {
     const problem = "uses no CA for its clients or its peers, and this action's layout needs one for both"
     return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice }]
   }
@@ -153,7 +153,7 @@ export const memberObstacles = (
 ): readonly HostFinding[] => [
   ...trustObstacles(target, observed, host, destination),
   ...dataObstacles(target, host),
-  ...sharedPlaceFindings(target, host, 'any'),
+  ...sharedDirectoryFindings(target, host, 'any'),
   ...(managerOf(host) === 'etcd-deploy'
     ? renameObstacles(target, host, destination)
     : [
@@ -306,7 +306,7 @@ const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFin
   flagsToInherit(host)
     .filter(({ name }) => !etcd.args.some((flag) => flag.name === name))
     .flatMap(({ name, value, source }) => [
-      ...when(maybeSecret({ name, value }), {
+      ...when(mayHoldSecret({ name, value }), {
         kind: 'setting-not-copied',
         problem: `${source} sets ${name}, which may be secret, and every user of the host can read a unit`,
         next: `set --${name} in etcd-args`,
@@ -319,7 +319,7 @@ const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFin
     ])
 
 const listenerObstacles = (host: AdoptedMember): readonly HostFinding[] =>
-  foreignSettings(startOf(host)).all.flatMap(({ name, value, source }) =>
+  foreignSettings(startConfigOf(host)).all.flatMap(({ name, value, source }) =>
     when(name === 'listen-client-http-urls' && value !== '', {
       kind: 'listener-not-kept',
       problem: `${source} sets ${name}, which this action's unit does not support`,

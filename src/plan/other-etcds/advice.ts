@@ -50,36 +50,39 @@ export const adviceOnOtherEtcd = (desired: Desired, facts: OtherEtcdFacts): stri
 
 type Advice = (desired: Desired, facts: OtherEtcdFacts) => string
 
-const LEAVE = 'leave it running'
-const KEEP = 'keep its data, which may be the only copy of what was written'
-const DOCS = 'see "Conflicting data or services" in docs/troubleshooting.md'
-const LET_FIND = 'leave service-name, client-port and peer-port out, so that it is found,'
-const PLAN = 'and run the plan operation, which changes nothing and shows what would be changed'
+const LEAVE_RUNNING = 'leave it running'
+const KEEP_DATA = 'keep its data, which may be the only copy of what was written'
+const SEE_DOCS = 'see "Conflicting data or services" in docs/troubleshooting.md'
+const OMIT_LOCATING_INPUTS = 'leave service-name, client-port and peer-port out, so that it is found,'
+const RUN_PLAN = 'and run the plan operation, which changes nothing and shows what would be changed'
 
 const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
   'member elsewhere': (desired, facts) =>
-    `${LEAVE}: it is the member itself; ${inputAdvice(desired, facts)} ${PLAN}`,
+    `${LEAVE_RUNNING}: it is the member itself; ${inputAdvice(desired, facts)} ${RUN_PLAN}`,
   'member in a container': () =>
-    `${LEAVE}: it is the member itself, and this action cannot manage an etcd in a container; use other hosts`,
+    `${LEAVE_RUNNING}: it is the member itself, and this action cannot manage an etcd in a container; use other hosts`,
   'member by a file': (_, { places }) =>
-    `${LEAVE}: it is the member itself, with its settings in ${places.configFile}; ${LET_FIND} ${PLAN}`,
+    `${LEAVE_RUNNING}: it is the member itself, with its settings in ${places.configFile}; ${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`,
   'member by hand': () =>
-    `${LEAVE}: it is the member itself, and this action only manages systemd services; use other hosts`,
-  'data in use': () => `${LEAVE}; choose another data-dir and wal-dir, or another host`,
-  'ports in use': () => `${LEAVE}; choose another host, or another client-port and peer-port`,
-  'name in use': () => `${LEAVE}; choose another service-name, or another host`,
+    `${LEAVE_RUNNING}: it is the member itself, and this action only manages systemd services; use other hosts`,
+  'data in use': () => `${LEAVE_RUNNING}; choose another data-dir and wal-dir, or another host`,
+  'ports in use': () => `${LEAVE_RUNNING}; choose another host, or another client-port and peer-port`,
+  'name in use': () => `${LEAVE_RUNNING}; choose another service-name, or another host`,
   'member at rest': (desired, facts) =>
-    `${KEEP}; if that is the cluster you mean, start it there (${shell`systemctl start ${facts.unit}`}) and ${
-      facts.places.configFile === '' ? `${inputAdvice(desired, facts)} ${PLAN}` : `${LET_FIND} ${PLAN}`
+    `${KEEP_DATA}; if that is the cluster you mean, start it there (${shell`systemctl start ${facts.unit}`}) and ${
+      facts.places.configFile === ''
+        ? `${inputAdvice(desired, facts)} ${RUN_PLAN}`
+        : `${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`
     }; otherwise use other hosts`,
-  'another at rest': () => `${KEEP}; choose another host, or another data-dir, client-port and peer-port`,
-  'static pod at rest': () => `${KEEP}: the kubelet starts it again; use other hosts`,
+  'another at rest': () =>
+    `${KEEP_DATA}; choose another host, or another data-dir, client-port and peer-port`,
+  'static pod at rest': () => `${KEEP_DATA}: the kubelet starts it again; use other hosts`,
   'container at rest': (_, { unit }) =>
-    `${KEEP}; if that is the cluster you mean, start its container again (${unit}), which this action cannot manage; otherwise use other hosts`,
+    `${KEEP_DATA}; if that is the cluster you mean, start its container again (${unit}), which this action cannot manage; otherwise use other hosts`,
   'unit alone': () =>
-    `first check whether its disk is mounted, because the unit suggests that a member ran here; if nobody needs the unit, ${DOCS}`,
+    `first check whether its disk is mounted, because the unit suggests that a member ran here; if nobody needs the unit, ${SEE_DOCS}`,
   'data alone': (_, { places }) =>
-    `${KEEP}; if it belongs to this cluster, set data-dir to ${places.dataDir}; otherwise use another host, or ${DOCS}`,
+    `${KEEP_DATA}; if it belongs to this cluster, set data-dir to ${places.dataDir}; otherwise use another host, or ${SEE_DOCS}`,
   moved: (desired, facts) => {
     const inputs = inputChanges(desired, facts)
     return inputs === ''
@@ -119,7 +122,7 @@ const inputAdvice = (desired: Desired, facts: OtherEtcdFacts): string =>
  * Returns the run that must come first if the inputs give a service another name and other ports at once.
  * Only its ports show which service is to be renamed.
  */
-export const renamingFirst = (desired: Desired, places: EtcdLocations): AdvisedRun | undefined => {
+export const renameFirstAdvice = (desired: Desired, places: EtcdLocations): AdvisedRun | undefined => {
   const { clientPort, peerPort } = desired.etcd
   const [client, peer] = presentPorts(places)
   if (!isGiven(desired, 'service-name') || !client || !peer) return undefined

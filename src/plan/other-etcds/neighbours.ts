@@ -1,4 +1,4 @@
-/** Tells a cluster from the others on its hosts, and keeps it out of their places. */
+/** Tells a cluster apart from other clusters on its hosts, and avoids their directories and ports. */
 import { type Desired, stayingAndLeavingMembers, isGiven, type Layout } from '../../cluster/desired.js'
 import type { EtcdStart } from '../../cluster/facts/etcds.js'
 import { bareHost } from '../../cluster/member.js'
@@ -65,22 +65,22 @@ export const neighboursOn = ({ layout, etcd }: Desired, host: HostObserved): rea
 
 /**
  * Returns the other etcds on the hosts that advertise an address in `hosts`, and have `client-port` and
- * `peer-port` where those are set. `on` lists the etcds of one host.
+ * `peer-port` where those are set. `listEtcds` lists the etcds of one host.
  */
 const etcdsMatchingInputs = (
-  asked: Desired,
+  request: Desired,
   hosts: readonly HostObserved[],
-  on = etcdsOn,
+  listEtcds = etcdsOn,
 ): readonly Neighbour[] =>
   hosts
-    .flatMap(on)
+    .flatMap(listEtcds)
     .filter(({ addresses }) =>
-      stayingAndLeavingMembers(asked).some(({ address }) => addresses.includes(address)),
+      stayingAndLeavingMembers(request).some(({ address }) => addresses.includes(address)),
     )
     .filter(
-      ({ clientPorts }) => !isGiven(asked, 'client-port') || clientPorts.includes(asked.etcd.clientPort),
+      ({ clientPorts }) => !isGiven(request, 'client-port') || clientPorts.includes(request.etcd.clientPort),
     )
-    .filter(({ peerPorts }) => !isGiven(asked, 'peer-port') || peerPorts.includes(asked.etcd.peerPort))
+    .filter(({ peerPorts }) => !isGiven(request, 'peer-port') || peerPorts.includes(request.etcd.peerPort))
 
 const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): readonly Neighbour[] =>
   [destroyed ?? [], destroyedOthers]
@@ -94,26 +94,26 @@ const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): re
  * preferred. A restore may find a destroyed service. Returns undefined if `service-name` is set. If no port
  * is given, "events" services are skipped, and the observed service takes precedence if it is in use.
  */
-export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]): string | undefined => {
-  const isPortGiven = isGiven(asked, 'client-port') || isGiven(asked, 'peer-port')
+export const findMatchingService = (request: Desired, hosts: readonly HostObserved[]): string | undefined => {
+  const isPortGiven = isGiven(request, 'client-port') || isGiven(request, 'peer-port')
   const isInUse = hosts.some(
     ({ process, service, hasMemberData }) =>
       process !== undefined ||
       service.unitFileState === 'enabled' ||
       (service.unit !== undefined && (hasMemberData || isOurUnit(service.unit.text))),
   )
-  if (isGiven(asked, 'service-name') || (isInUse && !isPortGiven)) return undefined
-  // Kubernetes keeps events in a second cluster, which is meant only if an input chooses it.
-  const among = (on: typeof etcdsOn) =>
-    etcdsMatchingInputs(asked, hosts, on).filter(({ service }) => isPortGiven || !/events/i.test(service))
-  const existing = among(etcdsOn)
-  const mayBeDestroyed = existing.length === 0 && !isInUse && asked.operation === 'restore'
-  const all = mayBeDestroyed ? among(destroyedEtcdsOn) : existing
-  const usual = all.filter(({ peerPorts }) => peerPorts.includes(DEFAULT_PEER_PORT))
-  const meant = usual.length > 0 ? usual : all
-  const [service, ...others] = new Set(meant.map((etcd) => etcd.service))
-  const isOther = others.length === 0 && (!mayBeDestroyed || service !== asked.layout.serviceName)
-  return isOther && meant.some(({ isOurs }) => isOurs) ? service : undefined
+  if (isGiven(request, 'service-name') || (isInUse && !isPortGiven)) return undefined
+  // Kubernetes keeps events in a second cluster, which is chosen only if an input selects it.
+  const matchingIn = (on: typeof etcdsOn) =>
+    etcdsMatchingInputs(request, hosts, on).filter(({ service }) => isPortGiven || !/events/i.test(service))
+  const existing = matchingIn(etcdsOn)
+  const mayBeDestroyed = existing.length === 0 && !isInUse && request.operation === 'restore'
+  const all = mayBeDestroyed ? matchingIn(destroyedEtcdsOn) : existing
+  const atDefaultPort = all.filter(({ peerPorts }) => peerPorts.includes(DEFAULT_PEER_PORT))
+  const chosen = atDefaultPort.length > 0 ? atDefaultPort : all
+  const [service, ...others] = new Set(chosen.map((etcd) => etcd.service))
+  const isOther = others.length === 0 && (!mayBeDestroyed || service !== request.layout.serviceName)
+  return isOther && chosen.some(({ isOurs }) => isOurs) ? service : undefined
 }
 
 /**
@@ -129,41 +129,41 @@ export const peerPortOfServiceToRename = (
   const running = hosts
     .filter(({ service }) => service.loadState === 'not-found')
     .map((host) => ({ ...host, dormantEtcd: [] }))
-  // Members that have the name already show the port, also if the inputs ask for other ports.
+  // Members that are already renamed show the port, even if the inputs request other ports.
   const [renamed] = presentMembers(desired, hosts).filter(({ host }) => host.process)
-  const isBeside = ({ isOurs, peerPorts }: Neighbour): boolean =>
+  const hasRenamedPort = ({ isOurs, peerPorts }: Neighbour): boolean =>
     isOurs && peerPorts.some((port) => port === renamed?.peerPort)
-  if (running.flatMap(etcdsOn).some(isBeside)) return renamed?.peerPort
-  const isMeant = ({ isOurs, service, peerPorts }: Neighbour): boolean =>
+  if (running.flatMap(etcdsOn).some(hasRenamedPort)) return renamed?.peerPort
+  const isToRename = ({ isOurs, service, peerPorts }: Neighbour): boolean =>
     (isOurs || (desired.ownLayout === true && service !== '')) &&
     (isGiven(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort))
-  return etcdsMatchingInputs(desired, running).find(isMeant)?.peerPorts[0]
+  return etcdsMatchingInputs(desired, running).find(isToRename)?.peerPorts[0]
 }
 
 /** Returns the directory for a service's certificates if the default one is in use. */
 export const separateCaDir = (serviceName: string): string => `/etc/etcd-deploy/${serviceName}`
 
-type FreePlaces = Pick<Layout, 'binDir' | 'caDir' | 'dataDir'> & { readonly metricsPort: number }
+type FreePathsAndPorts = Pick<Layout, 'binDir' | 'caDir' | 'dataDir'> & { readonly metricsPort: number }
 
 /**
- * Returns `bin-dir`, `ca-dir`, `data-dir` and a metrics port: each default, or another if a second cluster
- * uses it. With `yieldsAll`, that cluster gets all defaults. Another tool's counts only beside adopted
- * members or a new, named service.
+ * Returns `bin-dir`, `ca-dir`, `data-dir` and a metrics port. Each is the default, unless another cluster on
+ * the hosts uses that. With `avoidsAllDefaults`, any other cluster is assumed to use all defaults. Another
+ * tool's cluster is considered only next to adopted members, or for a new service with its own name.
  */
-export const freePlaces = (
+export const freePathsAndPorts = (
   defaults: Desired,
   hosts: readonly HostObserved[],
-  yieldsAll: boolean,
-): FreePlaces => {
+  avoidsAllDefaults: boolean,
+): FreePathsAndPorts => {
   const { layout, etcd } = defaults
   // A workflow that does not ask for a second cluster gets the defaults, or is refused.
   const isNew = hosts.every(({ service }) => service.loadState === 'not-found')
-  const isAsked = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd')
+  const considersOtherTools = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd')
   const neighbours = hosts
     .flatMap((host) => neighboursOn(defaults, host))
-    .filter(({ isOurs }) => isOurs || isAsked)
-  const isSecond = yieldsAll && neighbours.length > 0
-  const place = (key: 'binDir' | 'caDir' | 'dataDir', instead: string): string =>
+    .filter(({ isOurs }) => isOurs || considersOtherTools)
+  const isSecond = avoidsAllDefaults && neighbours.length > 0
+  const freePath = (key: 'binDir' | 'caDir' | 'dataDir', instead: string): string =>
     isSecond || neighbours.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
       ? instead
       : layout[key]
@@ -182,16 +182,16 @@ export const freePlaces = (
     ),
     ...when(isSecond, METRICS_PORT),
   ]
-  const above = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index)
+  const candidatePorts = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index)
   const name = layout.serviceName
   return {
-    binDir: place('binDir', `${adoptedBinDir(name)}/bin`),
-    caDir: place('caDir', separateCaDir(name)),
-    dataDir: place('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
+    binDir: freePath('binDir', `${adoptedBinDir(name)}/bin`),
+    caDir: freePath('caDir', separateCaDir(name)),
+    dataDir: freePath('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
     metricsPort:
       neighbours.length === 0
         ? METRICS_PORT
-        : ([METRICS_PORT, ...above].find((port) => !taken.includes(port)) ?? METRICS_PORT),
+        : ([METRICS_PORT, ...candidatePorts].find((port) => !taken.includes(port)) ?? METRICS_PORT),
   }
 }
 
@@ -199,7 +199,7 @@ export const freePlaces = (
  * Reports a `bin-dir` or `ca-dir` that another cluster on the host uses too. With `ours`, only clusters of
  * this action count.
  */
-export const sharedPlaceFindings = (
+export const sharedDirectoryFindings = (
   desired: Desired,
   host: HostObserved,
   whose: 'ours' | 'any',

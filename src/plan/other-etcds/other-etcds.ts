@@ -1,3 +1,5 @@
+/** Classifies and describes the other etcds on a member's host, whether they run or not. */
+
 import type { Desired } from '../../cluster/desired.js'
 import type { DormantEtcdFact, ForeignEtcdFact, UnexplainedData } from '../../cluster/facts/etcds.js'
 import { type Member, urlHostname, portOf } from '../../cluster/member.js'
@@ -8,7 +10,7 @@ import { type EtcdLocations, UNKNOWN_LOCATIONS, locationsOf } from '../../etcd/u
 import { isOurUnit } from '../../etcd/unit/unit.js'
 import type { AdvisedRun } from '../../failure.js'
 import { currentMemberOn } from '../state/current-member.js'
-import { adviceOnOtherEtcd, type OtherEtcdSituation, renamingFirst } from './advice.js'
+import { adviceOnOtherEtcd, type OtherEtcdSituation, renameFirstAdvice } from './advice.js'
 
 /**
  * The relation between an etcd that was found and the requested member.
@@ -45,8 +47,8 @@ export const relationOf = (desired: Desired, member: Member, places: EtcdLocatio
   return taken.some((port) => wanted.includes(port)) ? 'ports' : 'beside'
 }
 
-/** A function that classifies an etcd. `called` is the name of its unit or container. */
-export type Relate = (desired: Desired, member: Member, places: EtcdLocations, called: string) => Relation
+/** A function that classifies an etcd. `owner` is the name of its unit or container. */
+export type Classify = (desired: Desired, member: Member, places: EtcdLocations, owner: string) => Relation
 
 /** The values of inputs that are not set. */
 const INPUT_DEFAULTS = { clientPort: 2379, peerPort: 2380, serviceName: 'etcd' }
@@ -56,14 +58,15 @@ const INPUT_DEFAULTS = { clientPort: 2379, peerPort: 2380, serviceName: 'etcd' }
  * Exceptions: the inputs have ports or a service name other than the defaults, or "events" in the etcd's name
  * or data directory marks it as the events cluster of Kubernetes.
  */
-export const relationBeforeBootstrap: Relate = (desired, member, places, called) => {
+export const relationBeforeBootstrap: Classify = (desired, member, places, owner) => {
   const relation = relationOf(desired, member, places)
   const { clientPort, peerPort } = desired.etcd
-  const asked =
+  const hasCustomInputs =
     clientPort !== INPUT_DEFAULTS.clientPort ||
     peerPort !== INPUT_DEFAULTS.peerPort ||
     desired.layout.serviceName !== INPUT_DEFAULTS.serviceName
-  if (relation !== 'beside' || asked || /events/i.test(`${called} ${places.dataDir}`)) return relation
+  if (relation !== 'beside' || hasCustomInputs || /events/i.test(`${owner} ${places.dataDir}`))
+    return relation
   const own = urlHostname(member.peerUrl)
   return places.peerUrls.some((url) => urlHostname(url) === own) ? 'member' : relation
 }
@@ -97,7 +100,7 @@ export const conflictsWithMember = ({ relation }: OtherEtcd): boolean => relatio
 
 type EtcdFacts = Pick<HostObserved, 'foreignEtcd' | 'dormantEtcd' | 'foundData' | 'process'>
 
-const DEFAULT_PLACE = 'its default directory'
+const DEFAULT_DIRECTORY = 'its default directory'
 
 /**
  * Returns the etcds that run on the host outside the member's service, each classified and with advice. `all`
@@ -113,29 +116,30 @@ export const runningOtherEtcds = (
     describeRunningEtcd(desired, member, fact),
   )
 
-/** Returns all etcds on a host, running or not, classified by the stricter rule for a bootstrap. */
-export const othersBeforeBootstrap = (
+/** Returns all etcds on a host, running or not, classified by `relationBeforeBootstrap`. */
+export const otherEtcdsBeforeBootstrap = (
   desired: Desired,
   member: Member,
   host: EtcdFacts,
 ): readonly OtherEtcd[] => [
   ...host.foreignEtcd.map((fact) => describeRunningEtcd(desired, member, fact, relationBeforeBootstrap)),
-  ...dormantOthers(desired, member, host, relationBeforeBootstrap),
+  ...dormantOtherEtcds(desired, member, host, relationBeforeBootstrap),
 ]
 
 /** Returns the etcds that do not run: units, static pods, containers, and data that none of them explains. */
-export const dormantOthers = (
+export const dormantOtherEtcds = (
   desired: Desired,
   member: Member,
   host: EtcdFacts,
-  relate: Relate = relationOf,
+  classify: Classify = relationOf,
 ): readonly OtherEtcd[] => {
   const { foreignEtcd, dormantEtcd = [], foundData = [] } = host
   const live = foreignEtcd.map((fact) => locationsOf(fact) ?? UNKNOWN_LOCATIONS)
   // Our own running service is among these facts if its unit is not one that an administrator wrote.
-  const own = (name: string): boolean => host.process !== undefined && name === unitName(desired.layout)
+  const isOwnService = (name: string): boolean =>
+    host.process !== undefined && name === unitName(desired.layout)
   const dormant = dormantEtcd.flatMap((fact) => {
-    const places = own(fact.name) ? undefined : locationsOf(fact)
+    const places = isOwnService(fact.name) ? undefined : locationsOf(fact)
     return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, live)
       ? []
       : [{ fact, places }]
@@ -147,7 +151,7 @@ export const dormantOthers = (
   // Data has another path inside a container, so it is matched by the process that has it open.
   const isOpen = ({ holder }: UnexplainedData): boolean => foreignEtcd.some(({ pid }) => pid === holder?.pid)
   return [
-    ...dormant.map(({ fact, places }) => describeDormantEtcd(desired, member, fact, places, relate)),
+    ...dormant.map(({ fact, places }) => describeDormantEtcd(desired, member, fact, places, classify)),
     ...foundData
       .filter((fact) => !explained.has(fact.dir) && !isOpen(fact))
       .map((fact) => describeOrphanData(desired, member, fact)),
@@ -171,11 +175,11 @@ const describeRunningEtcd = (
   desired: Desired,
   member: Member,
   fact: ForeignEtcdFact,
-  relate: Relate = relationOf,
+  classify: Classify = relationOf,
 ): OtherEtcd => {
   const places = locationsOf(fact) ?? UNKNOWN_LOCATIONS
   const { pid, unit, container, byHand } = fact
-  const relation = relate(desired, member, places, container ?? unit)
+  const relation = classify(desired, member, places, container ?? unit)
   const where =
     container !== undefined
       ? ` in the container ${container}`
@@ -184,9 +188,9 @@ const describeRunningEtcd = (
         : unit === ''
           ? ''
           : ` in ${unit}`
-  const data = `data in ${places.dataDir || DEFAULT_PLACE}`
+  const data = `data in ${places.dataDir || DEFAULT_DIRECTORY}`
   const what = relation === 'member' ? "an etcd at this member's address" : 'another etcd'
-  const advice = relation === 'member' && fact.hasOurUnit ? renamingFirst(desired, places) : undefined
+  const advice = relation === 'member' && fact.hasOurUnit ? renameFirstAdvice(desired, places) : undefined
   return {
     relation,
     inUse: true,
@@ -226,40 +230,40 @@ const runningSituation = (
 }
 
 /** The name and situation of a stopped etcd that is not a systemd unit. */
-const AT_REST = {
+const STOPPED_KINDS = {
   manifest: { what: 'static pod', situation: 'static pod at rest' },
   container: { what: 'container', situation: 'container at rest' },
 } as const
 
 /**
  * Classifies and describes a stopped unit, static pod or container, with advice. One that is disabled and has
- * no data may count as `beside` despite a clash.
+ * no data may count as `beside` despite a conflict.
  */
 const describeDormantEtcd = (
   desired: Desired,
   member: Member,
   fact: DormantEtcdFact,
   places: EtcdLocations,
-  relate: Relate,
+  classify: Classify,
 ): OtherEtcd => {
   const { kind, name, state, enabled, dataIn } = fact
-  const related = relate(desired, member, places, name)
-  // A package that somebody installed for its etcdctl, perhaps: never started, and not about to be.
+  const related = classify(desired, member, places, name)
+  // For example, a package that was installed only for its etcdctl, and whose service was never started.
   const isUnused = related !== 'data' && (related !== 'member' || places.dataDir === '')
   // A member that has left leaves our unit behind, and the service may have been renamed since.
   const idle = dataIn.length === 0 && !enabled && (isUnused || isOurUnit(fact.unitText ?? ''))
   const relation = idle ? 'beside' : related
   const holds = dataIn.length > 0 ? `, which hold${dataIn.length === 1 ? 's' : ''} a member's data` : ''
-  const data = `data in ${dataIn.join(' and ') || places.dataDir || DEFAULT_PLACE}${holds}`
+  const data = `data in ${dataIn.join(' and ') || places.dataDir || DEFAULT_DIRECTORY}${holds}`
   const what =
     kind !== 'unit'
-      ? `has the ${AT_REST[kind].what} of an etcd (${name}), which is not running,`
+      ? `has the ${STOPPED_KINDS[kind].what} of an etcd (${name}), which is not running,`
       : `has ${relation === 'member' ? "the unit of an etcd at this member's address" : 'the unit of another etcd'} (${name}, ${state})`
   const situation =
     relation === 'beside'
       ? ('beside' as const)
       : kind !== 'unit'
-        ? AT_REST[kind].situation
+        ? STOPPED_KINDS[kind].situation
         : dataIn.length > 0
           ? relation === 'member'
             ? ('member at rest' as const)
@@ -275,7 +279,7 @@ const describeDormantEtcd = (
         places: { ...places, dataDir: dataIn[0] ?? places.dataDir },
         unit: name,
       }) + secondClusterAdvice(desired, member, places, relation),
-    name: `${name}${state === '' ? '' : ` (${state})`}, data in ${places.dataDir || DEFAULT_PLACE}`,
+    name: `${name}${state === '' ? '' : ` (${state})`}, data in ${places.dataDir || DEFAULT_DIRECTORY}`,
   }
 }
 
@@ -328,7 +332,7 @@ const outsideOwnService = (
   { foreignEtcd }: Pick<HostObserved, 'foreignEtcd'>,
 ): readonly ForeignEtcdFact[] => foreignEtcd.filter(({ unit }) => unit !== unitName(layout))
 
-export const adviceOnMoved = (desired: Desired, host: HostObserved): string =>
+export const adviceOnMovedData = (desired: Desired, host: HostObserved): string =>
   adviceOnOtherEtcd(desired, {
     situation: 'moved',
     places: currentMemberOn(host) ?? UNKNOWN_LOCATIONS,

@@ -7,11 +7,11 @@ import { unitName } from '../../cluster/paths.js'
 import { locationsOf } from '../../etcd/unit/found-start.js'
 import type { HostFinding } from '../findings.js'
 import { currentMemberOn } from '../state/current-member.js'
-import { conflictsWithMember, dormantOthers, runningOtherEtcds } from './other-etcds.js'
+import { conflictsWithMember, dormantOtherEtcds, runningOtherEtcds } from './other-etcds.js'
 
 /**
- * Checks whether the member's own service has the requested ports already, so that it needs none from
- * another. A member that another tool has set up always counts.
+ * Checks whether the member's own service has the requested ports already, so that it cannot take them from
+ * another service. Always true for an adopted member.
  */
 const hasRequestedPorts = ({ etcd }: Desired, host: HostObserved): boolean => {
   const { clientUrls = [], peerUrls = [] } = currentMemberOn(host) ?? {}
@@ -32,22 +32,22 @@ export const otherServiceFindings = (
   host: HostObserved,
 ): readonly HostFinding[] => {
   const { layout } = desired
-  const settled = hasRequestedPorts(desired, host)
+  const hasPorts = hasRequestedPorts(desired, host)
   const hasData = (other: EtcdStart): boolean => locationsOf(other)?.dataDir === layout.dataDir
   // A path inside a container is not that of the host.
-  const foreignEtcd = host.foreignEtcd.filter((other) => !settled || (!other.container && hasData(other)))
+  const foreignEtcd = host.foreignEtcd.filter((other) => !hasPorts || (!other.container && hasData(other)))
   const dormantEtcd = (host.dormantEtcd ?? []).filter(
-    (other) => other.name !== unitName(layout) && (!settled || (other.enabled && hasData(other))),
+    (other) => other.name !== unitName(layout) && (!hasPorts || (other.enabled && hasData(other))),
   )
   return [
     ...runningOtherEtcds(desired, member, { ...host, foreignEtcd }),
-    ...dormantOthers(desired, member, { ...host, dormantEtcd, foundData: [] }),
+    ...dormantOtherEtcds(desired, member, { ...host, dormantEtcd, foundData: [] }),
   ]
     .filter(conflictsWithMember)
     .map(({ clause }) => ({
       kind: 'other-etcd',
       problem: `${clause}, whose directory or ports ${unitName(layout)} would take`,
-      next: settled
+      next: hasPorts
         ? 'find out which of the two is meant to run there, and disable the other'
         : 'if that is the cluster you mean, set service-name to the name of its service; for a cluster beside it, set a data-dir, client-port and peer-port of its own',
     }))

@@ -12,8 +12,8 @@ const isRetired = ({ unitText = '', state, enabled, dataIn }: DormantEtcdFact): 
 
 /**
  * Returns the names of the retired units that a new member replaces: those with its data directory, `ca-dir`
- * or peer URL. If one stayed, it could be started on the member's data, and later runs would take it for a
- * second cluster.
+ * or peer URL. If such a unit stayed, it could be started on the member's data, and later runs would mistake
+ * it for a second cluster.
  */
 export const replacedUnits = (
   layout: Layout,

@@ -9,9 +9,15 @@ import { membershipChange } from '../members/membership-change.js'
 import { isLayoutPending, planNewLayout } from '../new-layout/new-layout.js'
 import { finalStep } from '../step.js'
 import { needsTlsBeforeLayout } from '../tls/steps.js'
-import { type ChangeInput, type Change, stepFor, stepWithOwnTarget, withFlagsKept } from './phase.js'
+import {
+  type ChangeInput,
+  type ChangePhase,
+  stepIfPlanned,
+  stepWithOwnTarget,
+  withFlagsKept,
+} from './phase.js'
 
-export const changeLayout: Change = (input) => {
+export const changeLayout: ChangePhase = (input) => {
   const { request, applicable, isReadOnly, target, observed, now } = input
   if (!isLayoutPending(request, observed)) return undefined
   if (!isReadOnly && needsTlsBeforeLayout(applicable, observed)) return undefined
@@ -25,26 +31,26 @@ const withRequestedRelease = ({ target, request }: ChangeInput): Desired => ({
 })
 
 /** The health checks of an address change or a data move need every listed member to vote and serve. */
-export const settleLearnersAndLostMembers: Change = (input) => {
+export const settleLearnersAndLostMembers: ChangePhase = (input) => {
   const { target, observed, addressChanges, now } = input
-  const isInTheWay =
+  const needsAllVoters =
     (addressChanges.length > 0 && addressChanges.every(({ up }) => up)) ||
     findDataMoves(target, observed).length > 0
-  return isInTheWay
+  return needsAllVoters
     ? stepWithOwnTarget(planLearnersAndLostMembers(withRequestedRelease(input), observed, now))
     : undefined
 }
 
-/** It adds and removes no member, but its checks and its digest cover all that are requested. */
-export const moveData: Change = (input) => {
+/** The step adds and removes no member, but its checks and its digest cover all requested members. */
+export const moveData: ChangePhase = (input) => {
   const { observed } = input
   const relocated = findDataMoves(input.target, observed)
   if (relocated.length === 0) return undefined
   const target = withFlagsKept(input.target, input)
-  return stepFor(planDataMoves(target, observed, relocated), target)
+  return stepIfPlanned(planDataMoves(target, observed, relocated), target)
 }
 
-export const changeMembers: Change = (input) => {
+export const changeMembers: ChangePhase = (input) => {
   const { observed, now } = input
   const target = withRequestedRelease(input)
   const change = membershipChange(target, observed)

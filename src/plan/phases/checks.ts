@@ -19,13 +19,13 @@ import { refusalOfAdoptedChange } from '../members/adopted-limits.js'
 import { networkFindings } from '../members/networks.js'
 import { refusalOfClonedData, refusalOfAddressChange, withNewAddresses } from '../members/new-address.js'
 import { refusalIfCannotStart } from '../recovery/cannot-start.js'
-import { certifiedIn } from '../stages/planners.js'
-import { asInterim, finalStep, hasWork, type PlanFor } from '../step.js'
+import { membersWithNewCertificate } from '../stages/planners.js'
+import { asInterim, finalStep, hasWork, type PlanWithTarget } from '../step.js'
 import { refusalOfTls } from '../tls/steps.js'
-import { type CheckOrRepair, stepFor } from './phase.js'
+import { type CheckOrRepair, stepIfPlanned } from './phase.js'
 
 export const addressesAreUsable: CheckOrRepair = ({ request, observed }) =>
-  stepFor(
+  stepIfPlanned(
     blockedIfAny('the members cannot have these addresses', networkFindings(request, observed)),
     request,
   )
@@ -37,70 +37,73 @@ export const containersStayUnchanged: CheckOrRepair = ({ request, observed }) =>
 }
 
 export const caIsValid: CheckOrRepair = ({ request, observed, now }) =>
-  stepFor(refusalOfExpiredCa(request, observed, now), request)
+  stepIfPlanned(refusalOfExpiredCa(request, observed, now), request)
 
 export const tlsIsPossible: CheckOrRepair = ({ request, observed, now }) =>
-  stepFor(refusalOfTls(request, observed, now), request)
+  stepIfPlanned(refusalOfTls(request, observed, now), request)
 
 export const adoptedClusterIsComplete: CheckOrRepair = ({ applicable, isReadOnly, observed }) =>
-  isReadOnly ? undefined : stepFor(refusalOfIncompleteAdopted(applicable, observed), applicable)
+  isReadOnly ? undefined : stepIfPlanned(refusalOfIncompleteAdopted(applicable, observed), applicable)
 
 export const membersCanStart: CheckOrRepair = ({ applicable, observed }) =>
-  stepFor(refusalIfCannotStart(applicable, observed), applicable)
+  stepIfPlanned(refusalIfCannotStart(applicable, observed), applicable)
 
 export const layoutAllowsRequest: CheckOrRepair = ({ request, isReadOnly, observed }) =>
-  isReadOnly ? undefined : stepFor(refusalOfAdoptedChange(request, observed), request)
+  isReadOnly ? undefined : stepIfPlanned(refusalOfAdoptedChange(request, observed), request)
 
 export const dataIsConsistent: CheckOrRepair = ({ applicable, observed }) =>
-  stepFor(refusalOfDivergence(observed) ?? refusalOfClonedData(applicable, observed), applicable)
+  stepIfPlanned(refusalOfDivergence(observed) ?? refusalOfClonedData(applicable, observed), applicable)
 
 export const addressesCanChange: CheckOrRepair = ({ applicable, observed, addressChanges }) =>
-  stepFor(refusalOfAddressChange(applicable, observed, addressChanges), applicable)
+  stepIfPlanned(refusalOfAddressChange(applicable, observed, addressChanges), applicable)
 
 export const dataIsInPlace: CheckOrRepair = ({ applicable, observed, addressChanges }) =>
-  stepFor(refusalWithoutMoveData(applicable, withNewAddresses(observed, addressChanges)), applicable)
+  stepIfPlanned(refusalWithoutMoveData(applicable, withNewAddresses(observed, addressChanges)), applicable)
 
 /** Refuses a step after which members would reject each other's common name at their peer ports. */
 export const withPeerNamesChecked = (
-  step: PlanFor,
-  asked: Desired,
+  step: PlanWithTarget,
+  request: Desired,
   observed: Observed,
-  stop: NameStep | undefined,
-): PlanFor => {
-  if (asked.operation !== 'deploy' || step.plan.kind === 'blocked') return step
-  const isBeforeNewLayout = asked.ownLayout && step.target.layouts
+  nameStep: NameStep | undefined,
+): PlanWithTarget => {
+  if (request.operation !== 'deploy' || step.plan.kind === 'blocked') return step
+  const isBeforeNewLayout = request.ownLayout && step.target.layouts
   const findings = [
-    ...peerNameFindings(asked, observed),
+    ...peerNameFindings(request, observed),
     ...(isBeforeNewLayout ? peerNameFindings(step.target, observed) : []),
-    ...clientNameFindings(asked, observed),
+    ...clientNameFindings(request, observed),
   ]
   const refusal = blockedIfAny(
     NAMES_REFUSED,
-    findings.length === 0 && hasWork(step) ? nameListFindings(asked, step.target) : findings,
+    findings.length === 0 && hasWork(step) ? nameListFindings(request, step.target) : findings,
   )
-  if (refusal) return finalStep(refusal, asked)
-  if (stop === undefined) return step
-  const explained = { ...step, plan: explainNameStep(step.plan, stop, asked) }
+  if (refusal) return finalStep(refusal, request)
+  if (nameStep === undefined) return step
+  const explained = { ...step, plan: explainNameStep(step.plan, nameStep, request) }
   return hasWork(step) ? asInterim(explained) : explained
 }
 
 /** Refuses a step that `stop-after` cannot limit. */
-export const withLimitChecked = (
-  step: PlanFor,
-  asked: Desired,
+export const withStopAfterChecked = (
+  step: PlanWithTarget,
+  request: Desired,
   observed: Observed,
-  stop: NameStep | undefined,
-): PlanFor => {
+  nameStep: NameStep | undefined,
+): PlanWithTarget => {
   if (step.plan.kind === 'blocked') return step
-  const work = { stages: step.plan.stages, changesCommonName: stop !== undefined }
-  const refusal = refusalOfUnlimitedStep(asked, observed, work)
-  return refusal ? finalStep(refusal, asked) : step
+  const work = { stages: step.plan.stages, changesCommonName: nameStep !== undefined }
+  const refusal = refusalOfUnlimitedStep(request, observed, work)
+  return refusal ? finalStep(refusal, request) : step
 }
 
-/** Refuses a run that would end among members that reject its login. */
-export const withLoginChecked = (step: PlanFor, observed: Observed): PlanFor => {
+/** Refuses a run if the members would still reject its etcd login when it ends. */
+export const withLoginChecked = (step: PlanWithTarget, observed: Observed): PlanWithTarget => {
   const { plan, target } = step
   if (plan.kind === 'ready' && !target.isFinal) return step
-  const refusal = refusalOfLockedOut(observed, plan.kind === 'ready' && certifiedIn(plan.stages).length > 0)
+  const refusal = refusalOfLockedOut(
+    observed,
+    plan.kind === 'ready' && membersWithNewCertificate(plan.stages).length > 0,
+  )
   return refusal ? finalStep(refusal, target) : step
 }

@@ -6,7 +6,7 @@ import { planDefrag } from '../data/defrag.js'
 import type { Plan } from '../plan.js'
 import { withAdviceToDeploy } from '../recovery/stopped.js'
 import { planRestart } from '../restart/restart.js'
-import { finalStep, type PlanFor } from '../step.js'
+import { finalStep, type PlanWithTarget } from '../step.js'
 
 /** The planners of operations that leave the members' configuration as it is. */
 const OPERATION_PLANNERS: Readonly<
@@ -26,8 +26,12 @@ const OPERATION_PLANNERS: Readonly<
   destroy: undefined,
 }
 
-/** Plans such an operation as the only step of a run; undefined for any other. */
-export const planOtherOperation = (asked: Desired, observed: Observed, now: Date): PlanFor | undefined => {
-  const plan = OPERATION_PLANNERS[asked.operation]?.(asked, observed, now)
-  return plan && finalStep(withAdviceToDeploy(plan, asked, observed, now), asked)
+/** Plans one of these operations as the only step of a run. Returns undefined for any other operation. */
+export const planOtherOperation = (
+  request: Desired,
+  observed: Observed,
+  now: Date,
+): PlanWithTarget | undefined => {
+  const plan = OPERATION_PLANNERS[request.operation]?.(request, observed, now)
+  return plan && finalStep(withAdviceToDeploy(plan, request, observed, now), request)
 }

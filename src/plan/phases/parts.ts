@@ -12,10 +12,10 @@ import { urlsInEffect } from '../../etcd/settings/tls.js'
 import { isUp } from '../checks/surplus-members.js'
 import { withSourceAddressesKept } from '../members/networks.js'
 import { withOldAddresses } from '../members/new-address.js'
-import { startFlagsOf } from '../state/added-tls.js'
+import { nextStartFlags } from '../state/added-tls.js'
 import { type AdoptedMember, isAdopted } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
-import { listedAt } from '../state/member-list.js'
+import { findListedMember } from '../state/member-list.js'
 import { findMovedMembers } from '../state/moved-members.js'
 import { presentMembers } from '../state/present-members.js'
 import { servedVersion } from '../state/versions.js'
@@ -28,12 +28,12 @@ import { keptDirectories } from '../unset-inputs/kept-inputs.js'
  * - `directories`: where data and WAL are. They are stored in `layout`.
  * - `release`: the etcd version.
  */
-export type Part = 'layout' | 'addresses' | 'members' | 'directories' | 'release'
+export type RequestPart = 'layout' | 'addresses' | 'members' | 'directories' | 'release'
 
 /**
- * The part that each field of a request belongs to. The target of a phase that does not own the part lacks
- * the requested value. `every` marks fields that all phases get: how a run works, and what goes into
- * whichever certificate a phase writes. A new field of `Desired` is a compile error until it is listed here.
+ * The part that each field of a request belongs to. A phase's target has the requested value only if the
+ * phase owns that part. `every` marks fields that all phases get: the settings of the run, and the contents
+ * of certificates. A new field of `Desired` is a compile error until it is listed here.
  */
 const PART_OF_FIELD = {
   layout: 'layout',
@@ -74,22 +74,26 @@ const PART_OF_FIELD = {
   snapshot: 'every',
   defrag: 'every',
   expectPlan: 'every',
-} as const satisfies Record<keyof Desired, Part | 'every'>
+} as const satisfies Record<keyof Desired, RequestPart | 'every'>
 
-type FieldOf<P extends Part> = {
+type FieldOf<P extends RequestPart> = {
   [F in keyof Desired]-?: (typeof PART_OF_FIELD)[F] extends P ? F : never
 }[keyof Desired]
 
 /** The current values of a part's fields. A part may also be stored inside the fields of another. */
-type Current<P extends Part> = Pick<Desired, FieldOf<P>> & Partial<Desired>
+type CurrentValues<P extends RequestPart> = Pick<Desired, FieldOf<P>> & Partial<Desired>
 
-const withCurrent = <P extends Part>(part: P, request: Desired, current: Current<P>): Desired => {
+const withCurrent = <P extends RequestPart>(
+  part: P,
+  request: Desired,
+  current: CurrentValues<P>,
+): Desired => {
   const others = Object.entries(request).filter(([field]) => PART_OF_FIELD[field as keyof Desired] !== part)
   return { ...(Object.fromEntries(others) as Desired), ...current }
 }
 
-const CURRENT: {
-  readonly [P in Exclude<Part, 'layout'>]: (request: Desired, observed: Observed) => Current<P>
+const CURRENT_VALUES: {
+  readonly [P in Exclude<RequestPart, 'layout'>]: (request: Desired, observed: Observed) => CurrentValues<P>
 } = {
   addresses: (request, observed) => {
     const moved = findMovedMembers(request, observed)
@@ -100,11 +104,14 @@ const CURRENT: {
     const { cluster } = observed
     if (cluster === undefined) return { members }
     const serves = ({ peerUrl }: Member): boolean => {
-      const row = listedAt(cluster, peerUrl)
+      const row = findListedMember(cluster, peerUrl)
       return row !== undefined && isUp(observed, row)
     }
     return {
-      members: [...members.filter(({ peerUrl }) => listedAt(cluster, peerUrl)), ...leaving.filter(serves)],
+      members: [
+        ...members.filter(({ peerUrl }) => findListedMember(cluster, peerUrl)),
+        ...leaving.filter(serves),
+      ],
     }
   },
 
@@ -112,7 +119,7 @@ const CURRENT: {
     const kept = (leftOut: readonly KeptInput[]) =>
       keptDirectories({ ...request, leftOut }, presentMembers(request, hosts))
     const found = kept(KEPT_INPUTS)
-    // An inherited unit does not show whether the directory above its log is etcd's. A given `wal-dir` does.
+    // An inherited unit does not show whether the WAL's parent directory is etcd's. A set `wal-dir` does.
     const directories = walDirFlag(found) === walDirFlag(request.layout) ? kept(['data-dir']) : found
     return { layout: { ...request.layout, ...directories } }
   },
@@ -130,27 +137,27 @@ const CURRENT: {
  * because it differs from the current one only while a new one is pending (see `inCurrentLayout`).
  */
 export const targetFor = (
-  isOwned: (part: Part) => boolean,
+  isOwned: (part: RequestPart) => boolean,
   request: Desired,
   observed: Observed,
 ): Desired => {
-  const reset = <P extends keyof typeof CURRENT>(target: Desired, part: P): Desired =>
-    isOwned(part) ? target : withCurrent(part, target, CURRENT[part](target, observed))
+  const reset = <P extends keyof typeof CURRENT_VALUES>(target: Desired, part: P): Desired =>
+    isOwned(part) ? target : withCurrent(part, target, CURRENT_VALUES[part](target, observed))
   // Addresses come first, because a member is found in the member list by its address.
   return (['addresses', 'members', 'directories', 'release'] as const).reduce(reset, request)
 }
 
 /**
- * Returns a request for a new layout without that layout, and without the release and flags that follow it.
- * Undefined if any member has this action's unit: such a member is observed through its process while it
- * waits for other paths, so its files can be read but not rewritten.
+ * Returns the request with the members' current layout, release and flags in place of a new layout's.
+ * Returns undefined if any member has this action's unit. While such a member waits for other paths, it is
+ * observed through its process, so its files can be read but not rewritten.
  */
 export const inCurrentLayout = (request: Desired, { hosts }: Observed): Desired | undefined => {
   const adopted = hosts.filter(isAdopted)
   const [model] = adopted
   if (model === undefined || hosts.some((host) => managerOf(host) === 'etcd-deploy')) return undefined
   const { inherited, ...etcd } = request.etcd
-  const asTheyRun = (members: readonly Member[]): readonly Member[] =>
+  const withRunningUrls = (members: readonly Member[]): readonly Member[] =>
     members.map((member) =>
       withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? model),
     )
@@ -162,16 +169,18 @@ export const inCurrentLayout = (request: Desired, { hosts }: Observed): Desired 
     leftOut: KEPT_INPUTS.filter((input) => !appliesNow(input)),
     etcd: { ...etcd, args: [] },
     release: { ...request.release, version: '' },
-    members: asTheyRun(request.members),
-    ...(request.leaving && { leaving: asTheyRun(request.leaving) }),
+    members: withRunningUrls(request.members),
+    ...(request.leaving && { leaving: withRunningUrls(request.leaving) }),
   })
 }
 
 /** Returns a member with the schemes that `host` advertises. Other listeners come with the new layout. */
 const withCurrentListeners = (member: Member, host: AdoptedMember): Member => {
-  const settings = startFlagsOf(host)
-  const inUse = (url: string, flag: 'advertise-client-urls' | 'initial-advertise-peer-urls'): string =>
-    withScheme(url, urlsInEffect(settings, flag).every(isPlainUrl) ? 'http' : 'https')
+  const settings = nextStartFlags(host)
+  const withSchemeInUse = (
+    url: string,
+    flag: 'advertise-client-urls' | 'initial-advertise-peer-urls',
+  ): string => withScheme(url, urlsInEffect(settings, flag).every(isPlainUrl) ? 'http' : 'https')
   const { listen, ...withoutListen } = member
   // Behind NAT, `listen=` says how to reach the member.
   const isBehindNat =
@@ -179,7 +188,7 @@ const withCurrentListeners = (member: Member, host: AdoptedMember): Member => {
     !socketsOf(settings, 'listen-client-urls').some(({ address }) => address === member.address)
   return {
     ...(isBehindNat ? member : withoutListen),
-    clientUrl: inUse(member.clientUrl, 'advertise-client-urls'),
-    peerUrl: inUse(member.peerUrl, 'initial-advertise-peer-urls'),
+    clientUrl: withSchemeInUse(member.clientUrl, 'advertise-client-urls'),
+    peerUrl: withSchemeInUse(member.peerUrl, 'initial-advertise-peer-urls'),
   }
 }

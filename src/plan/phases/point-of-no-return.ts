@@ -15,53 +15,54 @@ import {
 } from '../plan.js'
 import {
   completedUpgrades,
-  describeEffect,
-  isLimited,
-  limitPassedFinding,
+  describeCompletionEffect,
+  holdsMembersBack,
+  stopAfterExceededFinding,
   upgradeCompletedBy,
 } from '../release/point-of-no-return.js'
-import { finalStep, interimStep, type PlanFor } from '../step.js'
-import { type Change, planPhase, runState, withFlagsKept } from './phase.js'
+import { finalStep, interimStep, type PlanWithTarget } from '../step.js'
+import { type ChangePhase, planPhase, runState, withFlagsKept } from './phase.js'
 
 /**
- * Marks a step that completes a minor upgrade. If the deploy asks for the older version, it gets a step that
- * keeps the way back open instead, or a refusal. Without `version`, it must choose while both ways are open.
+ * Marks a step that completes a minor upgrade. If the deploy requests the older version, the step is replaced
+ * by one that keeps a rollback possible, or by a refusal. A deploy without `version` is refused as ambiguous
+ * while a rollback is still possible.
  */
 export const withPointOfNoReturn = (
-  step: PlanFor,
-  asked: Desired,
+  step: PlanWithTarget,
+  request: Desired,
   observed: Observed,
   now: Date,
-): PlanFor => {
+): PlanWithTarget => {
   const { plan, target } = step
   const upgrade = plan.kind === 'ready' && upgradeCompletedBy({ ...plan, target }, observed)
   if (!upgrade) return step
   const marked = { ...step, plan: { ...plan, completesUpgrade: upgrade } }
-  const { version } = asked.release
-  if (asked.operation !== 'deploy' || mayBeRolledBackFirst(observed)) return marked
+  const { version } = request.release
+  if (request.operation !== 'deploy' || mayBeRolledBackFirst(observed)) return marked
   if (version === '')
     return canRollBack(upgrade, observed)
-      ? finalStep(refusalWithoutVersion(upgrade, observed), asked)
+      ? finalStep(refusalWithoutVersion(upgrade, observed), request)
       : marked
   if (compareMinors(version, upgrade.to) >= 0) return marked
   const rollback =
     canRollBack(upgrade, observed) &&
     minorOf(version) === upgrade.from &&
-    planPhase({ plan: rollBackFirst, owns: ['release'] }, runState(asked, observed, { now }))
-  return rollback || finalStep(refusalOfOldVersion(upgrade, version), asked)
+    planPhase({ plan: rollBackFirst, owns: ['release'] }, runState(request, observed, { now }))
+  return rollback || finalStep(refusalOfOldVersion(upgrade, version), request)
 }
 
-/** A host may still roll back the change of an earlier run. The plan that follows that is checked. */
+/** A host may still roll back an earlier run's change. The checks then apply to the plan after that. */
 const mayBeRolledBackFirst = ({ hosts }: Observed): boolean => hosts.some(({ unconfirmed }) => unconfirmed)
 
-/** A restart needs a quorum to return to, and members that agree on who belongs to it. */
+/** A rollback restarts members, so it needs a quorum, and members that agree on the member list. */
 const canRollBack = ({ removed, isAssumed }: CompletedUpgrade, observed: Observed): boolean =>
   removed.length > 0 &&
   !isAssumed &&
   observed.cluster?.statuses?.some(({ isLeader }) => isLeader) === true &&
   membersWithOutdatedList(observed).length === 0
 
-const rollBackFirst: Change = (input) => {
+const rollBackFirst: ChangePhase = (input) => {
   const { target, observed, now } = input
   const members = target.members.filter(({ name }) => servingVoters(observed).includes(name))
   const desired = withFlagsKept({ ...target, members }, input)
@@ -77,7 +78,7 @@ const refusalWithoutVersion = (upgrade: CompletedUpgrade, observed: Observed): P
       {
         kind: 'version-ambiguous',
         about: aboutMembers(...upgrade.removed),
-        problem: `would be removed, which ${describeEffect(upgrade)}`,
+        problem: `would be removed, which ${describeCompletionEffect(upgrade)}`,
         next: `to complete the upgrade, deploy version ${upgrade.to} without stop-after; to undo it, ${undoAdvice(upgrade, observed)}`,
         advice: { set: { version: upgrade.to, 'stop-after': '' } },
       },
@@ -90,7 +91,7 @@ const refusalOfOldVersion = (upgrade: CompletedUpgrade, version: string): Plan =
       {
         kind: 'release-unreachable',
         about: aboutInput('version'),
-        problem: `is ${version}, but this run ${describeEffect(upgrade)}`,
+        problem: `is ${version}, but this run ${describeCompletionEffect(upgrade)}`,
         next: `to continue on ${minorOf(upgrade.to)}, deploy version ${upgrade.to} without stop-after; to return to ${version}, restore a snapshot with that version (docs/restore.md)`,
         advice: { set: { version: upgrade.to, 'stop-after': '' } },
       },
@@ -98,11 +99,16 @@ const refusalOfOldVersion = (upgrade: CompletedUpgrade, version: string): Plan =
   })
 
 /** Refuses a run that would complete a minor upgrade in spite of `stop-after`. */
-export const refuseCompletionWithLimit = (plan: ReadyPlan, asked: Desired, observed: Observed): Plan => {
+export const refuseCompletionWithStopAfter = (
+  plan: ReadyPlan,
+  request: Desired,
+  observed: Observed,
+): Plan => {
   const [upgrade] = completedUpgrades(stepsIn(plan))
-  if (upgrade === undefined || !isLimited(asked, observed) || mayBeRolledBackFirst(observed)) return plan
+  if (upgrade === undefined || !holdsMembersBack(request, observed) || mayBeRolledBackFirst(observed))
+    return plan
   const undo = canRollBack(upgrade, observed) ? undoAdvice(upgrade, observed) : undefined
   return blocked('this change cannot be rolled out in stages', {
-    findings: [limitPassedFinding(upgrade, asked.release.version, undo)],
+    findings: [stopAfterExceededFinding(upgrade, request.release.version, undo)],
   })
 }

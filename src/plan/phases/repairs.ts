@@ -1,6 +1,6 @@
 /**
  * The phases that bring a cluster back into a state in which it can be changed. Those that write to members
- * skip their turn if `isReadOnly`. `changeLayout` then refuses, and advises a run without the new layout.
+ * are skipped if `isReadOnly`. `changeLayout` then refuses, and advises a run without the new layout.
  */
 import { planCertificatesBeforeJoins, planRejectedCertificatesFirst } from '../members/certificates-first.js'
 import { planAddressCorrection } from '../members/move-data.js'
@@ -12,15 +12,15 @@ import { planForceNewCluster } from '../recovery/force.js'
 import { planStartAtNewAddress } from '../recovery/start-at-new-address.js'
 import { planStart } from '../recovery/stopped.js'
 import { planAuthenticationRollback } from '../users/plan-users.js'
-import { type CheckOrRepair, stepFor, stepWithOwnTarget, withFlagsKept } from './phase.js'
+import { type CheckOrRepair, stepIfPlanned, stepWithOwnTarget, withFlagsKept } from './phase.js'
 
 export const finishDataMoves: CheckOrRepair = ({ request, observed }) =>
-  stepFor(planUnfinishedMoves(request, observed), request)
+  stepIfPlanned(planUnfinishedMoves(request, observed), request)
 
-export const revertAuthenticationSwitch: CheckOrRepair = ({ request, observed }) =>
-  stepFor(planAuthenticationRollback(observed), request)
+export const rollBackAuthenticationSwitch: CheckOrRepair = ({ request, observed }) =>
+  stepIfPlanned(planAuthenticationRollback(observed), request)
 
-/** With a new layout ahead, the run would stop before the other members have rejoined. */
+/** Skipped while a new layout is pending, because the run would stop before the other members rejoin. */
 export const forceNewCluster: CheckOrRepair = ({ request, observed }) =>
   isLayoutPending(request, observed) ? undefined : stepWithOwnTarget(planForceNewCluster(request, observed))
 
@@ -28,15 +28,15 @@ export const forceNewCluster: CheckOrRepair = ({ request, observed }) =>
 export const startAtNewAddress: CheckOrRepair = (input) => {
   const { applicable, isReadOnly, observed, now } = input
   if (isReadOnly) return undefined
-  return stepFor(planStartAtNewAddress(withFlagsKept(applicable, input), observed, now), applicable)
+  return stepIfPlanned(planStartAtNewAddress(withFlagsKept(applicable, input), observed, now), applicable)
 }
 
-/** A member that is to get a new address still counts as the voter that it is. */
+/** A member whose address is about to change still counts as a voter. */
 export const startStoppedMembers: CheckOrRepair = ({ applicable, observed, addressChanges, now }) =>
-  stepFor(planStart(applicable, withNewAddresses(observed, addressChanges), now), applicable)
+  stepIfPlanned(planStart(applicable, withNewAddresses(observed, addressChanges), now), applicable)
 
 export const renewRejectedCertificates: CheckOrRepair = ({ applicable, isReadOnly, observed, now }) =>
-  isReadOnly ? undefined : stepFor(planRejectedCertificatesFirst(applicable, observed, now), applicable)
+  isReadOnly ? undefined : stepIfPlanned(planRejectedCertificatesFirst(applicable, observed, now), applicable)
 
 export const renewCertificatesBeforeJoins: CheckOrRepair = ({ applicable, isReadOnly, observed, now }) =>
   isReadOnly ? undefined : stepWithOwnTarget(planCertificatesBeforeJoins(applicable, observed, now))
@@ -45,4 +45,4 @@ export const replaceMemberWithStaleRaft: CheckOrRepair = ({ applicable, isReadOn
   isReadOnly ? undefined : stepWithOwnTarget(planOutdatedListRepair(applicable, observed, now))
 
 export const correctMemberList: CheckOrRepair = ({ applicable, observed, addressChanges }) =>
-  stepFor(planAddressCorrection(applicable, observed, addressChanges), applicable)
+  stepIfPlanned(planAddressCorrection(applicable, observed, addressChanges), applicable)

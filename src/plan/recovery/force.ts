@@ -3,11 +3,11 @@ import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { blocked } from '../blocked.js'
 import { stoppedEtcdEvidence, type Evidence, classifyHost, FINDING_KINDS } from '../bootstrap/evidence.js'
-import { reworkFindings } from '../checks/checks.js'
+import { dataChangeFindings } from '../checks/checks.js'
 import { when } from '../findings.js'
-import { summaryOf, aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
+import { clusterSummary, aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { databaseAheadFinding } from '../state/database-ahead.js'
 import { hostOf } from '../state/hosts.js'
 import { hasNewerLog, hasDataForQuorum, type Survivors, findSurvivors } from '../state/survivors.js'
@@ -125,7 +125,7 @@ export const otherMemberFindings = (
   desired: Desired,
   observed: Observed,
   { gone }: ForceNewCluster,
-  { missing, unstarted, possibleMembers, others, unread, answering }: Survivors,
+  { missing, unstarted, possibleMembers, otherClusters, unread, answering }: Survivors,
 ): readonly Finding[] => [
   ...answering.map((name) => ({
     kind: 'unlisted-member-answers' as const,
@@ -154,7 +154,7 @@ export const otherMemberFindings = (
       problem: 'is a member, and its host is not listed in hosts: it could come back with its data',
       next: 'add its host to hosts; if it is permanently lost, list it in gone-members',
     })),
-  ...others.map(({ member, of }) => ({
+  ...otherClusters.map(({ member, of }) => ({
     kind: 'data-of-other-cluster' as const,
     about: aboutMembers(member),
     problem: `holds data of a different cluster, ${clusterNamed(of.clusterId)}`,
@@ -193,7 +193,7 @@ export const planForceNewCluster = (
   const findings = [
     ...survivorFindings(requested, force, survivors, observed),
     ...requested.members.flatMap((member) =>
-      member.name === force.member ? reworkFindings(requested, observed, member) : [],
+      member.name === force.member ? dataChangeFindings(requested, observed, member) : [],
     ),
     ...otherMemberFindings(requested, observed, force, survivors),
   ]
@@ -213,14 +213,14 @@ export const planForceNewCluster = (
       kind: 'ready',
       clusterId: survivors.clusterId,
       units: [],
-      stages: stagesFor({
+      stages: planStages({
         ...NO_WORK,
         desired,
         observed,
         skipsVerdict: true,
         force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
       }),
-      ...summaryOf(
+      ...clusterSummary(
         survivors.clusterId,
         `rebuild it from ${force.member}, and rename and keep the data of the other members`,
       ),

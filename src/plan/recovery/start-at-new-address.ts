@@ -2,14 +2,14 @@ import type { Desired } from '../../cluster/desired.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { isAtAddressesOf, unitSettings } from '../../etcd/settings/settings.js'
 import { blocked } from '../blocked.js'
-import { judgeTrust } from '../certificates/trust.js'
+import { checkTrust } from '../certificates/trust.js'
 import { memberChange } from '../change/member.js'
-import { judgeReadiness } from '../change/quorum.js'
+import { checkReadiness } from '../change/quorum.js'
 import type { Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
-import type { Moved } from '../state/moved-members.js'
+import type { MovedMember } from '../state/moved-members.js'
 import { hasDataForQuorum, findSurvivors } from '../state/survivors.js'
 import { installedVersion } from '../state/versions.js'
 import { unsafeStartFindings } from './stopped.js'
@@ -18,7 +18,7 @@ import { unsafeStartFindings } from './stopped.js'
  * Returns the stopped members whose units have another address or port than the inputs, as after a lost
  * address or an interrupted move. Returns none unless starting one member is safe and restores a lost quorum.
  */
-export const stoppedMembersToMove = (desired: Desired, observed: Observed): readonly Moved[] => {
+export const stoppedMembersToMove = (desired: Desired, observed: Observed): readonly MovedMember[] => {
   const survivors = observed.cluster === undefined ? findSurvivors(desired, observed) : undefined
   if (survivors === undefined || !hasDataForQuorum(survivors)) return []
   // A member that must not start at its old address must not start at a new one either.
@@ -56,16 +56,16 @@ export const planStartAtNewAddress = (
   const version = installedVersion(hostOf(observed, member))
   if (version === '') return undefined
   const desired = { ...requested, release: { ...requested.release, version } }
-  const trust = judgeTrust(desired, observed.hosts, now)
+  const trust = checkTrust(desired, observed.hosts, now)
   const change = memberChange(desired, observed, member, { trust, now, moved: [first] })
   if (change.findings.length + trust.findings.length > 0) return undefined
-  const { findings, notes } = judgeReadiness(desired, observed, [change], { snapshotOn: undefined, rolls: 1 })
+  const { findings, notes } = checkReadiness(desired, observed, [change], { snapshotOn: undefined, rolls: 1 })
   if (findings.length > 0)
     return blocked(`${member.name} cannot be started at its new address now`, { findings })
   const { clusterId } = findSurvivors(requested, observed)!
   return {
     kind: 'ready',
-    stages: stagesFor({ ...NO_WORK, desired, observed, changes: [change], skipsVerdict: true }),
+    stages: planStages({ ...NO_WORK, desired, observed, changes: [change], skipsVerdict: true }),
     summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${clusterNamed(clusterId)} has its quorum again`,
     notes: [...notes, ...change.notes],
     units: [{ member: member.name, settled: change.unit }],

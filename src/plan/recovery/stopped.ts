@@ -11,7 +11,7 @@ import { authenticationFindings } from '../checks/authentication.js'
 import { checkHost, restartFindings } from '../checks/checks.js'
 import { memberIdentityFindings, foreignDataFindings } from '../checks/identity.js'
 import { isCutOff } from '../checks/links.js'
-import { surplusFinding } from '../checks/surplus-members.js'
+import { surplusMemberFinding } from '../checks/surplus-members.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { unverifiedMemberFindings } from '../members/adopted.js'
 import { membershipChange } from '../members/membership-change.js'
@@ -19,9 +19,9 @@ import { conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etc
 import { otherServiceFindings } from '../other-etcds/other-services.js'
 import { DEPLOY_FIRST, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
-import { listedAt, membershipDifferences } from '../state/member-list.js'
+import { findListedMember, membershipDifferences } from '../state/member-list.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from '../state/survivors.js'
 /** Decides whether stopped members can safely be started before any other work, and plans their start. */
 
@@ -33,11 +33,11 @@ export const unsafeStartFindings = (
   survivors: Survivors,
   { offlineData = [] }: Observed,
 ): readonly Finding[] => {
-  const { others, answering, clusterId } = survivors
+  const { otherClusters, answering, clusterId } = survivors
   const rivals = membersOfRivalQuorum(survivors, offlineData)
   const unknown = membersUnknownToOthers(survivors)
   return [
-    ...others.map(({ member, of }) => ({
+    ...otherClusters.map(({ member, of }) => ({
       kind: 'data-of-other-cluster' as const,
       about: aboutMembers(member),
       problem: `has data of a different cluster, ${clusterNamed(of.clusterId)}, and the other hosts have data of ${clusterNamed(clusterId)}`,
@@ -136,7 +136,7 @@ export const startFindings = (
         ...(host.adopted
           ? incompleteDataFindings(desired, host)
           : memberIdentityFindings(desired, member, host, true)),
-        ...checkHost({ desired, observed, host, works: new Set(['start'] as const) }),
+        ...checkHost({ desired, observed, host, tasks: new Set(['start'] as const) }),
       ]
 }
 
@@ -169,7 +169,7 @@ const unlistedVoterFindings = (
             !row.isLearner &&
             !stayingAndLeavingMembers(desired).some(({ peerUrl }) => hasPeerAddress(row, peerUrl)),
         )
-        .map((row) => surplusFinding(desired, observed, row))
+        .map((row) => surplusMemberFinding(desired, observed, row))
 
 const missingUnitOrBinaryFindings = (
   { layout }: Desired,
@@ -212,7 +212,7 @@ export const planStart = (desired: Desired, observed: Observed, now: Date): Plan
     kind: 'ready',
     clusterId,
     units: [],
-    stages: stagesFor({ ...NO_WORK, desired, observed, stopped, skipsVerdict: true }),
+    stages: planStages({ ...NO_WORK, desired, observed, stopped, skipsVerdict: true }),
     summary: `start ${count(members.length, 'stopped member')} of ${clusterNamed(clusterId)}`,
     brief: `start ${count(members.length, 'stopped member')}`,
     ...(warnings.length > 0 && { warnings }),
@@ -406,7 +406,7 @@ const decideStartWithoutRestart = (
   const isBlocked = blocksRestarts(desired, observed)
   const stopped = desired.members.filter((member) => {
     const host = hostOf(observed, member)
-    const isVoter = listedAt(cluster, member.peerUrl)?.isLearner === false
+    const isVoter = findListedMember(cluster, member.peerUrl)?.isLearner === false
     return (
       (isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
       isVoter &&

@@ -13,46 +13,59 @@ import { isDowngrade, lowestVersion } from '../../cluster/version.js'
 import { blockedIfAny } from '../blocked.js'
 import { aboutMembers, type Finding, type ReadyPlan, type RunRemedy, type UpgradePlan } from '../plan.js'
 import { membersIn, stagesBeforeReplan } from '../stage.js'
-import type { PlanFor } from '../step.js'
-import { membersGetting, membersWhoseSettingsSpread, triesOutFlag } from './staged-settings.js'
+import type { PlanWithTarget } from '../step.js'
+import { membersRestartedFor, membersWhoseSettingsSpread, hasFlagThatOthersLack } from './staged-settings.js'
 
-/** A member whose history decides whether a step may go ahead. */
-interface Witness {
+/** A member that already has the change, so that its crashes block the step. */
+interface ChangedMember {
   readonly history: MemberHistory
   readonly change: 'the upgrade' | 'its settings changed'
   readonly rollBack: string
 }
 
-/** Refuses a step that continues a rollout. Unfinished work goes first, and a new plan follows it. */
-export const withCrashesChecked = (step: PlanFor, asked: Desired, observed: Observed): PlanFor => {
+/**
+ * Refuses a step that continues a rollout after a crash. A step that first finishes interrupted work is not
+ * checked, because the run plans again after that work.
+ */
+export const withCrashesChecked = (
+  step: PlanWithTarget,
+  request: Desired,
+  observed: Observed,
+): PlanWithTarget => {
   const { plan } = step
   if (plan.kind === 'blocked' || stagesBeforeReplan(plan.stages).length < plan.stages.length) return step
-  // A rollback is never refused, and nothing could accept the crash of a member that is down and leaves.
-  const counts = ({ member, version }: MemberHistory): boolean =>
-    !isDowngrade([version], asked.release.version) &&
-    (asked.members.some(({ name }) => name === member) ||
+  // A rollback is never refused. A member that is down and leaves is ignored: its crash cannot be accepted.
+  const isRelevant = ({ member, version }: MemberHistory): boolean =>
+    !isDowngrade([version], request.release.version) &&
+    (request.members.some(({ name }) => name === member) ||
       observed.cluster?.statuses?.some((status) => status.member === member) === true)
-  const ofRelease = (observed.histories ?? [])
-    .filter(counts)
-    .flatMap((history) => upgradeWitness(history, plan, observed) ?? [])
-  const ofSettings = settingsWitnesses(plan, asked, observed).filter(({ history }) => counts(history))
-  const findingsOf = (witnesses: readonly Witness[]): readonly Finding[] =>
-    witnesses.flatMap((witness) => crashFindings(witness, plan, observed))
+  const upgraded = (observed.histories ?? [])
+    .filter(isRelevant)
+    .flatMap((history) => asUpgradedMember(history, plan, observed) ?? [])
+  const reconfigured = reconfiguredMembers(plan, request, observed).filter(({ history }) =>
+    isRelevant(history),
+  )
+  const findingsOf = (members: readonly ChangedMember[]): readonly Finding[] =>
+    members.flatMap((changed) => crashFindings(changed, plan, observed))
   const refusal =
-    blockedIfAny('the upgrade cannot continue', findingsOf(ofRelease)) ??
-    blockedIfAny('the rollout cannot continue', findingsOf(ofSettings))
+    blockedIfAny('the upgrade cannot continue', findingsOf(upgraded)) ??
+    blockedIfAny('the rollout cannot continue', findingsOf(reconfigured))
   if (refusal) return { ...step, plan: refusal }
-  const unknown = [...ofRelease, ...ofSettings].flatMap(({ history }) =>
+  const unknown = [...upgraded, ...reconfigured].flatMap(({ history }) =>
     history.isPartial ? `${history.member}: ${describeCrashes(history)}` : [],
   )
   const warnings = [...(plan.warnings ?? []), ...new Set(unknown)]
   return unknown.length === 0 ? step : { ...step, plan: { ...plan, warnings } }
 }
 
-const upgradeWitness = (history: MemberHistory, plan: ReadyPlan, observed: Observed): Witness | undefined => {
+const asUpgradedMember = (
+  history: MemberHistory,
+  plan: ReadyPlan,
+  observed: Observed,
+): ChangedMember | undefined => {
   const { upgrade, rollout, stages, completesUpgrade } = plan
   const { member, version } = history
-  const witness = (previous?: string): Witness => ({
+  const changedMember = (previous?: string): ChangedMember => ({
     history,
     change: 'the upgrade',
     rollBack: rollBackVersion(previous),
@@ -60,50 +73,54 @@ const upgradeWitness = (history: MemberHistory, plan: ReadyPlan, observed: Obser
   const previous = upgrade && versionBeforeUpgrade(upgrade)
   if (upgrade && previous !== undefined) {
     // After its replacement, a member may get the version again within its stage. Its crashes still count.
-    if (rollout && membersGetting(stages, 'release').every((name) => name === member)) return undefined
-    if (version === upgrade.to) return witness(previous)
+    if (rollout && membersRestartedFor(stages, 'release').every((name) => name === member)) return undefined
+    if (version === upgrade.to) return changedMember(previous)
     // In a cluster with mixed versions, a later release for the crashed member may be the fix.
-    return upgrade.from.every((now) => now.version === version) ? witness() : undefined
+    return upgrade.from.every((now) => now.version === version) ? changedMember() : undefined
   }
   const { statuses = [] } = observed.cluster ?? {}
   const oldest = lowestVersion(statuses.map((status) => status.version))
   // Without a leader, or if the upgrade may be complete already, there is no rollback to advise.
-  const losesWayBack =
+  const preventsRollback =
     completesUpgrade !== undefined && !completesUpgrade.isAssumed && statuses.some(({ isLeader }) => isLeader)
-  if (losesWayBack)
-    return witness(version === oldest ? `the previous ${completesUpgrade.from} release` : oldest)
-  const removed = removedByChoice(plan, observed)
-  const endsPatch =
+  if (preventsRollback)
+    return changedMember(version === oldest ? `the previous ${completesUpgrade.from} release` : oldest)
+  const removed = voluntaryRemovals(plan, observed)
+  const completesPatchUpgrade =
     membersIn(stages, 'join').length === 0 &&
     statuses.every((status) => status.version !== oldest || removed.includes(status.member))
-  return version !== oldest && removed.length > 0 && (removed.includes(member) || endsPatch)
-    ? witness(oldest)
+  return version !== oldest && removed.length > 0 && (removed.includes(member) || completesPatchUpgrade)
+    ? changedMember(oldest)
     : undefined
 }
 
 /**
- * Removing a crashed member would drop its history. While a member is down, a removal may be the repair, and
- * the restart operation cannot accept a crash.
+ * Returns the members that a step removes, because a removal would drop their crash history. Returns none
+ * while a member is down: a removal may then be the repair, and the restart operation cannot accept a crash.
  */
-const removedByChoice = ({ stages }: ReadyPlan, observed: Observed): readonly string[] =>
+const voluntaryRemovals = ({ stages }: ReadyPlan, observed: Observed): readonly string[] =>
   isAnyStatusMissing(observed) ? [] : membersIn(stages, 'remove')
 
 const isAnyStatusMissing = ({ cluster }: Observed): boolean =>
   cluster?.statuses === undefined || cluster.statuses.length < cluster.members.length
 
-const settingsWitnesses = (plan: ReadyPlan, asked: Desired, observed: Observed): readonly Witness[] => {
-  const spreading = membersWhoseSettingsSpread(plan, observed, asked.etcd.args)
-  const removed = removedByChoice(plan, observed)
-  // A removal that is part of a rollback requests none of the member's flags that the others lack.
+const reconfiguredMembers = (
+  plan: ReadyPlan,
+  request: Desired,
+  observed: Observed,
+): readonly ChangedMember[] => {
+  const spreading = membersWhoseSettingsSpread(plan, observed, request.etcd.args)
+  const removed = voluntaryRemovals(plan, observed)
+  // A removal counts only if the member has a requested flag that others lack. Otherwise it is a rollback.
   const dropped = (observed.settingsHistories ?? []).filter(
     ({ member, state }) =>
       state === 'staged' &&
       removed.includes(member) &&
-      triesOutFlag(
+      hasFlagThatOthersLack(
         observed,
         member,
-        asked.members.map(({ name }) => name),
-        asked.etcd.args,
+        request.members.map(({ name }) => name),
+        request.etcd.args,
       ),
   )
   return [...new Set([...spreading, ...dropped])].map((history) => ({
@@ -114,7 +131,7 @@ const settingsWitnesses = (plan: ReadyPlan, asked: Desired, observed: Observed):
 }
 
 const crashFindings = (
-  { history, change, rollBack }: Witness,
+  { history, change, rollBack }: ChangedMember,
   plan: ReadyPlan,
   observed: Observed,
 ): Finding[] => {

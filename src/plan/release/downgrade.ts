@@ -11,7 +11,7 @@ import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { isTooNew } from '../../etcd/releases/downgrade-flags.js'
 import { isDropped, translateFlag } from '../../etcd/releases/upgrade-flags.js'
-import { redactValue } from '../../etcd/settings/hidden.js'
+import { redactValue } from '../../etcd/settings/redact.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { type Message, ofMember } from '../../message.js'
 import type { MemberChange } from '../changes.js'
@@ -24,7 +24,7 @@ export const downgradeTarget = (cluster: ClusterObserved | undefined): string | 
 
 /**
  * Returns `observed` as if a downgrade that an earlier run left enabled were cancelled already. The run
- * cancels it before other changes, unless it goes back, for which it needs its own consent.
+ * cancels it before other changes, unless the run itself downgrades, which needs its own consent.
  */
 export const withoutOurDowngrade = (observed: Observed): Observed => {
   const { hosts, cluster } = observed
@@ -33,7 +33,7 @@ export const withoutOurDowngrade = (observed: Observed): Observed => {
   return { ...observed, cluster: { ...cluster, statuses } }
 }
 
-export const goesBackAMinor = (upgrade: UpgradePlan | undefined): boolean =>
+export const isMinorDowngrade = (upgrade: UpgradePlan | undefined): boolean =>
   upgrade?.from.some(({ version }) => compareMinors(version, upgrade.to) > 0) === true
 
 /** Reports a downgrade that a person has enabled. `work` is what cannot be done meanwhile, as a clause. */
@@ -47,10 +47,11 @@ export const enabledDowngradeFindings = ({ cluster }: Observed, work?: string): 
   })
 }
 
-export const enablingFindings = (changes: readonly MemberChange[]): readonly Finding[] => {
+/** Reports what prevents `etcdctl downgrade enable`: a member that is down, or an etcdctl that is too old. */
+export const downgradeEnableFindings = (changes: readonly MemberChange[]): readonly Finding[] => {
   const down = changes.filter((change) => change.down).map(({ member }) => member.name)
-  const runs = (changes.find((change) => !change.down) ?? changes[0])?.version ?? ''
-  // The tools of an unconfirmed change are reverted first.
+  const runningVersion = (changes.find((change) => !change.down) ?? changes[0])?.version ?? ''
+  // The tools of an unconfirmed change are rolled back first.
   const withOldTool = changes
     .filter(
       ({ host }) =>
@@ -62,20 +63,20 @@ export const enablingFindings = (changes: readonly MemberChange[]): readonly Fin
       kind: 'member-down',
       about: aboutMembers(...down),
       problem: 'does not answer, and etcd prepares its data for an older minor only while all members are up',
-      next: `first deploy ${runs}, which starts it, then downgrade`,
-      advice: { set: { version: runs }, isFirst: true as const },
+      next: `first deploy ${runningVersion}, which starts it, then downgrade`,
+      advice: { set: { version: runningVersion }, isFirst: true as const },
       down: true,
     }),
     ...when(withOldTool.length > 0, {
       kind: 'downgrade-tool-missing',
       about: aboutMembers(...withOldTool),
       problem: 'has an etcdctl from before 3.6, which can neither enable a downgrade nor show its progress',
-      next: `replace it with that of ${runs}`,
+      next: `replace it with that of ${runningVersion}`,
     }),
   ]
 }
 
-/** Reports flags of our unit that the older release has nothing for. A drop-in reports its own. */
+/** Reports flags of our unit that the older release has no equivalent for. Drop-ins have their own check. */
 export const untranslatedFlagFindings = (
   desired: Desired,
   changes: readonly MemberChange[],

@@ -10,7 +10,7 @@ import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { compareMinors, isAgreedVersion, lowestVersion, minorOf } from '../../cluster/version.js'
 import { HOPS } from '../../etcd/releases/upgrade-rules.js'
-import { pointOfNoReturn } from '../../etcd/releases/upgrade.js'
+import { describePointOfNoReturn } from '../../etcd/releases/upgrade.js'
 import { aboutInput, aboutMembers, type CompletedUpgrade, type Finding, type StepPlan } from '../plan.js'
 import type { Stage, StageKind } from '../stage.js'
 import { hostOf } from '../state/hosts.js'
@@ -25,8 +25,8 @@ const memberVersions = (desired: Desired, { hosts, cluster, clusterVersion }: Ob
     const holder = hosts.find(({ dataOf }) => dataOf?.memberId === row.id)?.member
     // A member that has never started is no sign of an older version.
     if (holder === undefined && row.name === '' && clusterVersion === undefined) return []
-    const asked = stayingAndLeavingMembers(desired).find(({ peerUrl }) => hasPeerAddress(row, peerUrl))
-    return holder ?? asked?.name ?? (row.name || row.id)
+    const declared = stayingAndLeavingMembers(desired).find(({ peerUrl }) => hasPeerAddress(row, peerUrl))
+    return holder ?? declared?.name ?? (row.name || row.id)
   }) ?? [...hosts.map(({ member }) => member), ...(desired.force?.gone ?? [])]
   const versions = new Map(hosts.map((host) => [host.member, servedVersion(host, cluster)]))
   return new Map(names.map((name) => [name, versions.get(name) ?? '']))
@@ -67,27 +67,28 @@ const versionsAfter = (
 ): Versions | undefined => {
   const names = stage.items.map(({ member }) => member)
   const { version, kept } = target.release
-  const setting = (members: readonly string[], versionOf: (name: string) => string): Versions =>
+  const withVersions = (members: readonly string[], versionOf: (name: string) => string): Versions =>
     new Map([...before, ...members.map((name) => [name, versionOf(name)] as const)])
   const { kind } = stage
   if (kind === 'take-out' || kind === 'remove')
     return new Map([...before].filter(([name]) => !names.includes(name)))
   if (kind === 'force') return new Map([...before].filter(([name]) => names.includes(name)))
-  if (kind === 'join') return setting(names, (name) => versionAtJoin(hostOf(observed, { name }), version))
+  if (kind === 'join')
+    return withVersions(names, (name) => versionAtJoin(hostOf(observed, { name }), version))
   if (kind === 'roll' && version !== '' && !kept)
-    return setting(
+    return withVersions(
       names.filter((name) => !rollout?.remaining.includes(name)),
       () => version,
     )
-  return STARTS.includes(kind) ? before : undefined
+  return STARTING_STAGES.includes(kind) ? before : undefined
 }
 
 /** These stages start members with the binaries that they have. */
-const STARTS: readonly StageKind[] = ['roll', 'start', 'restart', 'reboot', 'relocate']
+const STARTING_STAGES: readonly StageKind[] = ['roll', 'start', 'restart', 'reboot', 'relocate']
 
 /** Returns the minor upgrade that a step makes final, if any. */
 export const upgradeCompletedBy = (step: Step, observed: Observed): CompletedUpgrade | undefined => {
-  // An enabled downgrade lowers the cluster version of an upgrade that was complete, and can be repeated.
+  // An enabled downgrade lowers the cluster version after a completed upgrade, and can be enabled again.
   if (isDowngradeEnabled(observed) && step.upgrade?.minor !== true) return undefined
   const { minor: from, ...certainty } = oldestAcceptedMinor(step.target, observed)
   const before = memberVersions(step.target, observed)
@@ -109,15 +110,15 @@ export const upgradeCompletedBy = (step: Step, observed: Observed): CompletedUpg
 const describeUncertainty = ({ isAssumed }: CompletedUpgrade): string =>
   isAssumed ? ' (unless it is complete already: the cluster version could not be read)' : ''
 
-export const describeEffect = (upgrade: CompletedUpgrade): string =>
+export const describeCompletionEffect = (upgrade: CompletedUpgrade): string =>
   `leaves no member on ${upgrade.from} and so completes the upgrade to ${minorOf(upgrade.to)}${describeUncertainty(upgrade)}`
 
 /** Describes what is no longer possible afterwards, as one clause. */
 export const describeCompletedUpgrade = (upgrade: CompletedUpgrade): string => {
   const { removed, to } = upgrade
   return removed.length === 0
-    ? pointOfNoReturn(to)
-    : `removing ${removed.join(', ')} completes the upgrade to ${minorOf(to)}${describeUncertainty(upgrade)}: ${pointOfNoReturn(to, 'after that')}`
+    ? describePointOfNoReturn(to)
+    : `removing ${removed.join(', ')} completes the upgrade to ${minorOf(to)}${describeUncertainty(upgrade)}: ${describePointOfNoReturn(to, 'after that')}`
 }
 
 /** Returns the minor upgrades that these steps make final. */
@@ -125,16 +126,23 @@ export const completedUpgrades = (steps: readonly StepPlan[]): readonly Complete
   steps.flatMap(({ completesUpgrade }) => completesUpgrade ?? [])
 
 /** Checks whether `stop-after` holds a member back, in the member list as it is or as it is requested. */
-export const isLimited = ({ stopAfter = Infinity, members }: Desired, { cluster }: Observed): boolean =>
+export const holdsMembersBack = (
+  { stopAfter = Infinity, members }: Desired,
+  { cluster }: Observed,
+): boolean =>
   stopAfter === 'all-but-one' || stopAfter < Math.max(members.length, cluster?.members.length ?? 0)
 
 /**
  * Returns the finding for a run that must not complete an upgrade, because it has `stop-after`. `undo` is the
- * advice for going back instead.
+ * advice for rolling back instead.
  */
-export const limitPassedFinding = (upgrade: CompletedUpgrade, asked: string, undo?: string): Finding => {
+export const stopAfterExceededFinding = (
+  upgrade: CompletedUpgrade,
+  requestedVersion: string,
+  undo?: string,
+): Finding => {
   const { from, to, removed } = upgrade
-  if (compareMinors(asked, to) > 0 && removed.length === 0) {
+  if (compareMinors(requestedVersion, to) > 0 && removed.length === 0) {
     return {
       kind: 'stage-crosses-minor',
       about: aboutInput('stop-after'),
@@ -143,7 +151,7 @@ export const limitPassedFinding = (upgrade: CompletedUpgrade, asked: string, und
       advice: { set: { version: to } },
     }
   }
-  const effect = describeEffect(upgrade)
+  const effect = describeCompletionEffect(upgrade)
   const remedy = {
     next: `to complete the upgrade, run without stop-after${undo ? `; to undo it, ${undo}` : ''}`,
     advice: { set: { 'stop-after': '' } },

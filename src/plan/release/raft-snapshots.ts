@@ -16,49 +16,51 @@ import type { MemberChange } from '../changes.js'
 import { authenticationFindings } from '../checks/authentication.js'
 import { when } from '../findings.js'
 import { aboutMembers, subjectName, type Finding, type UpgradePlan } from '../plan.js'
-import { listedAt } from '../state/member-list.js'
+import { findListedMember } from '../state/member-list.js'
 import { enabledDowngradeFindings } from './downgrade.js'
 
 export { canLoseMembers }
 
 /*
- * After restarts, a member of etcd 3.6 can work with the members from before a change, and acknowledged
- * writes can be lost then. It replays its log from its newest raft snapshot on. If that log holds an older
- * version of the cluster, it saves a snapshot half-way (server/etcdserver/apply/apply.go, ClusterVersionSet),
- * with the members of that point and the member list of now. The next start begins with that one, and rejects
- * the later changes as already done. A raft snapshot of each member from after the last change prevents it.
+ * After restarts, an etcd 3.6 member can return to the member list from before a membership change, and
+ * acknowledged writes can then be lost. At startup, the member replays its log from its newest raft snapshot.
+ * If that log sets an older cluster version, the member saves a snapshot in the middle of the replay
+ * (server/etcdserver/apply/apply.go, ClusterVersionSet). That snapshot has the raft configuration of that
+ * point, but the current member list. The next start begins from it, and rejects the later membership changes
+ * as already applied. A raft snapshot of each member, taken after the last change, prevents this.
  */
 
-/** The need for running members to save raft snapshots before any is restarted. */
-export interface OwedSnapshots {
+/** Why running members must save raft snapshots before any member is restarted. */
+export interface RaftSnapshotNeed {
   /** One clause. */
   readonly reason: string
-  /** Members that would work with old members after one restart; empty if it would take two. */
-  readonly next: readonly string[]
+  /** Members that would use an outdated member list after one restart; empty if it would take two. */
+  readonly atRisk: readonly string[]
 }
 
 /**
- * Returns why members must save raft snapshots before a restart, and which members one restart would harm;
- * undefined if there is no known need. Without a recent raft snapshot, restarts of etcd 3.6 can bring back an
- * earlier member list.
+ * Returns why members must save raft snapshots before a restart, and which members one restart would affect;
+ * undefined if there is no known need.
  */
-export const raftSnapshotsNeeded = ({ hosts, cluster }: Observed): OwedSnapshots | undefined => {
+export const raftSnapshotsNeeded = ({ hosts, cluster }: Observed): RaftSnapshotNeed | undefined => {
   if (cluster === undefined) return undefined
   const { members, statuses = [] } = cluster
-  const seen = hosts.filter(({ member }) =>
+  const affected = hosts.filter(({ member }) =>
     statuses.some((status) => status.member === member && canLoseMembers(status.version)),
   )
-  const next = seen.filter(({ raftMembers }) => judgeRaftAgreement(raftMembers, members) === 'until-restart')
-  if (next.length > 0) {
-    const names = next.map(({ member }) => member)
+  const atRisk = affected.filter(
+    ({ raftMembers }) => judgeRaftAgreement(raftMembers, members) === 'until-restart',
+  )
+  if (atRisk.length > 0) {
+    const names = atRisk.map(({ member }) => member)
     return {
-      next: names,
+      atRisk: names,
       reason: `after its next restart ${names.join(', ')} would use the member list from before a change (a bug in etcd 3.6)`,
     }
   }
-  return seen.some((host) => beginsBeforeChange(host, cluster))
+  return affected.some((host) => replaysMembershipChange(host, cluster))
     ? {
-        next: [],
+        atRisk: [],
         reason:
           'members were changed since the last raft snapshot, and restarts could bring the old ones back (a bug in etcd 3.6)',
       }
@@ -69,7 +71,7 @@ export const raftSnapshotsNeeded = ({ hosts, cluster }: Observed): OwedSnapshots
  * Checks whether a member has the current member list, but would replay its log at a restart from before the
  * last change of members.
  */
-const beginsBeforeChange = ({ raftMembers }: HostObserved, cluster: ClusterObserved): boolean => {
+const replaysMembershipChange = ({ raftMembers }: HostObserved, cluster: ClusterObserved): boolean => {
   if (judgeRaftAgreement(raftMembers, cluster.members) !== 'yes') return false
   const now = raftMembersOf(cluster.members)
   // Without a snapshot the log begins with the members of the bootstrap.
@@ -85,7 +87,9 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
   if (refused) return refused
   const { statuses = [], members = [] } = cluster ?? {}
   const silent = members.flatMap((row) => {
-    const member = desired.members.find(({ peerUrl }) => cluster && listedAt(cluster, peerUrl) === row)
+    const member = desired.members.find(
+      ({ peerUrl }) => cluster && findListedMember(cluster, peerUrl) === row,
+    )
     const name = member?.name ?? (row.name || row.id)
     return when(!statuses.some((status) => status.member === name), name)
   })
@@ -119,13 +123,13 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
   return enabledDowngradeFindings(observed)[0]
 }
 
-export const runsWithTemporaryFlag = (host: HostObserved): boolean =>
+export const hasTemporarySnapshotCount = (host: HostObserved): boolean =>
   runningSettings(host)?.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value
 
 /**
- * Decides about the log entries of 3.5, which the first 3.7 releases cannot read. No host shows whether they
- * are still there, so members save a raft snapshot before the first is upgraded. If they cannot, the plan
- * gets a note. Undefined if nothing is needed, as after a step with a low `--snapshot-count`.
+ * Decides how to handle log entries of 3.5, which the first 3.7 releases cannot read. No host shows whether
+ * any remain, so members save a raft snapshot before the first upgrade. If they cannot, the plan gets a note.
+ * Returns undefined if nothing is needed, as after a step with a low `--snapshot-count`.
  */
 export const oldLogPrecaution = (
   desired: Desired,
@@ -134,7 +138,7 @@ export const oldLogPrecaution = (
 ): 'save' | { readonly note: string } | undefined => {
   const hop = HOPS.find(({ from }) => upgrade?.from.every(({ version }) => minorOf(version) === from))
   const note = hop && upgrade?.minor && oldLogObstacle(hop, upgrade.to)?.warning
-  if (!note || observed.hosts.every(runsWithTemporaryFlag)) return undefined
+  if (!note || observed.hosts.every(hasTemporarySnapshotCount)) return undefined
   // Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots. The version of another
   // tool's etcdctl is unknown, and is taken to match its etcd.
   const hasTools = !observed.hosts.some(({ binaries }) =>
@@ -144,7 +148,7 @@ export const oldLogPrecaution = (
 }
 
 export const describeSnapshotObstacle = (
-  { reason }: OwedSnapshots,
+  { reason }: RaftSnapshotNeed,
   { about, problem, next }: Finding,
 ): string =>
   `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${subjectName(about)} ${problem}; ${next}`
@@ -152,7 +156,7 @@ export const describeSnapshotObstacle = (
 export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean =>
   raftSnapshotsNeeded(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined
 
-export interface WhileSnapshotsWait {
+export interface SnapshotLimitedChanges {
   /** The changes that may be made now. */
   readonly changes: readonly MemberChange[]
   /** Reasons why no member may be restarted. */
@@ -170,27 +174,27 @@ export const limitChangesUntilRaftSnapshots = (
   desired: Desired,
   observed: Observed,
   changes: readonly MemberChange[],
-): WhileSnapshotsWait => {
-  const nothing = { changes, findings: [], notes: [], warnings: [] }
-  const owed = raftSnapshotsNeeded(observed)
-  const hindrance = owed && snapshotObstacle(desired, observed)
-  if (owed === undefined || hindrance === undefined) return nothing
+): SnapshotLimitedChanges => {
+  const unlimited = { changes, findings: [], notes: [], warnings: [] }
+  const need = raftSnapshotsNeeded(observed)
+  const obstacle = need && snapshotObstacle(desired, observed)
+  if (need === undefined || obstacle === undefined) return unlimited
   const restarted = changes.filter(({ parts }) => parts.size > 0)
   const running = restarted.filter(({ down }) => !down)
-  // One more restart is harmless for members outside `owed.next`, and for those that leave 3.6.
-  const isLost = running.some(({ member }) => owed.next.includes(member.name))
-  if (!isLost || !canLoseMembers(desired.release.version)) {
-    return { ...nothing, warnings: [describeSnapshotObstacle(owed, hindrance)] }
+  // One more restart is harmless for members outside `need.atRisk`, and for those that leave 3.6.
+  const restartsMemberAtRisk = running.some(({ member }) => need.atRisk.includes(member.name))
+  if (!restartsMemberAtRisk || !canLoseMembers(desired.release.version)) {
+    return { ...unlimited, warnings: [describeSnapshotObstacle(need, obstacle)] }
   }
   if (running.length === restarted.length) {
-    const { about, problem, next } = hindrance
+    const { about, problem, next } = obstacle
     return {
-      ...nothing,
-      findings: [{ kind: 'raft-snapshots-needed', about, problem: `${problem}; and ${owed.reason}`, next }],
+      ...unlimited,
+      findings: [{ kind: 'raft-snapshots-needed', about, problem: `${problem}; and ${need.reason}`, next }],
     }
   }
   return {
-    ...nothing,
+    ...unlimited,
     changes: changes.map((change) =>
       change.down ? change : { ...change, parts: new Map(), rewritten: false },
     ),

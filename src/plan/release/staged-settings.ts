@@ -1,7 +1,7 @@
 /*
- * Which members have settings that a staged rollout is still trying out. Their units cannot show that: one
- * member also differs from the others before a rollback, and after a manual edit. So a restart records in the
- * journal that its settings are staged, and the run that ends the rollout records that on every host.
+ * Finds the members whose settings belong to an unfinished staged rollout. Units cannot show that, because
+ * one member also differs from the others before a rollback, and after a manual edit. So a restart records in
+ * the journal that its settings are staged, and the run that ends the rollout records the end on every host.
  */
 import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -10,7 +10,8 @@ import { knownSettings, unitSettings } from '../../etcd/settings/settings.js'
 import type { ReadyPlan } from '../plan.js'
 import type { Restarted, Stage } from '../stage.js'
 
-export const membersGetting = (stages: readonly Stage[], part: Restarted): readonly string[] =>
+/** Returns the members whose restart changes `part`. */
+export const membersRestartedFor = (stages: readonly Stage[], part: Restarted): readonly string[] =>
   stages.flatMap((stage) =>
     stage.kind === 'roll'
       ? stage.items.filter(({ parts }) => parts.includes(part)).map(({ member }) => member)
@@ -18,17 +19,19 @@ export const membersGetting = (stages: readonly Stage[], part: Restarted): reado
   )
 
 /** The new release of an adopted member also changes its unit. The history of the upgrade covers that. */
-const membersGettingOnlySettings = (stages: readonly Stage[]): readonly string[] =>
-  membersGetting(stages, 'unit').filter((member) => !membersGetting(stages, 'release').includes(member))
+const membersRestartedForSettings = (stages: readonly Stage[]): readonly string[] =>
+  membersRestartedFor(stages, 'unit').filter(
+    (member) => !membersRestartedFor(stages, 'release').includes(member),
+  )
 
 type Step = Pick<ReadyPlan, 'stages' | 'rollout'>
 
 const isStaged = ({ state }: SettingsHistory): boolean => state === 'staged'
 
 /**
- * Returns the histories of the members that got their settings in a rollout which has not reached one of the
- * members in `next`. A rollback changes only members that the rollout has reached, so it finds none. `later`
- * are the other members that lack the requested settings.
+ * Returns the histories of the members that are ahead in a rollout: they have new settings that a member in
+ * `next` has yet to get. A rollback changes only members that the rollout has reached, so it finds none.
+ * `later` lists the other members that lack the requested settings.
  */
 export const membersAhead = (
   { hosts, settingsHistories: histories = [] }: Observed,
@@ -52,7 +55,7 @@ export const membersAhead = (
 }
 
 /** Checks whether `member` has one of the requested flags, and one of the `others` does not. */
-export const triesOutFlag = (
+export const hasFlagThatOthersLack = (
   { hosts }: Observed,
   member: string,
   others: readonly string[],
@@ -67,34 +70,34 @@ export const triesOutFlag = (
   return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)))
 }
 
-/** Returns the members whose staged settings a step gives to a further member. */
+/** Returns the members whose staged settings a step rolls out to another member. */
 export const membersWhoseSettingsSpread = (
   { stages, rollout }: Step,
   observed: Observed,
   requested: readonly EtcdFlag[],
 ): readonly SettingsHistory[] => {
-  const changing = membersGetting(stages, 'unit')
+  const changing = membersRestartedFor(stages, 'unit')
   const outdated = [...changing, ...(rollout?.remaining ?? [])]
-  const ahead = membersAhead(observed, membersGettingOnlySettings(stages), outdated)
+  const ahead = membersAhead(observed, membersRestartedForSettings(stages), outdated)
   return (observed.settingsHistories ?? []).filter((history) => {
     if (ahead.includes(history) && !outdated.includes(history.member)) return true
     // Other settings for this member may be the rollback or the fix, unless they keep its staged flag.
-    return isStaged(history) && triesOutFlag(observed, history.member, changing, requested)
+    return isStaged(history) && hasFlagThatOthersLack(observed, history.member, changing, requested)
   })
 }
 
 /** Checks whether the settings that a step gives to members belong to a staged rollout. */
-export const stagesSettings = (plan: Step, { settingsHistories = [] }: Observed): boolean =>
-  membersGetting(plan.stages, 'unit').length > 0 &&
+export const hasStagedSettings = (plan: Step, { settingsHistories = [] }: Observed): boolean =>
+  membersRestartedFor(plan.stages, 'unit').length > 0 &&
   (plan.rollout !== undefined || settingsHistories.some(isStaged))
 
 /** Checks whether a step completes staged settings, or rolls them back. */
 export const endsStagedSettings = (plan: Step, observed: Observed): boolean =>
-  plan.rollout === undefined && stagesSettings(plan, observed)
+  plan.rollout === undefined && hasStagedSettings(plan, observed)
 
 /** Returns what the journal records about the restart of a member. */
-export const rolledChanges = (plan: Step, observed: Observed, member: string): readonly RolloutChange[] => {
-  if (membersGetting(plan.stages, 'release').includes(member)) return ['version']
-  if (!membersGetting(plan.stages, 'unit').includes(member)) return []
-  return [stagesSettings(plan, observed) ? 'staged-settings' : 'settings']
+export const changesToRecord = (plan: Step, observed: Observed, member: string): readonly RolloutChange[] => {
+  if (membersRestartedFor(plan.stages, 'release').includes(member)) return ['version']
+  if (!membersRestartedFor(plan.stages, 'unit').includes(member)) return []
+  return [hasStagedSettings(plan, observed) ? 'staged-settings' : 'settings']
 }

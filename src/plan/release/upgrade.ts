@@ -6,7 +6,7 @@ import { isDowngrade, minorOf, compareMinors, lowestVersion } from '../../cluste
 import { whyFlagUnknown } from '../../etcd/flags/check-flag.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import {
-  judgeUpgrade,
+  checkUpgrade,
   type UpgradeCheck,
   hasOnlyLoggedV2Data,
   hasV2DataInStore,
@@ -20,16 +20,16 @@ import { canLoseMembers } from './raft-snapshots.js'
 
 /**
  * Checks that the members may go from their releases to the requested one, and that it accepts their flags.
- * The flags are skipped for another tool's members, and if `later` releases follow (see `laterFindings`).
+ * Flags are not checked for adopted members, or if `later` releases follow (see `laterReleaseFindings`).
  */
-export const judgeRelease = (
+export const checkRelease = (
   desired: TargetState,
   { cluster, upgrade }: Observed,
   changes: readonly MemberChange[],
   later: readonly TargetState[],
 ) => {
   const [first] = desired.members
-  return judgeUpgrade({
+  return checkUpgrade({
     from: changes.map(({ member, version, keepsVersion }) => ({
       ...cluster?.statuses?.find((status) => status.member === member.name),
       member: member.name,
@@ -45,12 +45,12 @@ export const judgeRelease = (
 }
 
 /**
- * Returns the advice to correct the input `version`, if its value `to` is older than all versions in `runs`.
+ * Returns the advice to correct the input `version`, if its value `to` is older than all `running` versions.
  * Another workflow may have upgraded the members.
  */
-export const staleVersionAdvice = (to: string, runs: readonly string[]): string | undefined =>
-  runs.length > 0 && runs.every((version) => isDowngrade([version], to))
-    ? `set version, or the variable that it comes from, to ${[...new Set(runs)].join(' or ')}, or leave it out`
+export const staleVersionAdvice = (to: string, running: readonly string[]): string | undefined =>
+  running.length > 0 && running.every((version) => isDowngrade([version], to))
+    ? `set version, or the variable that it comes from, to ${[...new Set(running)].join(' or ')}, or leave it out`
     : undefined
 
 export const releaseFinding = ({
@@ -76,7 +76,7 @@ export const changesVersion = (
  * Describes the change of version for the plan; undefined if no restarted member changes its version. `minor`
  * is true for an upgrade to a later minor.
  */
-export const upgradeOf = (
+export const versionChangeOf = (
   { release }: TargetState,
   rolling: readonly MemberChange[],
   changes: readonly MemberChange[],
@@ -90,13 +90,14 @@ export const upgradeOf = (
       }
     : undefined
 
-export const describeWaypoint = (previous: TargetState, target: Target): string => {
+export const describeIntermediateStep = (previous: TargetState, target: Target): string => {
   const [from, to] = [previous.release.version, target.release.version]
   const work = from === to ? 'remove the temporary --snapshot-count' : `upgrade it from ${from} to ${to}`
-  const saves = target.waypoints.length === 0 && canLoseMembers(to) && minorOf(from) !== minorOf(to)
+  const savesRaftSnapshots =
+    target.waypoints.length === 0 && canLoseMembers(to) && minorOf(from) !== minorOf(to)
   return (
     caSummary(target) ??
-    `${work}: ${describeRestartOfAll(target)}${saves ? ', then save raft snapshots' : ''}`
+    `${work}: ${describeRestartOfAll(target)}${savesRaftSnapshots ? ', then save raft snapshots' : ''}`
   )
 }
 
@@ -104,7 +105,7 @@ export const laterReleases = (desired: TargetState, later: readonly TargetState[
   later.filter(({ release }, index) => release.version !== (later[index - 1] ?? desired).release.version)
 
 /** Reports what is already known to block the later releases of an upgrade: archive, flags, rules. */
-export const laterFindings = (
+export const laterReleaseFindings = (
   desired: TargetState,
   later: readonly TargetState[],
   { upgrade }: Observed,
@@ -114,13 +115,13 @@ export const laterFindings = (
   return [
     ...archiveFindings(desired, later),
     ...intermediateFlagFindings([desired, ...later]),
-    ...later.flatMap((waypoint, index) => upgradeHopFindings(between[index] ?? desired, waypoint, upgrade)),
+    ...later.flatMap((target, index) => upgradeHopFindings(between[index] ?? desired, target, upgrade)),
   ]
 }
 
 const archiveFindings = ({ release }: TargetState, later: readonly TargetState[]): readonly Finding[] => {
   if (release.archive === '' || release.archive.includes('{version}')) return []
-  const releases = [release, ...later.map((waypoint) => waypoint.release)]
+  const releases = [release, ...later.map((target) => target.release)]
   const versions = releases.filter(({ kept }) => !kept).map(({ version }) => version)
   if (versions.length < 2) return []
   return [
@@ -135,7 +136,8 @@ const archiveFindings = ({ release }: TargetState, later: readonly TargetState[]
 
 /**
  * Input parsing checks `etcd-args` only against the last release of `path`, so the others are checked here. A
- * flag may replace one that the members need, so the advice keeps that one until a release knows the new one.
+ * new flag may replace one that the members need, so the advice keeps the current flags until the members run
+ * a release that knows the new one.
  */
 const intermediateFlagFindings = (path: readonly TargetState[]): readonly Finding[] => {
   const versions = path.map(({ release }) => release.version)
@@ -158,12 +160,12 @@ const intermediateFlagFindings = (path: readonly TargetState[]): readonly Findin
 
 const upgradeHopFindings = (
   before: TargetState,
-  waypoint: TargetState,
+  target: TargetState,
   { authentication, v2 = [] }: UpgradeFacts = {},
 ): readonly Finding[] => {
-  const check = judgeUpgrade({
-    from: waypoint.members.map(({ name }) => ({ member: name, version: before.release.version })),
-    to: waypoint.release.version,
+  const check = checkUpgrade({
+    from: target.members.map(({ name }) => ({ member: name, version: before.release.version })),
+    to: target.release.version,
     flags: [],
     // v2 data that is only in the log is gone by then, because each step writes a new raft snapshot.
     facts: { ...(authentication !== undefined && { authentication }), v2: v2.filter(hasV2DataInStore) },

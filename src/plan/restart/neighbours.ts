@@ -9,7 +9,7 @@ import type { BootFacts, RunningService } from '../../cluster/roll/restarts.js'
 import { type Message, ofMember } from '../../message.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
-import { bootFactsOf, recentNote } from '../stages/restart-turns.js'
+import { bootFactsOf, recentRestartMarker } from '../stages/restart-turns.js'
 import { listUnits } from '../warnings/dependents.js'
 
 export const otherEtcdUnits = ({ foreignEtcd }: HostObserved): readonly string[] => [
@@ -87,7 +87,7 @@ export const downServiceFindings = (desired: Desired, observed: Observed): reado
   observed.hosts.flatMap((host) => {
     const facts = bootFactsOf(observed, host.member)
     const mayComeBack = (unit: string, state: string): boolean =>
-      recentNote(facts) !== undefined &&
+      recentRestartMarker(facts) !== undefined &&
       (state === 'activating' || desired.roll.afterMember !== '' || isStartedByRun(host, unit))
     const down = (facts.stillDown ?? []).filter(({ unit, state }) => !mayComeBack(unit, state))
     return when(down.length > 0, {

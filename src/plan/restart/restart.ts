@@ -18,19 +18,19 @@ import { aboutMembers, type Finding, type Plan, type QuorumPlan, subjectName } f
 import { describeSnapshotObstacle, raftSnapshotsNeeded, snapshotObstacle } from '../release/raft-snapshots.js'
 import { membersIn, type Stage } from '../stage.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import {
   bootFactsOf,
   describeEdits,
   frozenMembersIn,
   pendingRelease,
-  recentNote,
+  recentRestartMarker,
   type RestartTurn,
   restartTurns,
-  unknownNeedWarning,
+  unknownRebootNeedWarning,
 } from '../stages/restart-turns.js'
 import { listUnits } from '../warnings/dependents.js'
-import { fullDatabases } from '../warnings/risks.js'
+import { membersNearQuota } from '../warnings/risks.js'
 import { startAgainFindings } from './start-obstacles.js'
 import {
   downServiceFindings,
@@ -105,7 +105,7 @@ const absentServiceFindings = (desired: Desired, { hosts }: Observed): readonly 
 
 /** Omits the `save-snapshots` stage if no member restarts, because only a restart needs raft snapshots. */
 const plannedRestartStages = (desired: Desired, observed: Observed, names: readonly string[]) => {
-  const stages = stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }).filter(
+  const stages = planStages({ ...NO_WORK, desired, observed, skipsVerdict: false }).filter(
     ({ kind }) => kind !== 'save-snapshots' || names.length > 0,
   )
   return stages.every(({ kind }) => kind === 'verify') ? [] : stages
@@ -136,7 +136,7 @@ const turnFindings = (
   const { members, roll, reboot, operation } = desired
   const neededSnapshots = raftSnapshotsNeeded(observed)
   const obstacle =
-    neededSnapshots?.next.some((name) => names.includes(name)) && snapshotObstacle(desired, observed)
+    neededSnapshots?.atRisk.some((name) => names.includes(name)) && snapshotObstacle(desired, observed)
   // A member that is down is reported elsewhere, and has no process to compare its files with.
   const running = observed.hosts.flatMap(({ member, process }) =>
     process && names.includes(member) ? member : [],
@@ -155,7 +155,7 @@ const turnFindings = (
       new Map(),
       frozenHosts(observed).map(({ member }) => member),
     ),
-    ...fullDatabases(observed).map((name) => ({
+    ...membersNearQuota(observed).map((name) => ({
       kind: 'near-quota' as const,
       about: aboutMembers(name),
       problem: 'its database holds 80 % or more of its quota',
@@ -196,7 +196,7 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
     clientEffects: neighbours.flatMap(({ clientEffects }) => clientEffects),
     notes: [
       ...skipped.flatMap((facts) => {
-        const [marker, { member, need }] = [recentNote(facts), facts]
+        const [marker, { member, need }] = [recentRestartMarker(facts), facts]
         if (marker?.hadEffect)
           return ofMember(
             member,
@@ -213,7 +213,7 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
     warnings: [
       // A restart is meant to apply edited files, but the user of a reboot may not know of the edits.
       ...(reboot ? edited : []),
-      ...hostsWithUnknownNeed(desired, observed, turns).map(unknownNeedWarning),
+      ...hostsWithUnknownNeed(desired, observed, turns).map(unknownRebootNeedWarning),
       ...observed.hosts
         .map(({ member }) => bootFactsOf(observed, member))
         .flatMap(({ member, stillDown }) =>
@@ -239,7 +239,7 @@ const hostsWithUnknownNeed = (
   members
     .filter(({ name }) => reboot?.when === 'needed' && !turns.some(({ member }) => member === name))
     .map(({ name }) => bootFactsOf(observed, name))
-    .filter((facts) => facts.need?.answer !== 'no' && !recentNote(facts)?.hadEffect)
+    .filter((facts) => facts.need?.answer !== 'no' && !recentRestartMarker(facts)?.hadEffect)
 
 const summariseRestart = (
   desired: Desired,

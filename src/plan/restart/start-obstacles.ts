@@ -48,7 +48,7 @@ export const startAgainFindings = (
     hostOf(observed, member),
     bootFactsOf(observed, name),
   ]
-  const planned: WorkOnHost = { desired, observed, host, works: new Set(['start']) }
+  const planned: WorkOnHost = { desired, observed, host, tasks: new Set(['start']) }
   return [
     ...checkHost(planned),
     ...stateDirectoryFindings(planned),

@@ -11,7 +11,7 @@ import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
 import { blocked } from '../blocked.js'
 import { layoutInUnit } from '../bootstrap/evidence.js'
 import { checkHost } from '../checks/checks.js'
-import { unmountedDataDisk } from '../checks/unmounted.js'
+import { unmountedDataDiskFinding } from '../checks/unmounted.js'
 import { withSubject } from '../findings.js'
 import {
   committedHosts,
@@ -90,7 +90,10 @@ const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserve
     ]
   }
   // Cancelling deletes the record. Old data on an unmounted disk would then never get its name back.
-  return (host.unmounted ?? []).map((point) => ({ ...unmountedDataDisk(point, 'the old data'), about }))
+  return (host.unmounted ?? []).map((point) => ({
+    ...unmountedDataDiskFinding(point, 'the old data'),
+    about,
+  }))
 }
 
 /**
@@ -143,6 +146,6 @@ const cancelPreflightFindings = (desired: Desired, observed: Observed, name: str
   const works = new Set(['cancel-restore'] as const)
   return withSubject(
     aboutMembers(name),
-    checkHost({ desired: { ...desired, layout }, observed, host, works }),
+    checkHost({ desired: { ...desired, layout }, observed, host, tasks: works }),
   )
 }

@@ -13,7 +13,7 @@ import { unitSettings } from '../../etcd/settings/settings.js'
 import { directoryInputs } from '../../etcd/unit/found-start.js'
 import { hasAddressesOf, inputsFromUnit, settingsFromUnit } from '../../etcd/unit/read-unit.js'
 import { readCertificate } from '../../pki/certificate.js'
-import { rootInOpenDataFindings } from '../adopted/remarks.js'
+import { unsafeDataDirectoryFindings } from '../adopted/remarks.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
 import { stoppedEtcdEvidence, classifyHost, hasRetiredUnit } from '../bootstrap/evidence.js'
 import { checkHost } from '../checks/checks.js'
@@ -22,7 +22,7 @@ import { oldDataAdvice } from '../checks/old-data-advice.js'
 import { differencesOf } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
-import { othersBeforeBootstrap } from '../other-etcds/other-etcds.js'
+import { otherEtcdsBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
 import { aboutMembers, type Aspect, type Finding, type RunRemedy } from '../plan.js'
 import type { FirstStartHost } from '../stages/planned-work.js'
@@ -147,7 +147,7 @@ export const unchangeableFindings = ({
   observed.hosts.flatMap((host) => {
     const { member, runBy, adopted } = host
     return withSubject(aboutMembers(member), [
-      ...rootInOpenDataFindings(host),
+      ...unsafeDataDirectoryFindings(host),
       ...when(runBy !== undefined, {
         kind: 'not-ours-to-change',
         problem: `is run by ${runBy}, which this action cannot stop and start`,
@@ -183,7 +183,7 @@ export const keptUnitFindings = (
   { member, host, unit }: RestoredHost,
 ): readonly HostFinding[] =>
   unit === host.service.unit?.text
-    ? settingsCheck.find({ desired: desiredFor(desired, member), observed, host, works: new Set(['start']) })
+    ? settingsCheck.find({ desired: desiredFor(desired, member), observed, host, tasks: new Set(['start']) })
     : []
 
 /** Reports everything on the hosts that would make a restore fail half-way. */
@@ -201,7 +201,7 @@ export const restoreHostFindings = (
       desired: desiredFor(desired, member),
       observed,
       host: hostOf(observed, member),
-      works: new Set(['restore']),
+      tasks: new Set(['restore']),
     }),
     ...restoreSpaceFindings(situation, member, snapshot),
   ]
@@ -286,7 +286,7 @@ const ownLayoutRestoreFindings = (
   ]
   if (findings.length > 0 || hasMemberData || expectsFiles) return findings
   const other =
-    stoppedEtcdEvidence(desired, observed, member, othersBeforeBootstrap) ??
+    stoppedEtcdEvidence(desired, observed, member, otherEtcdsBeforeBootstrap) ??
     classifyHost(desired, observed, member)
   return when(other.kind === 'foreign', {
     kind: 'other-etcd',
@@ -312,7 +312,7 @@ const adoptedRestoreFindings = (
   }
   const [installed, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version]
   return [
-    ...checkHost({ desired: desiredFor(desired, member), observed, host, works: new Set(['start']) }),
+    ...checkHost({ desired: desiredFor(desired, member), observed, host, tasks: new Set(['start']) }),
     ...when(hasExpiredCertificate(host, now), {
       kind: 'certificate-expired',
       problem: 'its certificate has expired, so the restored members could not connect',

@@ -23,7 +23,7 @@ import { confirmFindings } from '../guards/identity.js'
 import { withUnfinishedRestore } from '../guards/unfinished-restore.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { quotaOfMember } from '../warnings/risks.js'
 
 const REFUSED = 'no keys can be restored'
@@ -101,7 +101,7 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, comparison
     !comparison.contents.members.some(({ id }) => listed.some((row) => row.id === id))
   const plan: Plan = {
     kind: 'ready',
-    stages: stagesFor({ ...NO_WORK, desired, observed, keysToWrite, skipsVerdict }),
+    stages: planStages({ ...NO_WORK, desired, observed, keysToWrite, skipsVerdict }),
     summary:
       total === 0
         ? `no key of ${snapshot.name} needs to be restored into ${clusterNamed(clusterId)}`

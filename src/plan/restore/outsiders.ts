@@ -7,7 +7,12 @@ import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
 import { visibleLine } from '../../text.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { hostOf } from '../state/hosts.js'
-import { goneMembersAdvice, type HostWithoutData, isGone, ranOn } from '../state/outdated-rows.js'
+import {
+  goneMembersAdvice,
+  type HostWithoutData,
+  isInGoneMembers,
+  ranOnHost,
+} from '../state/outdated-rows.js'
 import { uncommittedRestore, recordedMembersWithHosts, type RestoreSituation } from './old-cluster.js'
 
 /** An old member whose peer URL and ID belong to no listed host. */
@@ -60,7 +65,7 @@ export const oldMembersNotInHosts = (
   const emptied = hostsWithoutData(situation)
   return [...new Map(elsewhere.map((row) => [row.peerUrls.join(), row])).values()].map((row) => ({
     ...row,
-    ranOnHosts: emptied.some((host) => ranOn(host, row, rows)),
+    ranOnHosts: emptied.some((host) => ranOnHost(host, row, rows)),
   }))
 }
 
@@ -73,7 +78,7 @@ export const outsiderFindings = (
   found: readonly Outsider[],
 ): readonly Finding[] =>
   found
-    .filter((row) => row.answers || !(isGone(asked.gone, row) || row.ranOnHosts))
+    .filter((row) => row.answers || !(isInGoneMembers(asked.gone, row) || row.ranOnHosts))
     .map((row) => {
       const about = aboutMembers(row.name || row.id)
       const problem = `is an old member at ${visibleLine(row.peerUrls.join(', '))} whose host is not listed in hosts`

@@ -8,7 +8,11 @@ import { canBumpRevision } from '../../etcd/releases/upgrade.js'
 import { hasRetiredUnit } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { aboutInput, type CompletedUpgrade, type Finding } from '../plan.js'
-import { isLimited, limitPassedFinding, oldestAcceptedMinor } from '../release/point-of-no-return.js'
+import {
+  holdsMembersBack,
+  stopAfterExceededFinding,
+  oldestAcceptedMinor,
+} from '../release/point-of-no-return.js'
 import { hostOf } from '../state/hosts.js'
 import { uncommittedRestore, type RestoreSituation } from './old-cluster.js'
 
@@ -78,7 +82,7 @@ export const stopAfterFindings = (
   snapshot: ChosenSnapshot,
 ): readonly Finding[] => {
   const { desired, observed } = situation
-  if (!isLimited(desired, observed)) return []
+  if (!holdsMembersBack(desired, observed)) return []
   const { version } = desired.release
   const withoutVersion = { ...desired, release: { ...desired.release, version: '' } }
   const kept = restoreVersion({ ...situation, desired: withoutVersion }, snapshot)
@@ -87,7 +91,7 @@ export const stopAfterFindings = (
   const undo = canDowngrade ? `restore with version ${previous}` : undefined
   const upgrade = upgradeCompletedByRestore(situation, snapshot)
   if (upgrade)
-    return [limitPassedFinding(upgrade, version, minorOf(previous) === upgrade.from ? undo : undefined)]
+    return [stopAfterExceededFinding(upgrade, version, minorOf(previous) === upgrade.from ? undo : undefined)]
   // Do not advise a patch release that cannot restore.
   return when(canDowngrade && previous === installedRelease(situation, snapshot), {
     kind: 'stage-cannot-pause',

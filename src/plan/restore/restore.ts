@@ -26,10 +26,10 @@ import {
   type ReadyPlan,
 } from '../plan.js'
 import { NO_WORK, type RestoreFacts } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
 import {
-  blockNewRisks,
+  blockNewUnsafeFlags,
   unknownFlagFindings,
   withKeptFlags,
   withToken,
@@ -82,7 +82,7 @@ export const preflightFindings = (
   now: Date,
 ): readonly Finding[] => {
   const { desired, observed } = situation
-  const risks = blockNewRisks(blocked('', {}), { ...desired, operation: 'deploy' }, observed)
+  const risks = blockNewUnsafeFlags(blocked('', {}), { ...desired, operation: 'deploy' }, observed)
   return [
     ...releaseFindings(
       desired.release.version,
@@ -171,7 +171,7 @@ export const readyRestorePlan = (
     : undefined
   return {
     kind: 'ready',
-    stages: stagesFor({
+    stages: planStages({
       ...NO_WORK,
       desired,
       observed,

@@ -5,7 +5,7 @@ import { replacedUnits } from '../other-etcds/retired-units.js'
 import type { Aspect } from '../plan.js'
 import type { StageItems, Preparation } from '../stage.js'
 import type { FirstStartHost } from './planned-work.js'
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 
 declare module '../stage.js' {
   interface StageItems {
@@ -18,14 +18,14 @@ declare module '../stage.js' {
 }
 
 /** The releases of later steps are fetched too, so that a bad archive fails before any host is changed. */
-export const fetch: StageRecord<'fetch'> = {
+export const fetch: StageDefinition<'fetch'> = {
   kind: 'fetch',
   description: 'Downloads the release and verifies its checksum.',
-  words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}`, housekeeping: true },
+  label: { mark: ' ', action: ({ version }) => `fetch etcd ${version}`, housekeeping: true },
   writes: false,
   incidental: true,
   plan: ({ desired, later, firstStarts, membership, changes, destinations = [] }) => {
-    const getting = [
+    const needingRelease = [
       ...[...firstStarts, ...destinations, ...(membership?.firstStarts ?? [])].filter(needsRelease),
       ...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
     ]
@@ -34,16 +34,16 @@ export const fetch: StageRecord<'fetch'> = {
       members.map(({ name }) => ({ member: name, version: release.version })),
     )
     return [
-      ...getting.map(({ member }) => ({ member: member.name, version: desired.release.version })),
+      ...needingRelease.map(({ member }) => ({ member: member.name, version: desired.release.version })),
       ...following,
     ].map((item) => ({ ...item, reason: 'to this machine, where it is verified before anything is changed' }))
   },
 }
 
-type Prepared = StageItems['prepare']
+type PrepareItem = StageItems['prepare']
 
-/** The words for each preparation in the plan. */
-export const PREPARATION_WORDS: { readonly [K in Preparation]: string } = {
+/** The label of each preparation in the printed plan. */
+export const PREPARATION_LABELS: { readonly [K in Preparation]: string } = {
   'create-user': 'create user on',
   'make-directories': 'create directories on',
   'note-bootstrap': 'write bootstrap marker on',
@@ -66,21 +66,21 @@ const RESOLVED_ASPECTS = {
  * Every host gets the marker before the first member starts, even if it lacks nothing else
  * (bootstrap-marker.ts).
  */
-export const prepare: StageRecord<'prepare'> = {
+export const prepare: StageDefinition<'prepare'> = {
   kind: 'prepare',
   description:
     'Creates the user, directories, bootstrap marker, release, certificates and unit on each host.',
-  words: { mark: '+', action: ({ act }) => PREPARATION_WORDS[act], noun: 'host' },
+  label: { mark: '+', action: ({ act }) => PREPARATION_LABELS[act], noun: 'host' },
   writes: ({ act }) => act !== 'note-bootstrap',
   certifies: ({ act }) => act === 'place-certificates',
   plan: ({ desired: { layout }, firstStarts }) =>
     firstStarts.flatMap((host) => {
-      const note: Prepared = {
+      const writeMarker: PrepareItem = {
         member: host.member.name,
         act: 'note-bootstrap',
         reason: `${bootstrapMarkerPath(layout.serviceName)} lets the next run resume an interrupted bootstrap`,
       }
-      return preparations(layout, host, [note, ...failedStartCleanup(host)])
+      return preparationItems(layout, host, [writeMarker, ...failedStartCleanup(host)])
     }),
 }
 
@@ -91,12 +91,12 @@ export const prepare: StageRecord<'prepare'> = {
 const failedStartCleanup = ({
   member,
   host: { hasMemberData, damaged },
-}: FirstStartHost): readonly Prepared[] =>
+}: FirstStartHost): readonly PrepareItem[] =>
   hasMemberData || damaged === undefined
     ? []
     : [{ member: member.name, act: 'clear-failed-start', reason: `they are damaged (${damaged})` }]
 
-const oldUnitCleanup = (layout: Layout, { member, host }: FirstStartHost): readonly Prepared[] =>
+const oldUnitCleanup = (layout: Layout, { member, host }: FirstStartHost): readonly PrepareItem[] =>
   replacedUnits(layout, member, host).map((unit) => ({
     member: member.name,
     act: 'remove-old-unit',
@@ -105,21 +105,26 @@ const oldUnitCleanup = (layout: Layout, { member, host }: FirstStartHost): reado
 
 /**
  * Returns the plan's items that prepare a host to start its member, in order: a missing user, the directories
- * if any file follows, `notes`, and the release, certificates and unit that are needed.
+ * if any file follows, `extraItems`, and the release, certificates and unit that are needed.
  */
-export const preparations = (
+export const preparationItems = (
   layout: Layout,
   host: FirstStartHost,
-  notes: readonly Prepared[] = [],
-): readonly Prepared[] => {
+  extraItems: readonly PrepareItem[] = [],
+): readonly PrepareItem[] => {
   const files = [
     ...preparationItem(host, 'install-release'),
     ...preparationItem(host, 'place-certificates'),
     ...preparationItem(host, 'write-unit').flatMap((write) => [...oldUnitCleanup(layout, host), write]),
   ]
   const member = host.member.name
-  const directories: Prepared = { member, act: 'make-directories', reason: directoriesReason(layout) }
-  return [...preparationItem(host, 'create-user'), ...when(files.length > 0, directories), ...notes, ...files]
+  const directories: PrepareItem = { member, act: 'make-directories', reason: directoriesReason(layout) }
+  return [
+    ...preparationItem(host, 'create-user'),
+    ...when(files.length > 0, directories),
+    ...extraItems,
+    ...files,
+  ]
 }
 
 export const needsRelease = (host: FirstStartHost): boolean =>
@@ -128,7 +133,7 @@ export const needsRelease = (host: FirstStartHost): boolean =>
 const preparationItem = (
   { member, differences }: FirstStartHost,
   act: keyof typeof RESOLVED_ASPECTS,
-): readonly Prepared[] => {
+): readonly PrepareItem[] => {
   const aspects: readonly Aspect[] = RESOLVED_ASPECTS[act]
   const reasons = differences.filter(({ aspect }) => aspects.includes(aspect)).map(({ detail }) => detail)
   return when(reasons.length > 0, { member: member.name, act, reason: reasons.join('; ') })
@@ -138,11 +143,11 @@ const directoriesReason = ({ binDir, caDir, dataDir, walDir }: Layout): string =
   `if missing: ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`
 
 /** A member that already runs on the right files is left alone. */
-export const firstStart: StageRecord<'bootstrap'> = {
+export const firstStart: StageDefinition<'bootstrap'> = {
   kind: 'bootstrap',
   description:
     'Enables and starts all members at once, and restarts any that use outdated files from an unfinished bootstrap. Reports call this stage `found`.',
-  words: { mark: '+', action: 'start', noun: 'member' },
+  label: { mark: '+', action: 'start', noun: 'member' },
   writes: true,
   plan: ({ firstStarts }) => {
     const reasons = [...new Set(firstStarts.map(startReason).filter((reason) => reason !== ''))].join(', ')
@@ -163,11 +168,11 @@ const startReason = ({ host, differences }: FirstStartHost): string => {
     : ''
 }
 
-/** An active member has had a quorum, so clients may have written to it. */
-export const guard: StageRecord<'guard'> = {
+/** An active member has had a quorum, so clients may have written to it. It must never start empty again. */
+export const guard: StageDefinition<'guard'> = {
   kind: 'guard',
   description: 'Waits until each member is active, then makes its unit require the WAL directory.',
-  words: { mark: ' ', action: 'wait for', noun: 'member', housekeeping: true },
+  label: { mark: ' ', action: 'wait for', noun: 'member', housekeeping: true },
   writes: false,
   plan: ({ firstStarts }) =>
     firstStarts.map(({ member }) => ({
@@ -180,19 +185,19 @@ export const guard: StageRecord<'guard'> = {
  * The markers are removed once the whole cluster is healthy. That includes markers left by a run that died
  * while removing them, which would later look like an unfinished bootstrap.
  */
-export const confirm: StageRecord<'confirm'> = {
+export const confirm: StageDefinition<'confirm'> = {
   kind: 'confirm',
   description: 'Removes the bootstrap marker.',
-  words: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host', housekeeping: true },
+  label: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host', housekeeping: true },
   writes: false,
-  closes: true,
-  plan: ({ observed, firstStarts, skipsVerdict: first }) => {
-    const noted = first
+  finishesEarlierWork: true,
+  plan: ({ observed, firstStarts, skipsVerdict }) => {
+    const withMarker = skipsVerdict
       ? []
       : observed.hosts.filter(
           ({ member, bootstrapMarker }) =>
             bootstrapMarker !== undefined || firstStarts.some((host) => host.member.name === member),
         )
-    return noted.map(({ member }) => ({ member, reason: 'the bootstrap is finished' }))
+    return withMarker.map(({ member }) => ({ member, reason: 'the bootstrap is finished' }))
   },
 }

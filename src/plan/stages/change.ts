@@ -1,10 +1,12 @@
+/** The stages that change existing members: corrections, certificates, snapshot and rolling restart. */
+
 import { hashPaceFor } from '../../cluster/status/divergence.js'
 import type { TargetState } from '../../cluster/target.js'
 import type { MemberChange } from '../changes.js'
 import { preferringIntactData } from '../checks/database.js'
 import type { Renewal, InTurn, Item } from '../stage.js'
 import { type PlannedWork, changesWithRestart } from './planned-work.js'
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 import { planRetention, type Retention } from './retention.js'
 
 declare module '../stage.js' {
@@ -23,14 +25,14 @@ declare module '../stage.js' {
   }
 }
 
-/** This stage comes first, because no other one may build on files that a host is about to revert. */
-export const revertLeftovers: StageRecord<'revert-leftovers'> = {
+/** This stage comes first, because no other stage may build on files that a host is about to roll back. */
+export const resolveUnconfirmed: StageDefinition<'revert-leftovers'> = {
   kind: 'revert-leftovers',
   description: 'Confirms or rolls back a change that an earlier run left unconfirmed.',
-  words: { mark: '~', action: 'confirm or roll back', noun: 'member' },
+  label: { mark: '~', action: 'confirm or roll back', noun: 'member' },
   writes: true,
   stagesFiles: true,
-  closes: true,
+  finishesEarlierWork: true,
   digest: 'nothing',
   plan: (facts) =>
     facts.observed.hosts
@@ -44,11 +46,11 @@ export const revertLeftovers: StageRecord<'revert-leftovers'> = {
 }
 
 /** Corrections need no restart. A unit that a restart will replace anyway is not written here. */
-export const correct: StageRecord<'correct'> = {
+export const correct: StageDefinition<'correct'> = {
   kind: 'correct',
   description:
     'Corrects file modes and owners, and enables the service. With `unit`, also rewrites a unit whose settings already match.',
-  words: { mark: '~', action: 'correct', noun: 'host' },
+  label: { mark: '~', action: 'correct', noun: 'host' },
   writes: true,
   plan: ({ changes }) =>
     changes
@@ -60,10 +62,10 @@ export const correct: StageRecord<'correct'> = {
       })),
 }
 
-export const tools: StageRecord<'tools'> = {
+export const tools: StageDefinition<'tools'> = {
   kind: 'tools',
   description: "Installs etcd's tools if they are missing or do not match the running release.",
-  words: { mark: '+', action: 'install release on', noun: 'host' },
+  label: { mark: '+', action: 'install release on', noun: 'host' },
   writes: true,
   plan: ({ changes }) =>
     changes
@@ -71,38 +73,38 @@ export const tools: StageRecord<'tools'> = {
       .map((change) => ({ member: change.member.name, reason: change.tools.join('; ') })),
 }
 
-export const certificates: StageRecord<'certificates'> = {
+export const certificates: StageDefinition<'certificates'> = {
   kind: 'certificates',
   description: 'Gives one member at a time a new key and certificate, without a restart.',
-  words: { mark: '~', action: 'renew certificate of', noun: 'member', oneAtATime: true },
+  label: { mark: '~', action: 'renew certificate of', noun: 'member', oneAtATime: true },
   writes: true,
   certifies: true,
   stagesFiles: true,
   affectsMember: true,
   plan: (facts) =>
     orderedRenewals(
-      renewalsWaitForRoll(facts) ? facts.changes.filter(({ cutOff }) => cutOff) : facts.changes,
+      renewalsWaitForRestarts(facts) ? facts.changes.filter(({ cutOff }) => cutOff) : facts.changes,
     ),
 }
 
-export const lateCertificates: StageRecord<'late-certificates'> = {
+export const lateCertificates: StageDefinition<'late-certificates'> = {
   kind: 'late-certificates',
   description: 'Renews the certificates that had to wait for a member that was down, or got a new address.',
-  words: certificates.words,
+  label: certificates.label,
   writes: true,
   certifies: true,
   stagesFiles: true,
   affectsMember: true,
   plan: (facts) =>
-    orderedRenewals(renewalsWaitForRoll(facts) ? facts.changes.filter(({ cutOff }) => !cutOff) : []),
+    orderedRenewals(renewalsWaitForRestarts(facts) ? facts.changes.filter(({ cutOff }) => !cutOff) : []),
 }
 
 /**
  * Checks whether certificates are renewed only after the rolling restart, because a member to restart is
- * down, lacks peer connections or gets a new address. Each new certificate is tried at every member. Members
- * whose certificate is rejected never wait.
+ * down, lacks peer connections or gets a new address. Each new certificate is verified against every member.
+ * Members whose certificate is rejected never wait.
  */
-const renewalsWaitForRoll = (facts: PlannedWork): boolean =>
+const renewalsWaitForRestarts = (facts: PlannedWork): boolean =>
   changesWithRestart(facts).some(
     ({ down, mendsLinks, parts }) => down || mendsLinks !== undefined || parts.has('address'),
   )
@@ -122,21 +124,21 @@ const orderedRenewals = (changes: readonly MemberChange[]): readonly Renewal[] =
 }
 
 /** Stopped members start together, because none of them becomes ready without a quorum. */
-export const start: StageRecord<'start'> = {
+export const start: StageDefinition<'start'> = {
   kind: 'start',
   description: 'Starts all stopped members whose data is intact, with their current configuration.',
-  words: { mark: '~', action: 'start', noun: 'member' },
+  label: { mark: '~', action: 'start', noun: 'member' },
   writes: true,
   affectsMember: true,
   plan: ({ stopped = [] }) => stopped,
 }
 
 /** A snapshot holds the data of the whole cluster, so its host does not count for the digest. */
-export const snapshot: StageRecord<'snapshot'> = {
+export const snapshot: StageDefinition<'snapshot'> = {
   kind: 'snapshot',
   description:
     "Takes and verifies a snapshot on the member's host, then deletes the older snapshots listed in `deletes`.",
-  words: { mark: '+', action: 'take snapshot on', noun: 'host', deletions: ({ deletes = [] }) => deletes },
+  label: { mark: '+', action: 'take snapshot on', noun: 'host', deletions: ({ deletes = [] }) => deletes },
   writes: true,
   digest: 'kind',
   plan: ({ snapshotOn, desired, observed }) =>
@@ -146,13 +148,10 @@ export const snapshot: StageRecord<'snapshot'> = {
 }
 
 /** Picks the first follower. The leader is busier, and is picked only if there is no follower. */
-export const followerFirst = <T extends { readonly leads: boolean }>(up: readonly T[]): T | undefined =>
+export const preferFollower = <T extends { readonly leads: boolean }>(up: readonly T[]): T | undefined =>
   up.find(({ leads }) => !leads) ?? up[0]
 
-/**
- * Picks the member for the snapshot before a roll. Returns undefined if no snapshot is wanted or no member is
- * up.
- */
+/** Picks the member for the snapshot before a rolling restart; undefined if none is wanted or possible. */
 export const snapshotMember = (
   { snapshot: { when } }: TargetState,
   changes: readonly MemberChange[],
@@ -160,15 +159,15 @@ export const snapshotMember = (
 ): MemberChange | undefined =>
   when === 'never' || (when === 'auto' && !versionChanges)
     ? undefined
-    : followerFirst(preferringIntactData(changes.filter(({ down }) => !down)))
+    : preferFollower(preferringIntactData(changes.filter(({ down }) => !down)))
 
-export const snapshotBeforeRoll = (on: MemberChange | undefined): Item | undefined =>
-  on && { member: on.member.name, reason: 'before the first member is restarted' }
+export const snapshotBeforeRestarts = (change: MemberChange | undefined): Item | undefined =>
+  change && { member: change.member.name, reason: 'before the first member is restarted' }
 
-export const staging: StageRecord<'staging'> = {
+export const staging: StageDefinition<'staging'> = {
   kind: 'staging',
   description: 'Uploads all files that the restarts need before the first member is stopped.',
-  words: {
+  label: {
     mark: '+',
     action: 'stage files on',
     noun: 'host',
@@ -191,11 +190,11 @@ export const staging: StageRecord<'staging'> = {
  * The order is: members that are down, followers whose restart repairs peer links, the other followers as
  * `hosts` lists them, the leader.
  */
-export const roll: StageRecord<'roll'> = {
+export const rollingRestart: StageDefinition<'roll'> = {
   kind: 'roll',
   description:
     'Restarts one member at a time with the staged files, the leader last. A timer on the host rolls back an unconfirmed change.',
-  words: {
+  label: {
     mark: '~',
     action: 'restart',
     noun: 'member',
@@ -206,30 +205,30 @@ export const roll: StageRecord<'roll'> = {
   stagesFiles: true,
   affectsMember: true,
   plan: (facts) => {
-    const rolling = changesWithRestart(facts)
+    const restarting = changesWithRestart(facts)
     const inOrder = [
-      ...rolling.filter(({ down }) => down),
-      ...rolling.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks !== undefined),
-      ...rolling.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks === undefined),
-      ...rolling.filter(({ down, leads }) => !down && leads),
+      ...restarting.filter(({ down }) => down),
+      ...restarting.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks !== undefined),
+      ...restarting.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks === undefined),
+      ...restarting.filter(({ down, leads }) => !down && leads),
     ]
     return inOrder.map((change) => ({
       member: change.member.name,
       parts: [...change.parts.keys()],
       reason: [...change.parts.values()].flat().join('; '),
-      ...specialTurn(change),
+      ...firstOrLastTurn(change),
     }))
   },
 }
 
-const specialTurn = ({ down, leads }: MemberChange): Pick<InTurn, 'turn'> =>
+const firstOrLastTurn = ({ down, leads }: MemberChange): Pick<InTurn, 'turn'> =>
   down ? { turn: 'first' } : leads ? { turn: 'last' } : {}
 
 /** A release takes 60 MB. The new one and the previous one are kept. */
-export const prune: StageRecord<'prune'> = {
+export const prune: StageDefinition<'prune'> = {
   kind: 'prune',
   description: 'Deletes old releases from the hosts, except those in `keep` (X.Y.Z) and those in use.',
-  words: { mark: '-', action: 'delete older releases on', noun: 'host', housekeeping: true },
+  label: { mark: '-', action: 'delete older releases on', noun: 'host', housekeeping: true },
   writes: true,
   incidental: true,
   plan: ({ desired, upgrade }) => {
@@ -243,18 +242,18 @@ export const prune: StageRecord<'prune'> = {
   },
 }
 
-/** The health check at the end of a step. A step that another observation follows may skip it. */
-export const verify: StageRecord<'verify'> = {
+/** The health check at the end of a step. A step may skip it if another observation follows. */
+export const verify: StageDefinition<'verify'> = {
   kind: 'verify',
   description: 'Checks that every endpoint is healthy and that all members agree.',
-  words: { mark: ' ', action: 'check', noun: 'member', housekeeping: true },
+  label: { mark: ' ', action: 'check', noun: 'member', housekeeping: true },
   writes: false,
-  closes: true,
+  finishesEarlierWork: true,
   digest: 'nothing',
-  plan: ({ desired, observed, skipsVerdict: first }) => {
+  plan: ({ desired, observed, skipsVerdict }) => {
     // The check does not hash large databases.
     const isHashed = hashPaceFor(observed.cluster?.statuses ?? []) === 'together'
     const reason = `every endpoint is healthy${isHashed ? ', and all hold the same data' : ''}`
-    return first ? [] : desired.members.map(({ name }) => ({ member: name, reason }))
+    return skipsVerdict ? [] : desired.members.map(({ name }) => ({ member: name, reason }))
   },
 }

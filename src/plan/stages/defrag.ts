@@ -1,7 +1,7 @@
 import type { DefragThreshold } from '../../cluster/desired.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import { recoversFromNoSpace, newestReportedRevision, estimateDefragGain } from '../state/database.js'
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 
 declare module '../stage.js' {
   interface StageItems {
@@ -14,10 +14,10 @@ declare module '../stage.js' {
 export const describeThreshold = ({ unusedShare, unusedBytes }: DefragThreshold): string =>
   `${Math.round(unusedShare * 100)} % and ${inMebibytes(unusedBytes)}`
 
-export const compact: StageRecord<'compact'> = {
+export const compact: StageDefinition<'compact'> = {
   kind: 'compact',
   description: 'Deletes the history of a full database. Every key keeps its newest value.',
-  words: { mark: '-', action: 'compact the history of', noun: 'member', irreversible: true },
+  label: { mark: '-', action: 'compact the history of', noun: 'member', irreversible: true },
   writes: true,
   plan: ({ desired, observed }) => {
     if (!recoversFromNoSpace(desired, observed)) return []
@@ -26,47 +26,48 @@ export const compact: StageRecord<'compact'> = {
   },
 }
 
-/** After a compaction every database is rewritten, otherwise those at the threshold and deleted ones. */
-export const defragment: StageRecord<'defragment'> = {
+/** Selects every database after a compaction, and otherwise those at the threshold and deleted ones. */
+export const defragment: StageDefinition<'defragment'> = {
   kind: 'defragment',
   description: 'Rewrites the database of one member at a time without its unused space, the leader last.',
-  words: { mark: '~', action: 'defragment', noun: 'member', oneAtATime: true },
+  label: { mark: '~', action: 'defragment', noun: 'member', oneAtATime: true },
   writes: true,
   plan: ({ desired, observed }) => {
-    const all = recoversFromNoSpace(desired, observed)
-    const worth = (observed.cluster?.statuses ?? [])
+    const isAfterCompaction = recoversFromNoSpace(desired, observed)
+    const selected = (observed.cluster?.statuses ?? [])
       .map((status) => estimateDefragGain(desired.defrag.threshold, status))
       .map((gain) =>
         observed.hosts.some(({ member, deleted }) => member === gain.member && deleted?.isRewritable)
           ? { ...gain, isWorthwhile: true, clause: 'its database file was deleted' }
           : gain,
       )
-      .filter(({ isWorthwhile }) => isWorthwhile || all)
-    return [...worth.filter(({ isLeader }) => !isLeader), ...worth.filter(({ isLeader }) => isLeader)].map(
-      ({ member, clause, isLeader }) => ({
-        member,
-        reason: `${clause}${all ? ' before the compaction' : ''}`,
-        ...(isLeader && { turn: 'last' as const }),
-      }),
-    )
+      .filter(({ isWorthwhile }) => isWorthwhile || isAfterCompaction)
+    return [
+      ...selected.filter(({ isLeader }) => !isLeader),
+      ...selected.filter(({ isLeader }) => isLeader),
+    ].map(({ member, clause, isLeader }) => ({
+      member,
+      reason: `${clause}${isAfterCompaction ? ' before the compaction' : ''}`,
+      ...(isLeader && { turn: 'last' as const }),
+    }))
   },
 }
 
 /** Every database must be below its quota first, or the next write would raise the alarm again. */
-export const disarm: StageRecord<'disarm'> = {
+export const disarm: StageDefinition<'disarm'> = {
   kind: 'disarm',
   description: 'Disarms the NOSPACE alarm, and verifies that writes succeed.',
-  words: { mark: '~', action: 'disarm the alarm on', noun: 'member' },
+  label: { mark: '~', action: 'disarm the alarm on', noun: 'member' },
   writes: true,
   plan: ({ desired, observed }) => {
     const { cluster } = observed
     if (!recoversFromNoSpace(desired, observed)) return []
-    const raisers = (cluster?.alarms ?? []).map(({ memberId }) => ({
+    const alarmedMembers = (cluster?.alarms ?? []).map(({ memberId }) => ({
       memberId,
       name: cluster?.members.find(({ id }) => id === memberId)?.name,
     }))
     // etcd keeps the alarm of a removed member (etcd issue 14379). Any member can disarm it.
-    return raisers.map(({ memberId, name }) => ({
+    return alarmedMembers.map(({ memberId, name }) => ({
       member: name || desired.members[0]!.name,
       reason: `the alarm NOSPACE${name ? '' : ` of member ${memberId || 0}, which no longer exists`}; then a key is written to check that writes work`,
     }))

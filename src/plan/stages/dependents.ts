@@ -1,4 +1,4 @@
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 
 declare module '../stage.js' {
   interface StageItems {
@@ -7,20 +7,20 @@ declare module '../stage.js' {
 }
 
 /**
- * The marker file remains on a host if a run died or failed between stopping etcd and starting it
- * successfully.
+ * Dependent units are systemd units that stop with etcd. A marker file lists them, and remains on a host if a
+ * run died or failed between stopping etcd and starting it successfully.
  */
-export const resume: StageRecord<'resume'> = {
+export const resume: StageDefinition<'resume'> = {
   kind: 'resume',
   description: 'Starts dependent units that an interrupted run left stopped.',
-  words: { mark: '~', action: 'start the units that depend on etcd on', noun: 'host' },
+  label: { mark: '~', action: 'start the units that depend on etcd on', noun: 'host' },
   writes: true,
-  closes: true,
+  finishesEarlierWork: true,
   digest: 'nothing',
   plan: ({ observed: { hosts, cluster } }) =>
     hosts
       .filter(({ service }) => service.notedDependents && service.activeState === 'active')
-      // They may need a cluster that serves, and a change that is confirmed or reverted starts them itself.
+      // The units may need a working cluster. Confirming or rolling back a change starts them anyway.
       .filter(({ unconfirmed }) => cluster !== undefined && !unconfirmed)
       .map(({ member }) => ({
         member,

@@ -1,6 +1,6 @@
 import type { MemberPaths } from '../../cluster/data/destroy.js'
 import type { Item } from '../stage.js'
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 
 /** The end of one member. */
 export interface Destruction extends Item {
@@ -22,10 +22,10 @@ declare module './planned-work.js' {
   }
 }
 
-export const shutDown: StageRecord<'shut-down'> = {
+export const shutDown: StageDefinition<'shut-down'> = {
   kind: 'shut-down',
   description: 'Stops and disables all members at once.',
-  words: { mark: '-', action: ({ home }) => `stop and disable ${home.serviceName}.service on`, noun: 'host' },
+  label: { mark: '-', action: ({ home }) => `stop and disable ${home.serviceName}.service on`, noun: 'host' },
   writes: true,
   plan: ({ destructions = [] }) =>
     destructions.map(({ member, home }) => ({
@@ -35,11 +35,11 @@ export const shutDown: StageRecord<'shut-down'> = {
     })),
 }
 
-export const dispose: StageRecord<'dispose'> = {
+export const dispose: StageDefinition<'dispose'> = {
   kind: 'dispose',
   description:
     "Renames the members' data, or deletes it with `remove-data`. Removes this action's unit and drop-ins.",
-  words: {
+  label: {
     mark: '-',
     action: ({ act, isOurUnit }) =>
       `${isOurUnit ? 'remove the unit and ' : ''}${act === 'delete' ? 'permanently delete' : 'rename and keep'} the data of`,

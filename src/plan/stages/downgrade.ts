@@ -1,7 +1,7 @@
 import { hasDowngradeMarker } from '../../cluster/observed.js'
 import { minorOf } from '../../cluster/version.js'
-import { downgradeTarget, goesBackAMinor } from '../release/downgrade.js'
-import type { StageRecord } from './record.js'
+import { downgradeTarget, isMinorDowngrade } from '../release/downgrade.js'
+import type { StageDefinition } from './definition.js'
 
 declare module '../stage.js' {
   interface StageItems {
@@ -13,17 +13,17 @@ declare module '../stage.js' {
 
 /**
  * etcd rejects new members while a downgrade is enabled, so this comes before any change of members. A step
- * that goes back needs the downgrade, and ends it afterwards.
+ * that downgrades keeps it enabled, and ends it afterwards.
  */
-export const cancelDowngrade: StageRecord<'cancel-downgrade'> = {
+export const cancelDowngrade: StageDefinition<'cancel-downgrade'> = {
   kind: 'cancel-downgrade',
   description: 'Cancels a downgrade that an earlier run left enabled, unless this step continues it.',
-  words: { mark: '~', action: 'cancel the downgrade of the cluster' },
+  label: { mark: '~', action: 'cancel the downgrade of the cluster' },
   writes: true,
-  closes: true,
+  finishesEarlierWork: true,
   digest: 'nothing',
   plan: ({ observed, upgrade }) =>
-    observed.cluster === undefined || goesBackAMinor(upgrade)
+    observed.cluster === undefined || isMinorDowngrade(upgrade)
       ? []
       : observed.hosts
           .filter(({ downgradeNote }) => downgradeNote)
@@ -33,12 +33,12 @@ export const cancelDowngrade: StageRecord<'cancel-downgrade'> = {
           })),
 }
 
-/** It follows the snapshot and the staging, so that whatever fails there leaves the cluster as it was. */
-export const enableDowngrade: StageRecord<'enable-downgrade'> = {
+/** This stage follows the snapshot and the staging, so that a failure there leaves the cluster unchanged. */
+export const enableDowngrade: StageDefinition<'enable-downgrade'> = {
   kind: 'enable-downgrade',
   description:
     "Enables etcd's downgrade, and waits until every member has its data in the format of the older minor.",
-  words: { mark: '~', action: 'enable the downgrade on', noun: 'member' },
+  label: { mark: '~', action: 'enable the downgrade on', noun: 'member' },
   writes: true,
   stagesFiles: true,
   plan: ({ desired: { members, release }, enablesDowngrade }) =>
@@ -52,10 +52,10 @@ export const enableDowngrade: StageRecord<'enable-downgrade'> = {
  * A step that undoes a partial downgrade also has this stage, because the hosts keep their marker files until
  * all members run the same minor release.
  */
-export const endDowngrade: StageRecord<'end-downgrade'> = {
+export const endDowngrade: StageDefinition<'end-downgrade'> = {
   kind: 'end-downgrade',
   description: 'Ends any enabled downgrade once all members run the same minor version.',
-  words: { mark: '~', action: 'end the downgrade of the cluster' },
+  label: { mark: '~', action: 'end the downgrade of the cluster' },
   writes: true,
   digest: 'nothing',
   plan: ({ desired, observed, upgrade, enablesDowngrade }) => {

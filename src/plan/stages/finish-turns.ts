@@ -1,13 +1,18 @@
+/**
+ * A turn is one member's part of a rolling operation: `before-member`, the change, the soak and
+ * `after-member`. This stage finishes the turns that an interrupted run began.
+ */
+
 import { isRestartOperation } from '../../cluster/operations.js'
 import { canAdvanceTurn, describeUnfinishedTurn } from '../../cluster/roll/turn.js'
 import { frozenHosts } from '../checks/frozen.js'
 import { type Item, membersIn, type Stage } from '../stage.js'
 import { hasAfterHook, recordedTurns } from '../state/unfinished-turns.js'
-import { roll } from './change.js'
+import { rollingRestart } from './change.js'
 import { defragment } from './defrag.js'
 import { join, relocate, remove, takeOut } from './members.js'
 import type { PlannedWork } from './planned-work.js'
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 import { hasOpenRestartTurn } from './restart-turns.js'
 import { restart } from './restart.js'
 
@@ -23,7 +28,7 @@ const membersWithTurn = (facts: PlannedWork): readonly string[] => {
     ? [restart]
     : operation === 'defrag'
       ? [defragment]
-      : [takeOut, join, remove, relocate, roll]
+      : [takeOut, join, remove, relocate, rollingRestart]
   return stages.flatMap(({ plan }) => plan(facts).map(({ member }) => member))
 }
 
@@ -35,8 +40,8 @@ const revivesMembers = ({ observed, stopped = [], force, changes }: PlannedWork)
   changes.some(({ cutOff }) => cutOff) ||
   frozenHosts(observed).length > 0
 
-/** A member that has a turn in this step repeats its whole turn instead, before the others. */
-const recordedItems = (facts: PlannedWork): readonly Item[] => {
+/** Skips members that this step changes anyway: they repeat their whole turn, before the others. */
+const recordedTurnItems = (facts: PlannedWork): readonly Item[] => {
   const { desired, observed } = facts
   const serves = (name: string) => observed.cluster?.statuses?.some(({ member }) => member === name)
   return recordedTurns(observed)
@@ -48,7 +53,7 @@ const recordedItems = (facts: PlannedWork): readonly Item[] => {
 }
 
 /** `restart` and `reboot` also have to check the host's other services, which their own marker file lists. */
-const restartItems = ({ desired, observed }: PlannedWork): readonly Item[] =>
+const openRestartItems = ({ desired, observed }: PlannedWork): readonly Item[] =>
   desired.members
     .filter(({ name }) => isRestartOperation(desired.operation) && hasOpenRestartTurn(observed, name))
     .map(({ name }) => ({
@@ -57,22 +62,22 @@ const restartItems = ({ desired, observed }: PlannedWork): readonly Item[] =>
     }))
 
 /**
- * `before-member` may have taken the member out of a load balancer, so its counterpart must not be lost. The
- * stage depends on the hooks, which the job that makes the plan need not have, so it is not in the digest.
+ * `before-member` may have taken the member out of a load balancer, so `after-member` must still run. The
+ * stage is not in the digest, because it depends on the hooks, which the job that plans may lack.
  */
-export const finishTurns: StageRecord<'finish-turns'> = {
+export const finishTurns: StageDefinition<'finish-turns'> = {
   kind: 'finish-turns',
   description:
     'Completes the soak, `after-member` and unit checks of turns that an earlier run left unfinished.',
-  words: { mark: '~', action: 'finish the remaining steps for', noun: 'member' },
+  label: { mark: '~', action: 'finish the remaining steps for', noun: 'member' },
   writes: true,
-  closes: true,
+  finishesEarlierWork: true,
   digest: 'nothing',
   plan: (facts) => {
-    const own = restartItems(facts)
+    const restarts = openRestartItems(facts)
     return [
-      ...own,
-      ...recordedItems(facts).filter((item) => !own.some(({ member }) => member === item.member)),
+      ...restarts,
+      ...recordedTurnItems(facts).filter((item) => !restarts.some(({ member }) => member === item.member)),
     ]
   },
 }

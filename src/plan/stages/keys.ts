@@ -1,6 +1,6 @@
 import { showPrefix } from '../../cluster/keys/keys.js'
 import type { Item } from '../stage.js'
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 
 /** The keys below one prefix that are written through a member. */
 export interface KeysToWrite extends Item {
@@ -24,11 +24,11 @@ declare module './planned-work.js' {
   }
 }
 
-export const writeKeys: StageRecord<'write-keys'> = {
+export const writeKeys: StageDefinition<'write-keys'> = {
   kind: 'write-keys',
   description:
     'Writes keys of a snapshot into the running cluster, each only if it has not changed since the plan.',
-  words: {
+  label: {
     mark: '+',
     action: ({ prefix, among }) =>
       `restore keys below ${among ? `${among} more prefixes` : showPrefix(prefix)}`,

@@ -2,8 +2,8 @@ import type { DirectoryMove } from '../../cluster/paths.js'
 import { UNKNOWN_MEMBER_ID } from '../changes.js'
 import { when } from '../findings.js'
 import { incompleteMemberLists } from '../release/upgrade.js'
-import { PREPARATION_WORDS, preparations } from './bootstrap.js'
-import type { StageRecord } from './record.js'
+import { PREPARATION_LABELS, preparationItems } from './bootstrap.js'
+import type { StageDefinition } from './definition.js'
 
 declare module '../stage.js' {
   interface StageItems {
@@ -20,10 +20,10 @@ declare module '../stage.js' {
   }
 }
 
-export const disband: StageRecord<'disband'> = {
+export const disband: StageDefinition<'disband'> = {
   kind: 'disband',
   description: 'After a loss of quorum, stops and disables all members but one, and renames their data.',
-  words: { mark: '-', action: 'stop and disable etcd, and rename its data directory, on', noun: 'host' },
+  label: { mark: '-', action: 'stop and disable etcd, and rename its data directory, on', noun: 'host' },
   writes: true,
   plan: ({ observed, force }) =>
     force === undefined
@@ -44,10 +44,10 @@ export const disband: StageRecord<'disband'> = {
           }),
 }
 
-export const force: StageRecord<'force'> = {
+export const force: StageDefinition<'force'> = {
   kind: 'force',
   description: "Copies the remaining member's data, then makes it the only member (`--force-new-cluster`).",
-  words: { mark: '~', action: 'rebuild the cluster from', noun: 'member' },
+  label: { mark: '~', action: 'rebuild the cluster from', noun: 'member' },
   writes: true,
   plan: ({ force, observed }) => {
     const id = observed.offlineData?.find(({ member }) => member === force?.survivor)?.of.memberId
@@ -57,12 +57,12 @@ export const force: StageRecord<'force'> = {
   },
 }
 
-/** This needs no approval: it changes no membership, and a member also gets it if its database is busy. */
-export const memberRows: StageRecord<'member-rows'> = {
+/** This stage needs no approval: it changes no membership, and a busy database alone can trigger it. */
+export const memberRows: StageDefinition<'member-rows'> = {
   kind: 'member-rows',
   description:
     'Completes the member list that an older release left in the database, before etcd 3.6 starts from it.',
-  words: {
+  label: {
     mark: '~',
     action: 'complete the member list in the database on',
     noun: 'host',
@@ -81,13 +81,13 @@ export const memberRows: StageRecord<'member-rows'> = {
 }
 
 /**
- * Members that are down are removed first, which costs no working vote. They include members whose hosts
- * rejoin with empty data.
+ * Members that are down are removed first, which does not reduce the live voters. They include members whose
+ * hosts rejoin with empty data.
  */
-export const takeOut: StageRecord<'take-out'> = {
+export const takeOut: StageDefinition<'take-out'> = {
   kind: 'take-out',
   description: 'Removes members that are down, or that use an outdated member list.',
-  words: { mark: '-', action: 'remove from the member list', noun: 'member', oneAtATime: true },
+  label: { mark: '-', action: 'remove from the member list', noun: 'member', oneAtATime: true },
   writes: true,
   plan: ({ membership }) => [
     ...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) =>
@@ -99,12 +99,12 @@ export const takeOut: StageRecord<'take-out'> = {
   ],
 }
 
-export const makeReady: StageRecord<'make-ready'> = {
+export const makeReady: StageDefinition<'make-ready'> = {
   kind: 'make-ready',
   description: 'Prepares the hosts of new members, and renames any old data.',
-  words: {
+  label: {
     mark: '+',
-    action: ({ act }) => (act === 'clear' ? 'rename and keep old data on' : PREPARATION_WORDS[act]),
+    action: ({ act }) => (act === 'clear' ? 'rename and keep old data on' : PREPARATION_LABELS[act]),
     noun: 'host',
   },
   writes: true,
@@ -113,24 +113,24 @@ export const makeReady: StageRecord<'make-ready'> = {
     ...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) =>
       replaces ? [{ member: member.name, act: 'clear' as const, id: replaces.id, reason }] : [],
     ),
-    ...(membership?.firstStarts ?? []).flatMap((host) => preparations(layout, host)),
+    ...(membership?.firstStarts ?? []).flatMap((host) => preparationItems(layout, host)),
   ],
 }
 
-export const join: StageRecord<'join'> = {
+export const join: StageDefinition<'join'> = {
   kind: 'join',
   description: 'Adds one member at a time as a learner, starts it, and promotes it once it has caught up.',
-  words: { mark: '+', action: 'add', noun: 'member', oneAtATime: true },
+  label: { mark: '+', action: 'add', noun: 'member', oneAtATime: true },
   writes: true,
   plan: ({ membership }) =>
     (membership?.joining ?? []).map(({ member, reason }) => ({ member: member.name, reason })),
 }
 
 /** Running members are removed last, after all new members have joined. */
-export const remove: StageRecord<'remove'> = {
+export const remove: StageDefinition<'remove'> = {
   kind: 'remove',
   description: 'Removes one running member at a time. A leader transfers leadership first.',
-  words: takeOut.words,
+  label: takeOut.label,
   writes: true,
   plan: ({ membership }) =>
     (membership?.leaving ?? []).flatMap(({ member, id, listed, up, reason }) =>
@@ -139,10 +139,10 @@ export const remove: StageRecord<'remove'> = {
 }
 
 /** A removed member exits by itself, and systemd would keep restarting it. */
-export const retire: StageRecord<'retire'> = {
+export const retire: StageDefinition<'retire'> = {
   kind: 'retire',
   description: 'Stops and disables the service of a removed member, and renames its data.',
-  words: { mark: '-', action: 'stop and disable etcd on', noun: 'host' },
+  label: { mark: '-', action: 'stop and disable etcd on', noun: 'host' },
   writes: true,
   plan: ({ membership }) =>
     (membership?.leaving ?? [])
@@ -154,10 +154,10 @@ export const retire: StageRecord<'retire'> = {
       })),
 }
 
-export const readdress: StageRecord<'readdress'> = {
+export const readdress: StageDefinition<'readdress'> = {
   kind: 'readdress',
   description: 'Updates the member list for a member that already serves at its new address.',
-  words: { mark: '~', action: 'correct the address in the member list of', noun: 'member' },
+  label: { mark: '~', action: 'correct the address in the member list of', noun: 'member' },
   writes: true,
   plan: ({ unlisted = [] }) =>
     unlisted.map(({ member, row }) => ({
@@ -167,11 +167,11 @@ export const readdress: StageRecord<'readdress'> = {
     })),
 }
 
-export const relocate: StageRecord<'relocate'> = {
+export const relocate: StageDefinition<'relocate'> = {
   kind: 'relocate',
   description:
     'Stops one member at a time and moves its data or WAL. The host rolls the move back if the member does not start.',
-  words: { mark: '~', action: 'move the data of', noun: 'member', oneAtATime: true },
+  label: { mark: '~', action: 'move the data of', noun: 'member', oneAtATime: true },
   writes: true,
   stagesFiles: true,
   plan: ({ relocated = [] }) =>

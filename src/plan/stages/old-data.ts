@@ -1,5 +1,5 @@
 import type { Item } from '../stage.js'
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 
 /** The folders that are deleted on one host. */
 export interface OldDataRemoval extends Item {
@@ -19,11 +19,11 @@ declare module './planned-work.js' {
   }
 }
 
-/** An approval limits these deletions instead of depending on them (steps/deletions.ts). */
-export const removeOldData: StageRecord<'remove-old-data'> = {
+/** These deletions are not part of the approved work. An approval only limits them (steps/deletions.ts). */
+export const removeOldData: StageDefinition<'remove-old-data'> = {
   kind: 'remove-old-data',
   description: 'Deletes old data directories that have been kept for longer than `remove-old-data`.',
-  words: {
+  label: {
     mark: '-',
     action: 'once the snapshot is verified, remove old data from',
     noun: 'host',

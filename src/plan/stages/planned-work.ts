@@ -6,10 +6,10 @@ import type { TargetState } from '../../cluster/target.js'
 import type { MemberChange, MembershipChange } from '../changes.js'
 import type { Difference, Rollout, UpgradePlan } from '../plan.js'
 import type { Item } from '../stage.js'
-import type { Moved } from '../state/moved-members.js'
+import type { MovedMember } from '../state/moved-members.js'
 
 /** A member whose data or log must move to other directories. */
-export interface Relocated {
+export interface MemberDataMove {
   readonly member: Member
   /** Empty if the data was moved already, and the member only has to be started. */
   readonly moves: readonly DirectoryMove[]
@@ -22,7 +22,7 @@ export interface FirstStartHost {
   readonly differences: readonly Difference[]
 }
 
-/** The digest of a restore's snapshot, and the names of the members that each part of its work concerns. */
+/** The checksum of a restore's snapshot, and the names of the members that each of its stages works on. */
 export interface RestoreFacts {
   readonly sha256: string
   readonly revokesLeases?: boolean
@@ -48,15 +48,15 @@ export interface PlannedWork {
   readonly membership?: MembershipChange & { readonly firstStarts: readonly FirstStartHost[] }
   /** The member from which the cluster is rebuilt, and why it is that one. */
   readonly force?: { readonly survivor: string; readonly reason: string }
-  /** Members that are stopped, and why each is started before anything else; absent: none is. */
+  /** Stopped members, each with the reason why it is started before anything else. */
   readonly stopped?: readonly Item[]
   /** Members that serve at another address than the member list has. */
-  readonly unlisted?: readonly Moved[]
-  /** Members that get a new layout, and what its places lack. */
+  readonly unlisted?: readonly MovedMember[]
+  /** Members that get a new layout, and what is missing at its paths. */
   readonly destinations?: readonly FirstStartHost[]
   /** Members whose data must move. */
-  readonly relocated?: readonly Relocated[]
-  /** Only a restore has it. */
+  readonly relocated?: readonly MemberDataMove[]
+  /** Set only for a restore. */
   readonly restore?: RestoreFacts
   /** The member that takes a snapshot, and why; undefined if none is taken. */
   readonly snapshotOn: Item | undefined
@@ -66,11 +66,11 @@ export interface PlannedWork {
   readonly rollout?: Rollout | undefined
   /** The data must be prepared for an older minor before the restarts. */
   readonly enablesDowngrade?: boolean
-  /** The step ends without the health verdict, because another observation follows. */
+  /** The step ends without a health check, because another observation follows. */
   readonly skipsVerdict: boolean
 }
 
-/** The facts of a step without work. Each planner adds its own to them. */
+/** The facts of a step without work. Planners spread this value and add their own facts. */
 export const NO_WORK: Pick<PlannedWork, 'later' | 'firstStarts' | 'changes' | 'snapshotOn' | 'upgrade'> = {
   later: [],
   firstStarts: [],

@@ -24,18 +24,18 @@ export const bootFactsOf = ({ boots = [] }: Pick<Observed, 'boots'>, name: strin
   return facts
 }
 
-/** Less than a day, so that not even a nightly run takes the work of the last one for its own. */
-const NOTE_COUNTS_MS = 20 * 3_600_000
+/** Less than a day, so that even a nightly run never mistakes the previous run's markers for its own. */
+const MAX_MARKER_AGE_MS = 20 * 3_600_000
 
 /** Returns the marker file of an unfinished run, unless it is too old or the host's clock was set back. */
-export const recentNote = ({ note }: BootFacts): RestartMarker | undefined =>
-  note && note.ageMs > -60_000 && note.ageMs < NOTE_COUNTS_MS ? note : undefined
+export const recentRestartMarker = ({ note }: BootFacts): RestartMarker | undefined =>
+  note && note.ageMs > -60_000 && note.ageMs < MAX_MARKER_AGE_MS ? note : undefined
 
 /** Checks whether an unfinished run of this operation has restarted the member, and not ended its turn. */
 export const hasOpenRestartTurn = ({ boots = [] }: Pick<Observed, 'boots'>, name: string): boolean =>
-  boots.some((facts) => facts.member === name && recentNote(facts)?.hadEffect && facts.note?.isOpen)
+  boots.some((facts) => facts.member === name && recentRestartMarker(facts)?.hadEffect && facts.note?.isOpen)
 
-export const unknownNeedWarning = ({ member, need }: BootFacts): Message =>
+export const unknownRebootNeedWarning = ({ member, need }: BootFacts): Message =>
   ofMember(
     member,
     `cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'no reason was reported'}; install needs-restarting there, or set reboot-when to always`,
@@ -61,7 +61,7 @@ const hasNewerFiles = (desired: TargetState, observed: Observed, member: Member)
   )
 }
 
-/** Returns why a member has a turn; undefined if it has none. */
+/** Returns why a member is restarted or rebooted; undefined if it is skipped. */
 const turnOf = (
   desired: TargetState,
   observed: Observed,
@@ -73,16 +73,16 @@ const turnOf = (
   const host = hostOf(observed, member)
   if (!reboot && hostsToRevive(desired, observed).includes(host))
     return { turn: 'first', reason: describeFrozen(host) }
-  // After a restart that failed, people correct the files of all members, also of those that were done.
+  // After a failed restart, people may edit the files of all members, including those already restarted.
   const isDone =
-    recentNote(facts)?.hadEffect === true &&
+    recentRestartMarker(facts)?.hadEffect === true &&
     (reboot !== undefined || !hasNewerFiles(desired, observed, member))
   if (reboot?.when !== 'needed')
     return isDone
       ? undefined
       : { reason: reboot ? 'reboot-when is always' : 'with its current configuration' }
   if (isDone && need?.answer !== 'yes') return undefined
-  // The hook may install what makes a reboot needed.
+  // The hook may install updates that require a reboot.
   if (roll.beforeMember !== '')
     return { ifNeeded: true, reason: 'if it needs that after before-member, which runs in any case' }
   return need?.answer === 'yes' ? { reason: need.reason } : undefined
@@ -95,7 +95,13 @@ const turnOf = (
 export const restartTurns = (desired: TargetState, observed: Observed): readonly RestartTurn[] => {
   const leader = observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member
   const rank = ({ member, turn }: RestartTurn): number =>
-    turn === 'first' ? -1 : member === leader ? 2 : recentNote(bootFactsOf(observed, member))?.isOpen ? 0 : 1
+    turn === 'first'
+      ? -1
+      : member === leader
+        ? 2
+        : recentRestartMarker(bootFactsOf(observed, member))?.isOpen
+          ? 0
+          : 1
   return desired.members
     .flatMap((one): readonly RestartTurn[] => {
       const [member, turn] = [one.name, turnOf(desired, observed, one)]

@@ -1,6 +1,6 @@
 import { describeFrozen, hostsToThaw } from '../checks/frozen.js'
-import type { StageRecord } from './record.js'
-import { bootFactsOf, recentNote, type RestartTurn, restartTurns } from './restart-turns.js'
+import type { StageDefinition } from './definition.js'
+import { bootFactsOf, recentRestartMarker, type RestartTurn, restartTurns } from './restart-turns.js'
 
 declare module '../stage.js' {
   interface StageItems {
@@ -11,42 +11,42 @@ declare module '../stage.js' {
   }
 }
 
-export const thaw: StageRecord<'thaw'> = {
+export const thaw: StageDefinition<'thaw'> = {
   kind: 'thaw',
   description: 'Resumes suspended members if the cluster has no quorum without them.',
-  words: { mark: '~', action: 'resume', noun: 'member' },
+  label: { mark: '~', action: 'resume', noun: 'member' },
   writes: true,
   plan: ({ desired, observed }) =>
     hostsToThaw(desired, observed).map((host) => ({ member: host.member, reason: describeFrozen(host) })),
 }
 
-export const restart: StageRecord<'restart'> = {
+export const restart: StageDefinition<'restart'> = {
   kind: 'restart',
   description: 'Restarts one member at a time with its current configuration, the leader last.',
-  words: { mark: '~', action: 'restart', noun: 'member', oneAtATime: true },
+  label: { mark: '~', action: 'restart', noun: 'member', oneAtATime: true },
   writes: true,
   affectsMember: true,
   plan: ({ desired, observed }) => restartTurns(desired, observed),
 }
 
-export const reboot: StageRecord<'reboot'> = {
+export const reboot: StageDefinition<'reboot'> = {
   ...restart,
   kind: 'reboot',
   description: "Reboots one host at a time, the leader's last, and locks it again when it is back.",
-  words: { mark: '~', action: 'reboot', noun: 'host', oneAtATime: true },
+  label: { mark: '~', action: 'reboot', noun: 'host', oneAtATime: true },
 }
 
-export const forgetTurns: StageRecord<'forget-turns'> = {
+export const forgetTurns: StageDefinition<'forget-turns'> = {
   kind: 'forget-turns',
   description: 'Deletes the marker files that record which members have been restarted.',
-  words: { mark: ' ', action: 'delete the progress marker on', noun: 'host', housekeeping: true },
+  label: { mark: ' ', action: 'delete the progress marker on', noun: 'host', housekeeping: true },
   writes: false,
-  closes: true,
+  finishesEarlierWork: true,
   digest: 'nothing',
   plan: ({ desired, observed }) => {
     const turns = restartTurns(desired, observed).map(({ member }) => member)
     return desired.members
-      .filter(({ name }) => turns.includes(name) || recentNote(bootFactsOf(observed, name)))
+      .filter(({ name }) => turns.includes(name) || recentRestartMarker(bootFactsOf(observed, name)))
       .map(({ name }) => ({ member: name, reason: 'the next run starts from the beginning' }))
   },
 }

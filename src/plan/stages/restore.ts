@@ -1,7 +1,7 @@
 import type { Item, StageKind } from '../stage.js'
-import { PREPARATION_WORDS, preparations } from './bootstrap.js'
+import { PREPARATION_LABELS, preparationItems } from './bootstrap.js'
 import type { PlannedWork, RestoreFacts } from './planned-work.js'
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 
 declare module '../stage.js' {
   interface StageItems {
@@ -18,7 +18,7 @@ declare module '../stage.js' {
   }
 }
 
-/** If one of these stages fails, the old cluster is put back. */
+/** If one of these stages fails, the restore is rolled back to the old cluster. */
 export const REVERSIBLE_STAGES: readonly StageKind[] = [
   'fetch',
   'restore-prepare',
@@ -33,11 +33,11 @@ const itemsForGroup =
   ({ restore }: PlannedWork): readonly Item[] =>
     (restore?.[group] ?? []).map((member) => ({ member, reason }))
 
-export const prepare: StageRecord<'restore-prepare'> = {
+export const prepare: StageDefinition<'restore-prepare'> = {
   kind: 'restore-prepare',
   description:
     'Creates the user and directories if needed, and validates a new release, unit or certificate with etcd.',
-  words: { mark: '+', action: 'prepare', noun: 'host' },
+  label: { mark: '+', action: 'prepare', noun: 'host' },
   writes: true,
   digest: 'nothing',
   plan: itemsForGroup(
@@ -46,10 +46,10 @@ export const prepare: StageRecord<'restore-prepare'> = {
   ),
 }
 
-export const build: StageRecord<'restore-build'> = {
+export const build: StageDefinition<'restore-build'> = {
   kind: 'restore-build',
   description: "Copies the snapshot to each host, and builds the member's new data beside the old.",
-  words: { mark: '+', action: 'build the new data on', noun: 'host' },
+  label: { mark: '+', action: 'build the new data on', noun: 'host' },
   writes: true,
   plan: (facts) =>
     itemsForGroup(
@@ -58,20 +58,20 @@ export const build: StageRecord<'restore-build'> = {
     )(facts).map((item) => ({ ...item, sha256: facts.restore?.sha256 ?? '' })),
 }
 
-export const stop: StageRecord<'restore-stop'> = {
+export const stop: StageDefinition<'restore-stop'> = {
   kind: 'restore-stop',
   description:
     'Records the restore on each host, stops etcd, and keeps it from starting, also after a reboot.',
-  words: { mark: '~', action: 'stop etcd on', noun: 'host' },
+  label: { mark: '~', action: 'stop etcd on', noun: 'host' },
   writes: true,
   plan: itemsForGroup('stopping', 'if it runs; no client is served until the restored members start'),
 }
 
-export const setAside: StageRecord<'restore-set-aside'> = {
+export const keepOldData: StageDefinition<'restore-set-aside'> = {
   kind: 'restore-set-aside',
   description:
     'Renames the old data and reads its revision. Rebuilds the new data if the revision bump was too small.',
-  words: { mark: '~', action: 'rename and keep old data on', noun: 'host' },
+  label: { mark: '~', action: 'rename and keep old data on', noun: 'host' },
   writes: true,
   plan: itemsForGroup(
     'stopping',
@@ -79,10 +79,10 @@ export const setAside: StageRecord<'restore-set-aside'> = {
   ),
 }
 
-export const prove: StageRecord<'restore-prove'> = {
+export const verify: StageDefinition<'restore-prove'> = {
   kind: 'restore-prove',
   description: 'Runs the new members closed to clients, compares their data, clears alarms and writes a key.',
-  words: { mark: ' ', action: 'start without clients, and compare', noun: 'member' },
+  label: { mark: ' ', action: 'start without clients, and compare', noun: 'member' },
   writes: true,
   plan: (facts) =>
     itemsForGroup(
@@ -95,30 +95,30 @@ export const prove: StageRecord<'restore-prove'> = {
     ),
 }
 
-export const commit: StageRecord<'restore-commit'> = {
+export const commit: StageDefinition<'restore-commit'> = {
   kind: 'restore-commit',
   description: 'Commits the restore on each host. After this point, it can no longer be cancelled.',
-  words: { mark: '~', action: 'commit the restore on', noun: 'host' },
+  label: { mark: '~', action: 'commit the restore on', noun: 'host' },
   writes: true,
   plan: itemsForGroup('closed', 'from here on, the restore cannot be rolled back'),
 }
 
-export const install: StageRecord<'restore-install'> = {
+export const install: StageDefinition<'restore-install'> = {
   kind: 'restore-install',
   description: 'Installs the release, certificates and unit that a restored member lacks.',
-  words: { mark: '+', action: ({ act }) => PREPARATION_WORDS[act], noun: 'host' },
+  label: { mark: '+', action: ({ act }) => PREPARATION_LABELS[act], noun: 'host' },
   writes: true,
   certifies: ({ act }) => act === 'place-certificates',
   plan: ({ desired, firstStarts }) =>
     firstStarts
-      .flatMap((host) => preparations(desired.layout, host))
+      .flatMap((host) => preparationItems(desired.layout, host))
       .filter(({ act }) => act !== 'create-user' && act !== 'make-directories'),
 }
 
-export const open: StageRecord<'restore-open'> = {
+export const open: StageDefinition<'restore-open'> = {
   kind: 'restore-open',
   description: 'Moves the new data into place and starts all members. Disables etcd on hosts that leave.',
-  words: { mark: '+', action: 'switch to the restored cluster on', noun: 'host' },
+  label: { mark: '+', action: 'switch to the restored cluster on', noun: 'host' },
   writes: true,
   affectsMember: true,
   plan: ({ desired, restore }) =>
@@ -130,19 +130,19 @@ export const open: StageRecord<'restore-open'> = {
     })),
 }
 
-export const finish: StageRecord<'restore-finish'> = {
+export const finish: StageDefinition<'restore-finish'> = {
   kind: 'restore-finish',
   description: 'Records the restore as done.',
-  words: { mark: ' ', action: 'record the restore as done on', noun: 'host', housekeeping: true },
+  label: { mark: ' ', action: 'record the restore as done on', noun: 'host', housekeeping: true },
   writes: false,
-  closes: true,
+  finishesEarlierWork: true,
   plan: itemsForGroup('opening', 'another run with these inputs changes nothing'),
 }
 
-export const cancel: StageRecord<'restore-cancel'> = {
+export const cancel: StageDefinition<'restore-cancel'> = {
   kind: 'restore-cancel',
   description: 'Deletes the new data of an uncommitted restore and rolls back to the old cluster.',
-  words: { mark: '~', action: 'cancel the restore on', noun: 'host' },
+  label: { mark: '~', action: 'cancel the restore on', noun: 'host' },
   writes: true,
   affectsMember: true,
   plan: ({ desired, observed }) =>

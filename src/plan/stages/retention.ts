@@ -1,6 +1,6 @@
 /**
- * Decides which older snapshots a new one replaces. Each host keeps its own: only snapshots of the cluster on
- * the host of the new one are deleted. The number to keep is the cluster's, whichever host has recorded it.
+ * Decides which older snapshots to delete after a new one. Only this cluster's snapshots on the host of the
+ * new one are deleted. The number to keep applies to the whole cluster, whichever host has recorded it.
  */
 import type { KeepSetting, StoredSnapshot } from '../../cluster/data/snapshots.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -23,9 +23,10 @@ export interface Retention {
 }
 
 /**
- * Returns the older snapshots on the host of `member` to delete after a new one and, if `snapshot-keep` is
- * not set, its earlier value to record again. Deletes none if the snapshots were not listed or members hold
- * different data, and at most one if `snapshot-keep` is not set and a host or a record could not be read.
+ * Returns the older snapshots on the host of `member` to delete after a new one. If `snapshot-keep` is not
+ * set, also returns its earlier value, to be recorded again. Deletes nothing if the snapshots were not listed
+ * or members hold different data. Deletes at most one if `snapshot-keep` is not set and a host or a record
+ * could not be read.
  */
 export const planRetention = (
   { operation, snapshot }: Pick<TargetState, 'operation' | 'snapshot'>,
@@ -52,17 +53,17 @@ export const planRetention = (
     .slice(rule.keep - 1)
     .filter(({ inUse }) => !inUse)
     .reverse()
-  // While members differ, an older snapshot may be the only right one. A host that could not be read may
-  // have recorded a larger number, so the number of snapshots is not lowered without it.
-  const unrecorded = snapshot.isKeepOmitted ? lostRecord(own, keeps) : undefined
+  // While members have diverged, an older snapshot may be the only correct one. A host that could not be read
+  // may have recorded a larger `snapshot-keep`, so the number of snapshots is then not reduced.
+  const unrecorded = snapshot.isKeepOmitted ? snapshotWithLostRecord(own, keeps) : undefined
   const isUnsure =
     unrecorded !== undefined || (snapshot.isKeepOmitted && snapshots.hostsRead < snapshots.hosts)
   const reason = unrecorded
     ? `${rule.reason} (the record of ${unrecorded.name} is lost; if that run changed snapshot-keep, set it again)`
     : rule.reason
-  const doomed = cluster.divergence ? [] : isUnsure ? surplus.slice(0, 1) : surplus
+  const toDelete = cluster.divergence ? [] : isUnsure ? surplus.slice(0, 1) : surplus
   return {
-    ...(doomed.length > 0 && { deletes: doomed.map(({ path }) => ({ path, reason })) }),
+    ...(toDelete.length > 0 && { deletes: toDelete.map(({ path }) => ({ path, reason })) }),
     ...(keeps && { keeps }),
   }
 }
@@ -71,7 +72,7 @@ export const planRetention = (
  * Returns a snapshot whose record is missing or empty, and may have held a newer `snapshot-keep`. Earlier
  * releases did not sync the record. Snapshots from before the first record never had one.
  */
-const lostRecord = (
+const snapshotWithLostRecord = (
   own: readonly StoredSnapshot[],
   keeps: KeepSetting | undefined,
 ): StoredSnapshot | undefined => {
@@ -85,23 +86,23 @@ const lastGivenSnapshotKeep = (snapshots: readonly StoredSnapshot[]): KeepSettin
 
 /**
  * Returns how many snapshots a backup keeps, and why, if `snapshot-keep` was never given for this cluster ID.
- * That is `usual`, or the last number given for a former ID if larger, because a restore changes the ID. An
- * ID is former if it has no snapshot newer than this cluster's oldest.
+ * That is `defaultKeep`, or the last number given for a former ID if larger, because a restore changes the
+ * ID. An ID is former if it has no snapshot newer than this cluster's oldest.
  */
 const defaultKeepForBackup = (
   all: readonly StoredSnapshot[],
   own: readonly StoredSnapshot[],
-  usual: number,
+  defaultKeep: number,
 ) => {
   const since = own.at(-1)?.time ?? ''
-  const living = new Set(all.filter(({ time }) => time > since).map(({ clusterId }) => clusterId))
-  const former = lastGivenSnapshotKeep(all.filter(({ clusterId }) => !living.has(clusterId)))
-  return former !== undefined && former.count > usual
+  const currentIds = new Set(all.filter(({ time }) => time > since).map(({ clusterId }) => clusterId))
+  const former = lastGivenSnapshotKeep(all.filter(({ clusterId }) => !currentIds.has(clusterId)))
+  return former !== undefined && former.count > defaultKeep
     ? {
         keep: former.count,
         reason: `snapshot-keep was last set to ${former.count}, for a former cluster ID`,
       }
-    : { keep: usual, reason: `snapshot-keep was never set, so ${usual} are kept` }
+    : { keep: defaultKeep, reason: `snapshot-keep was never set, so ${defaultKeep} are kept` }
 }
 
 /** Returns a note if the hosts have snapshots that no backup of this cluster will ever delete. */

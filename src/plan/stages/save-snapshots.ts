@@ -5,9 +5,9 @@ import {
   raftSnapshotsNeeded,
   snapshotObstacle,
 } from '../release/raft-snapshots.js'
-import { listedAt } from '../state/member-list.js'
+import { findListedMember } from '../state/member-list.js'
 import type { PlannedWork } from './planned-work.js'
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 
 declare module '../stage.js' {
   interface StageItems {
@@ -21,32 +21,32 @@ declare module '../stage.js' {
  * they restart nothing, and etcd may have saved them by itself since the plan was made. A downgrade saves
  * them too.
  */
-export const saveSnapshots: StageRecord<'save-snapshots'> = {
+export const saveSnapshots: StageDefinition<'save-snapshots'> = {
   kind: 'save-snapshots',
   description:
     'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members, and 3.7 can read the log.',
-  words: { mark: '+', action: 'save a raft snapshot of', noun: 'member', housekeeping: true },
+  label: { mark: '+', action: 'save a raft snapshot of', noun: 'member', housekeeping: true },
   writes: true,
   digest: 'nothing',
   plan: (facts) => {
     const { desired, observed, membership, unlisted } = facts
-    const owed = facts.enablesDowngrade ? undefined : raftSnapshotsNeeded(observed)
+    const need = facts.enablesDowngrade ? undefined : raftSnapshotsNeeded(observed)
     const reason =
-      owed?.reason ?? (oldLogPrecaution(desired, observed, facts.upgrade) === 'save' && BEFORE_37)
-    if (!reason || unlisted || changesList(membership) || snapshotObstacle(desired, observed)) return []
+      need?.reason ?? (oldLogPrecaution(desired, observed, facts.upgrade) === 'save' && BEFORE_37)
+    if (!reason || unlisted || changesMemberList(membership) || snapshotObstacle(desired, observed)) return []
     return desired.members.map(({ name }) => ({ member: name, reason }))
   },
 }
 
 /**
- * A later restart could lose a change of members, including one from before the upgrade to 3.6. If the run
+ * A later restart could undo a membership change, including one from before the upgrade to 3.6. If the run
  * has further steps, the next observation of the hosts shows whether snapshots are needed first. A staged
  * upgrade saves them in its last stage, because all members must run 3.6.
  */
-export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
+export const lateSaveSnapshots: StageDefinition<'late-save-snapshots'> = {
   kind: 'late-save-snapshots',
   description: 'Saves raft snapshots after a change of members or an upgrade to 3.6.',
-  words: saveSnapshots.words,
+  label: saveSnapshots.label,
   writes: true,
   digest: 'nothing',
   plan: (facts) => {
@@ -57,18 +57,18 @@ export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
       return desired.members.map(({ name }) => ({ member: name, reason: AFTER_UPGRADE }))
     }
     const { cluster } = observed
-    if (membership === undefined || cluster === undefined || !changesList(membership)) return []
+    if (membership === undefined || cluster === undefined || !changesMemberList(membership)) return []
     // Between the stages of an upgrade to 3.7, the members run different minor versions.
     if (cluster.statuses?.some((status) => !canLoseMembers(status.version))) return []
     const joining = membership.joining.map(({ member }) => member.name)
     return desired.members
-      .filter(({ name, peerUrl }) => joining.includes(name) || listedAt(cluster, peerUrl))
+      .filter(({ name, peerUrl }) => joining.includes(name) || findListedMember(cluster, peerUrl))
       .map(({ name }) => ({ member: name, reason: AFTER_CHANGE }))
   },
 }
 
 /** Clearing the host of a removed member does not change the member list. */
-const changesList = (membership: PlannedWork['membership']): boolean =>
+const changesMemberList = (membership: PlannedWork['membership']): boolean =>
   membership !== undefined &&
   (membership.joining.length > 0 || membership.leaving.some(({ listed }) => listed))
 

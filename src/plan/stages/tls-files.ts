@@ -1,7 +1,7 @@
 import { addedTlsDir } from '../../cluster/paths.js'
 import { firstCertificateRequest, needsTlsFiles } from '../state/added-tls.js'
 import { isAdopted } from '../state/adopted.js'
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 
 declare module '../stage.js' {
   interface StageItems {
@@ -9,18 +9,18 @@ declare module '../stage.js' {
   }
 }
 
-/** No member uses these files before its restart, so nothing has to be reverted. */
-export const tlsFiles: StageRecord<'tls-files'> = {
+/** No member uses these files before its restart, so nothing has to be rolled back. */
+export const tlsFiles: StageDefinition<'tls-files'> = {
   kind: 'tls-files',
   description: 'Gives members that serve plain HTTP their first CA file, key and certificate.',
-  words: { mark: '+', action: 'install certificates on', noun: 'host' },
+  label: { mark: '+', action: 'install certificates on', noun: 'host' },
   writes: true,
   certifies: true,
   plan: ({ desired, changes }) =>
     changes.flatMap(({ member, host }) => {
       if (desired.tlsStep !== 'listen' || !isAdopted(host) || !needsTlsFiles(host)) return []
       const { dns, ips } = firstCertificateRequest(desired, member, host).sans
-      const folder = addedTlsDir(host.adopted.layout.serviceName)
-      return { member: member.name, reason: `in ${folder}, for ${[...dns, ...ips].join(', ')}` }
+      const directory = addedTlsDir(host.adopted.layout.serviceName)
+      return { member: member.name, reason: `in ${directory}, for ${[...dns, ...ips].join(', ')}` }
     }),
 }

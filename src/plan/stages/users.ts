@@ -1,6 +1,6 @@
 import type { Grant, Permission } from '../../cluster/auth/users.js'
 import type { Item } from '../stage.js'
-import type { StageRecord } from './record.js'
+import type { StageDefinition } from './definition.js'
 
 /** What is done to one user, through `member`. Permissions are granted before others are revoked. */
 export interface UserChange extends Item {
@@ -40,7 +40,7 @@ declare module '../stage.js' {
 
 /** The work on users and authentication. plan/users/ decides it. */
 export interface UsersWork {
-  readonly unproven?: readonly UnprovenSwitch[]
+  readonly unverified?: readonly UnprovenSwitch[]
   readonly changes?: readonly UserChange[]
   readonly switches?: readonly AuthenticationSwitch[]
   readonly logins?: readonly Item[]
@@ -52,21 +52,21 @@ declare module './planned-work.js' {
   }
 }
 
-export const revertAuthentication: StageRecord<'revert-authentication'> = {
+export const rollBackAuthentication: StageDefinition<'revert-authentication'> = {
   kind: 'revert-authentication',
   description: 'Disables authentication if an earlier run enabled it without verifying the logins.',
-  words: {
+  label: {
     mark: '~',
     action: ({ isOutdated }) => (isOutdated ? 'remove a timer of an earlier run' : 'disable authentication'),
   },
   writes: true,
-  plan: ({ usersWork }) => usersWork?.unproven ?? [],
+  plan: ({ usersWork }) => usersWork?.unverified ?? [],
 }
 
-export const users: StageRecord<'users'> = {
+export const users: StageDefinition<'users'> = {
   kind: 'users',
   description: 'Adds users and sets their passwords and permissions. Never deletes a user.',
-  words: {
+  label: {
     mark: '~',
     action: ({ user, account }) => `${account?.startsWith('add') ? 'add' : 'change'} the user ${user}`,
   },
@@ -74,21 +74,21 @@ export const users: StageRecord<'users'> = {
   plan: ({ usersWork }) => usersWork?.changes ?? [],
 }
 
-export const authentication: StageRecord<'authentication'> = {
+export const authentication: StageDefinition<'authentication'> = {
   kind: 'authentication',
   description:
     'Enables or disables authentication. After enabling, a timer on a host disables it again unless the logins are verified.',
-  words: { mark: '~', action: ({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication` },
+  label: { mark: '~', action: ({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication` },
   writes: true,
   plan: ({ usersWork }) => usersWork?.switches ?? [],
 }
 
-export const logins: StageRecord<'logins'> = {
+export const logins: StageDefinition<'logins'> = {
   kind: 'logins',
   description: 'Logs in as each declared user on each member and tests allowed and forbidden requests.',
-  words: { mark: ' ', action: 'test the logins on', noun: 'member' },
+  label: { mark: ' ', action: 'test the logins on', noun: 'member' },
   writes: false,
-  closes: true,
+  finishesEarlierWork: true,
   digest: 'nothing',
   plan: ({ usersWork }) => usersWork?.logins ?? [],
 }

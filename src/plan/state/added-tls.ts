@@ -1,4 +1,4 @@
-/** What one member of another tool needs on its way from plain HTTP to TLS. */
+/** The files and flags that an adopted member needs to migrate from plain HTTP to TLS. */
 import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import { type Member, withScheme } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -16,22 +16,22 @@ import {
 import { foreignSettings, isOurOverrideFile, type TextFile } from '../../etcd/unit/foreign-start.js'
 import { type CertificateRequest, memberCertificateRequest } from '../../pki/issue.js'
 import { when } from '../findings.js'
-import { type AdoptedMember, startOf } from './adopted.js'
+import { type AdoptedMember, startConfigOf } from './adopted.js'
 
 /** Returns the settings of an adopted member's next start, with this action's drop-in. */
-export const startFlagsOf = memoizeByObject(
-  (host: AdoptedMember): readonly EtcdFlag[] => foreignSettings(startOf(host)).known,
+export const nextStartFlags = memoizeByObject(
+  (host: AdoptedMember): readonly EtcdFlag[] => foreignSettings(startConfigOf(host)).known,
 )
 
 export const addedTlsFiles = ({ adopted }: AdoptedMember) =>
   tlsFilePaths({ caDir: addedTlsDir(adopted.layout.serviceName) })
 
 const usesAddedTlsFiles = (host: AdoptedMember): boolean =>
-  startFlagsOf(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate)
+  nextStartFlags(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate)
 
-/** Checks whether a member must get these files. Once a port uses them, only a renewal replaces them. */
+/** Checks whether a member needs the added TLS files. Once a port uses them, only a renewal replaces them. */
 export const needsTlsFiles = (host: AdoptedMember): boolean =>
-  !usesAddedTlsFiles(host) && portsWithoutCertificate(startFlagsOf(host)).length > 0
+  !usesAddedTlsFiles(host) && portsWithoutCertificate(nextStartFlags(host)).length > 0
 
 /**
  * Returns what a member's drop-in must add for the step of `desired`; undefined without a step, or if the
@@ -42,7 +42,7 @@ export const tlsRequestFor = (
   host: AdoptedMember,
 ): TlsRequest | undefined => {
   if (step === undefined) return undefined
-  const settings = startFlagsOf(host)
+  const settings = nextStartFlags(host)
   if (!servesPlainClients(settings) && !servesPlainPeers(settings)) return undefined
   const { ca, serverCertificate, serverKey } = addedTlsFiles(host)
   const files = portsWithoutCertificate(settings).flatMap((prefix) => [
@@ -51,32 +51,42 @@ export const tlsRequestFor = (
     { name: `${prefix}trusted-ca-file`, value: ca },
     ...when(prefix === 'peer-', { name: 'peer-client-cert-auth', value: 'true' }),
   ])
-  // The trusted CA alone makes etcd demand a certificate. This flag also makes its name a user. Beside plain
-  // HTTP, the JSON gateway would lend the member's name to anybody. With passwords, it would reject every
-  // client whose certificate has a name (server/embed/serve.go, ServeHTTP).
-  const namesUsers =
+  // A trusted CA is enough to make etcd require a client certificate. `client-cert-auth` also makes the
+  // certificate's common name the etcd user. While plain HTTP is served, the JSON gateway would then let
+  // anybody act under the member's name. With passwords, it would reject every client whose certificate has a
+  // common name (server/embed/serve.go, ServeHTTP).
+  const usesCertificateAuth =
     step === 'close' && etcdUser === undefined && lastFlag(settings, 'cert-file') === serverCertificate
-  return { step, flags: [...files, ...when(namesUsers, { name: 'client-cert-auth', value: 'true' })] }
+  return {
+    step,
+    flags: [...files, ...when(usesCertificateAuth, { name: 'client-cert-auth', value: 'true' })],
+  }
 }
 
 /**
- * Returns a new member's flags as the other tool's own files must have them: with plain HTTP on each port
- * whose certificate only the drop-in of `model` names. Like the others, it can then start without that.
+ * Returns a new member's flags for the other tool's own files. Each port whose certificate is set only in the
+ * drop-in of `model` gets plain HTTP, so that the new member, like the others, can start without the drop-in.
  */
 export const withoutAddedTls = (model: AdoptedMember, flags: readonly EtcdFlag[]): readonly EtcdFlag[] => {
   if (!usesAddedTlsFiles(model)) return flags
-  const start = startOf(model)
-  const theirs = ({ path }: TextFile): boolean => !isOurOverrideFile({ path })
-  const files = { units: start.units.filter(theirs), configs: start.configs?.filter(theirs) }
+  const start = startConfigOf(model)
+  const isOtherToolFile = ({ path }: TextFile): boolean => !isOurOverrideFile({ path })
+  const files = {
+    units: start.units.filter(isOtherToolFile),
+    configs: start.configs?.filter(isOtherToolFile),
+  }
   const ports = portsWithoutCertificate(foreignSettings(start, files).known)
   const names = ports.flatMap((prefix) =>
     prefix === ''
       ? ['listen-client-urls', 'advertise-client-urls']
       : ['listen-peer-urls', 'initial-advertise-peer-urls'],
   )
-  const plain = (urls: string): string =>
+  const withPlainHttp = (urls: string): string =>
     [...new Set(urls.split(',').map((url) => withScheme(url, 'http')))].join()
-  return flags.map(({ name, value }) => ({ name, value: names.includes(name) ? plain(value) : value }))
+  return flags.map(({ name, value }) => ({
+    name,
+    value: names.includes(name) ? withPlainHttp(value) : value,
+  }))
 }
 
 /** Requests a member's first certificate, which also covers each name and address in its URLs. */
@@ -86,14 +96,16 @@ export const firstCertificateRequest = (
   host: AdoptedMember,
 ): CertificateRequest => {
   const urls = urlsInEffect(
-    startFlagsOf(host),
+    nextStartFlags(host),
     'advertise-client-urls',
     'initial-advertise-peer-urls',
     'listen-client-urls',
     'listen-peer-urls',
   )
-  const own = socketsIn(urls.join()).flatMap(({ address }) => (isEveryAddress(address) ? [] : address))
-  const sans = [...own, ...certificates.sans]
+  const urlAddresses = socketsIn(urls.join()).flatMap(({ address }) =>
+    isEveryAddress(address) ? [] : address,
+  )
+  const sans = [...urlAddresses, ...certificates.sans]
   return memberCertificateRequest({
     member,
     members: [member],
@@ -102,8 +114,8 @@ export const firstCertificateRequest = (
 }
 
 /**
- * Forecasts a member whose ports without a certificate have got the added files. The issuer's certificate
- * stands in for the member's, and `names` marks it as foreseen.
+ * Forecasts a member after its ports without a certificate have got the added TLS files. The issuer's
+ * certificate is a placeholder for the member's, and `names` marks it as a forecast.
  */
 export const withAddedTlsFiles = (host: AdoptedMember, { certificates }: TargetState): HostObserved => {
   const { caPem, issuerPem = caPem, subject } = certificates
@@ -113,7 +125,7 @@ export const withAddedTlsFiles = (host: AdoptedMember, { certificates }: TargetS
   const ca = file(paths.ca, caPem)
   const certificate = { ...file(paths.serverCertificate, issuerPem), names: '', subject }
   const key = { ...file(paths.serverKey, ''), mode: '600', owner: layout.serviceUser }
-  const ports = portsWithoutCertificate(startFlagsOf(host))
+  const ports = portsWithoutCertificate(nextStartFlags(host))
   const forPeers = ports.includes('peer-')
   const added = {
     ...(ports.includes('') && { ca, serverCertificate: certificate, serverKey: key }),

@@ -10,7 +10,7 @@ export type AdoptedMember = HostObserved & { readonly adopted: AdoptedFact }
 export const isAdopted = (host: HostObserved): host is AdoptedMember => host.adopted !== undefined
 
 /** Returns everything that decides how systemd starts an adopted member. */
-export const startOf = ({ adopted, environment, process }: AdoptedMember): ForeignStart => {
+export const startConfigOf = ({ adopted, environment, process }: AdoptedMember): ForeignStart => {
   const { dropIn } = overridePaths(adopted.layout)
   const { unitText, config: copy } = adopted.override
   const units = [...adopted.units, ...(unitText === undefined ? [] : [{ path: dropIn, unitText }])]
@@ -23,20 +23,20 @@ export const startOf = ({ adopted, environment, process }: AdoptedMember): Forei
 }
 
 /**
- * Checks whether the hosts have another tool's cluster that no CA has a part in: it uses plain HTTP, or
- * certificates that each member makes itself.
+ * Checks whether the hosts run another tool's cluster that uses no CA: it has plain HTTP, or self-signed
+ * certificates (auto-TLS).
  */
 export const runsWithoutCa = (hosts: readonly HostObserved[]): boolean =>
   hosts.some(({ adopted, runBy }) => adopted ?? runBy) &&
   hosts.every(({ adopted, runBy, files }) => {
-    // A file that is named counts even if it cannot be read.
-    const named = Object.values(adopted?.layout.adopted?.files ?? {}).filter(({ path }) => path !== '')
-    return (adopted ?? runBy) === undefined || (!files.ca?.text && named.length === 0)
+    // A configured file counts even if it cannot be read.
+    const configured = Object.values(adopted?.layout.adopted?.files ?? {}).filter(({ path }) => path !== '')
+    return (adopted ?? runBy) === undefined || (!files.ca?.text && configured.length === 0)
   })
 
 /**
- * Checks whether a member has what `layout: own` needs and no input can give it: TLS with the same CAs for
- * clients and peers. Advice names that input only then.
+ * Checks whether a member meets the requirement of `layout: own` that no input can supply: TLS with the same
+ * CAs for clients and peers. Advice suggests `layout: own` only then.
  */
 export const fitsOwnLayout = ({ files, adopted }: HostObserved): boolean =>
   Boolean(files.ca?.text) && sameCaBundle(files.ca?.text ?? '', adopted?.peerCaPem ?? '')
@@ -44,6 +44,6 @@ export const fitsOwnLayout = ({ files, adopted }: HostObserved): boolean =>
 export const allFitOwnLayout = (hosts: readonly HostObserved[]): boolean =>
   hosts.filter(isAdopted).every(fitsOwnLayout)
 
-/** Returns the end of advice that `layout: own` would follow too; empty if the member cannot get it. */
+/** Returns a suffix for advice that offers `layout: own` as an alternative; empty if that is impossible. */
 export const orOwnLayout = (host: HostObserved): string =>
   fitsOwnLayout(host) ? ', or set layout to own' : ''

@@ -47,7 +47,7 @@ export const versionInMarker = (text: string): string | undefined => {
  * Returns the token of an unfinished bootstrap of exactly these members. A marker on a host with data
  * decides; otherwise all markers must agree. Returns undefined if there is no such token.
  */
-export const begunToken = (
+export const unfinishedBootstrapToken = (
   desired: Pick<Desired, 'members'>,
   hosts: readonly Pick<HostObserved, 'bootstrapMarker' | 'hasMemberData'>[],
 ): string | undefined => {
@@ -57,8 +57,8 @@ export const begunToken = (
   }
   const [inUse] = hosts.filter(({ hasMemberData }) => hasMemberData).flatMap(tokenOf)
   if (inUse !== undefined) return inUse
-  const [noted, ...others] = new Set(hosts.flatMap(tokenOf))
-  return others.length === 0 ? noted : undefined
+  const [token, ...others] = new Set(hosts.flatMap(tokenOf))
+  return others.length === 0 ? token : undefined
 }
 
 const trimmedLines = (text: string): readonly string[] =>

@@ -1,4 +1,4 @@
-/** What a host's member is now. Nothing here depends on what a run requests. */
+/** The current state of a host's member. Nothing here depends on what a run requests. */
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { nextStartVariables, processVariables, type Variable } from '../../etcd/settings/environment.js'
 import { memoizeByObject, serviceSettings } from '../../etcd/settings/settings.js'
@@ -10,13 +10,13 @@ import {
 } from '../../etcd/unit/found-start.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 
-/** The owner of a member's unit. A deploy changes `other-tool` through a drop-in, and `container` never. */
+/** What manages a member. A deploy changes `other-tool` through a drop-in, and never changes `container`. */
 export type Manager = 'etcd-deploy' | 'other-tool' | 'container'
 
 /** A member with the directories and URLs of its process, or else of its next start. */
 export interface CurrentMember extends EtcdLocations {
   readonly managedBy: Manager
-  /** It runs, or has data in its own directories. `hasMemberData` is about the requested ones. */
+  /** The member runs, or has data in its current directories. `hasMemberData` covers the requested ones. */
   readonly holdsData: boolean
 }
 
@@ -31,19 +31,19 @@ export const currentMemberOn = memoizeByObject((host: HostObserved): CurrentMemb
   return {
     managedBy: runBy ? 'container' : isOurUnit(unitTextOf(host)) ? 'etcd-deploy' : 'other-tool',
     holdsData: process !== undefined || (adopted ? host.hasMemberData : unitHolds.length > 0),
-    ...(placesOf(host) ?? UNKNOWN_LOCATIONS),
+    ...(pathsAndPortsOf(host) ?? UNKNOWN_LOCATIONS),
   }
 })
 
 export const managerOf = (host: HostObserved): Manager | undefined => currentMemberOn(host)?.managedBy
 
 /** Checks whether a member of this action runs or has data, whichever directories the inputs name. */
-export const holdsDataOfUnit = (host: HostObserved): boolean => {
+export const ourMemberHoldsData = (host: HostObserved): boolean => {
   const current = currentMemberOn(host)
   return current?.managedBy === 'etcd-deploy' && current.holdsData
 }
 
-const placesOf = (host: HostObserved): EtcdLocations | undefined => {
+const pathsAndPortsOf = (host: HostObserved): EtcdLocations | undefined => {
   const { adopted, process, service, environment } = host
   if (adopted) {
     const settings = serviceSettings(host)

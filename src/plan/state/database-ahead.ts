@@ -16,7 +16,7 @@ interface Rebuild {
   readonly gone: readonly string[]
 }
 
-const appliedBy = ({ appliedBeyondLog = '0' }: OfflineData): bigint => BigInt(appliedBeyondLog)
+const appliedIndex = ({ appliedBeyondLog = '0' }: OfflineData): bigint => BigInt(appliedBeyondLog)
 
 /**
  * Reports the database that is furthest ahead of the survivor's log, with the steps to restore from it. It
@@ -28,12 +28,12 @@ export const databaseAheadFinding = (
 ): Finding | undefined => {
   const logEnd = BigInt(survivor.last?.index ?? 0)
   const [ahead] = holders
-    .filter((holder) => appliedBy(holder) > logEnd)
-    .sort((a, b) => Number(appliedBy(b) - appliedBy(a)))
+    .filter((holder) => appliedIndex(holder) > logEnd)
+    .sort((a, b) => Number(appliedIndex(b) - appliedIndex(a)))
   if (ahead === undefined) return undefined
   const { member, of } = ahead
   const { serviceName, dataDir } = layoutOf(desired, { name: member })
-  // A restore sets the data directory aside, and needs its source again if it is interrupted.
+  // A restore moves the data directory aside, and needs its source again if it is interrupted.
   const copy = `/root/etcd-${of.clusterId}.db`
   const inputs = [
     'operation: restore',
@@ -45,7 +45,7 @@ export const databaseAheadFinding = (
   return {
     kind: 'database-ahead-of-log',
     about: aboutMembers(member),
-    problem: `its database has applied index ${appliedBy(ahead)}, but the most recent log ends at ${logEnd}, so force-new-cluster cannot recover its data`,
+    problem: `its database has applied index ${appliedIndex(ahead)}, but the most recent log ends at ${logEnd}, so force-new-cluster cannot recover its data`,
     next: `restore from that database, without force-new-cluster: as root, run ${shell`systemctl stop ${serviceName} && cp ${dataDir}/member/snap/db ${copy}`} there, then run ${inputs.join(', ')}`,
   }
 }

@@ -4,17 +4,17 @@ import type { Observed, MemberStatus } from '../../cluster/observed.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import { highestRevision } from '../../cluster/status/divergence.js'
 
-type Alarms = Pick<Observed, 'cluster'>
+type ClusterFacts = Pick<Observed, 'cluster'>
 
-/** Checks whether the alarm NOSPACE is raised: a database is full, and the cluster accepts no writes. */
-export const isFull = ({ cluster }: Alarms): boolean =>
+/** The alarm NOSPACE means that a database is full, and that the cluster accepts no writes. */
+export const hasNoSpaceAlarm = ({ cluster }: ClusterFacts): boolean =>
   cluster?.alarms?.some(({ alarm }) => alarm === 'NOSPACE') === true
 
-export const recoversFromNoSpace = ({ defrag }: Pick<Desired, 'defrag'>, observed: Alarms): boolean =>
-  defrag.recoverSpace && isFull(observed)
+export const recoversFromNoSpace = ({ defrag }: Pick<Desired, 'defrag'>, observed: ClusterFacts): boolean =>
+  defrag.recoverSpace && hasNoSpaceAlarm(observed)
 
 /** Returns the newest revision that any member reported, or 0 if none did. */
-export const newestReportedRevision = ({ cluster }: Alarms): bigint =>
+export const newestReportedRevision = ({ cluster }: ClusterFacts): bigint =>
   BigInt(highestRevision((cluster?.statuses ?? []).flatMap(({ revision }) => revision ?? [])))
 
 /** The space that defragmenting a database would free, and whether that is worthwhile. */

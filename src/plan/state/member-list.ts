@@ -5,13 +5,13 @@ import { clusterNamed, type ClusterObserved } from '../../cluster/observed.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import type { KindWithoutRun } from '../finding-kind.js'
 import { when } from '../findings.js'
-import type { About, Remedy } from '../plan.js'
+import type { FindingSubject, Remedy } from '../plan.js'
 
 /** One difference between the member list and `hosts`. `detail` is a clause about its subject. */
 export interface MembershipDifference {
   /** The kind of the finding that reports this difference. */
   readonly kind: KindWithoutRun
-  readonly about: About
+  readonly about: FindingSubject
   readonly detail: string
   /** The remedy, if it is not a change of `hosts`. */
   readonly next?: string
@@ -31,7 +31,7 @@ export const membershipDifferences = (
   )
   return [
     ...members.flatMap((member): readonly MembershipDifference[] => {
-      const listed = listedAt(cluster, member.peerUrl)
+      const listed = findListedMember(cluster, member.peerUrl)
       if (listed !== undefined) {
         return entryDifferences(desired, listed, member).map((difference) => ({
           ...difference,
@@ -54,7 +54,7 @@ export const membershipDifferences = (
   ]
 }
 
-export const listedAt = ({ members }: ClusterObserved, peerUrl: string): MemberListed | undefined =>
+export const findListedMember = ({ members }: ClusterObserved, peerUrl: string): MemberListed | undefined =>
   members.find((listed) => hasPeerUrl(listed, peerUrl))
 
 /**
@@ -80,15 +80,15 @@ const entryDifferences = (
 ]
 
 /** Checks whether a member has the name or the peer address of a listed entry, whatever the ports. */
-export const seemsMeantBy = ({ name, peerUrl }: Member, row: MemberListed): boolean =>
+export const matchesNameOrAddress = ({ name, peerUrl }: Member, row: MemberListed): boolean =>
   row.name === name || row.peerUrls.map(urlHostname).includes(urlHostname(peerUrl))
 
 /**
- * Advises to deploy first with a listed member's present peer port; undefined if no line of `hosts` has its
- * address. It is for a member that `hosts` has at another port: without data, the member is recognised only
- * by its listed URL.
+ * Advises a first deploy with a listed member's current peer port, if `hosts` has the member with another
+ * port. A member without data is recognized only by its listed URL. Returns undefined if no line of `hosts`
+ * has its address.
  */
-export const remedyAtOldPort = (
+export const oldPortAdvice = (
   desired: Pick<Desired, 'members' | 'leaving'>,
   { peerUrls: [url = ''] }: Pick<MemberListed, 'peerUrls'>,
 ): Remedy | undefined => {

@@ -16,9 +16,9 @@ import type { MemberListed } from '../../cluster/status/answers.js'
 import { listensAt, runningSettings, unitSettings } from '../../etcd/settings/settings.js'
 import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
 import { when } from '../findings.js'
-import { listedAt } from './member-list.js'
+import { findListedMember } from './member-list.js'
 
-/** The result has no usable SSH login. */
+/** Converts an entry of the member list to a `Member`. The result has no usable SSH login. */
 export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): Member => {
   const [peerUrl = ''] = peerUrls
   const host = URL.canParse(peerUrl) ? bareHost(new URL(peerUrl).hostname) : ''
@@ -32,25 +32,25 @@ export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): M
 }
 
 /** A voter whose host has its data, and another address, peer port or scheme than the member list. */
-export interface Moved {
+export interface MovedMember {
   readonly member: Member
   readonly row: MemberListed
   /** The member still serves, at the old address. */
   readonly up: boolean
-  /** The addresses in its unit, if that or its line has `listen=` or `peer=`. */
+  /** The addresses in its current unit, if the unit or its line in `hosts` has `listen=` or `peer=`. */
   readonly was?: Addressing
 }
 
 /** Returns a reason to restart a member whose entry in the member list has another peer URL. */
-export const movedReason = ({ member: { peerUrl }, row }: Moved): readonly string[] =>
+export const movedReason = ({ member: { peerUrl }, row }: MovedMember): readonly string[] =>
   when(!hasPeerUrl(row, peerUrl), `listed at ${row.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`)
 
 /** Checks whether a member keeps its address and port, so that its peer URL only gains or loses TLS. */
-export const changesOnlyScheme = ({ member, row }: Pick<Moved, 'member' | 'row'>): boolean =>
+export const changesOnlyScheme = ({ member, row }: Pick<MovedMember, 'member' | 'row'>): boolean =>
   hasPeerAddress(row, member.peerUrl)
 
-/** Returns the peer URLs to list for a moved member, with commas. With only a new scheme, it keeps all. */
-export const peerUrlsAfterMove = ({ member, row }: Pick<Moved, 'member' | 'row'>): string => {
+/** Returns a moved member's new peer URLs, comma-separated. If only the scheme changes, all URLs are kept. */
+export const peerUrlsAfterMove = ({ member, row }: Pick<MovedMember, 'member' | 'row'>): string => {
   if (!changesOnlyScheme({ member, row })) return member.peerUrl
   const scheme = isPlainUrl(member.peerUrl) ? 'http' : 'https'
   return [...new Set(row.peerUrls.map((url) => withScheme(url, scheme)))].join()
@@ -61,14 +61,14 @@ export const peerUrlsAfterMove = ({ member, row }: Pick<Moved, 'member' | 'row'>
  * and added again instead. Before 3.5.31 and 3.6.12, and in all of 3.4, `etcdctl member update` would list a
  * learner as a voter (etcd server/etcdserver/api/membership/cluster.go, UpdateRaftAttributes).
  */
-export const findMovedMembers = (desired: Desired, observed: Observed): readonly Moved[] => {
+export const findMovedMembers = (desired: Desired, observed: Observed): readonly MovedMember[] => {
   const { cluster, hosts } = observed
   if (cluster === undefined) return []
   return desired.members.flatMap((member) => {
     const host = hosts.find((candidate) => candidate.member === member.name)
     const row = host && rowOfHost(desired, host, cluster)
     if (row === undefined || row.isLearner) return []
-    if (listedAt(cluster, member.peerUrl)) return []
+    if (findListedMember(cluster, member.peerUrl)) return []
     // The only member of a cluster has no peers that could show it to be up.
     const answers = cluster.statuses?.some((status) => status.member === member.name) === true
     const up = answers || hosts.some(({ peers }) => peers?.includes(row.id) === true)

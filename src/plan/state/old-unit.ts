@@ -1,4 +1,4 @@
-/** Decides what becomes of the unit and the drop-ins that a member leaves. */
+/** Decides what happens to a member's old unit and drop-ins when the member gets a new layout. */
 import type { Desired, Layout } from '../../cluster/desired.js'
 import type { AdoptedFact, DiscoveredService, HostObserved, UnitFile } from '../../cluster/observed-host.js'
 import { overridePaths, STATE_DIR, unitPath } from '../../cluster/paths.js'
@@ -15,7 +15,7 @@ import { managerOf } from './current-member.js'
  * Checks whether a unit of ours has another `bin-dir`, `ca-dir` or user than `layout`. False for another
  * tool's unit, and for one that was damaged by hand.
  */
-export const hasOtherPlaces = (unitText: string, layout: Layout): boolean => {
+export const hasOtherPathsOrUser = (unitText: string, layout: Layout): boolean => {
   const { binDir, caDir, serviceUser, hasOurNames } = inputsFromUnit(unitText)
   // A unit that was damaged by hand is rewritten by an ordinary restart.
   const isIntact = isOurUnit(unitText) && hasOurNames && binDir !== undefined
@@ -24,14 +24,15 @@ export const hasOtherPlaces = (unitText: string, layout: Layout): boolean => {
   )
 }
 
-/** Checks whether a service has our unit, and is not about to get other places or another name. */
-export const staysOurs = (
+/** Checks whether a service has our unit, and is not about to get other paths, another user or name. */
+export const keepsOurUnit = (
   { layout, ownLayout }: Desired,
   { units, serviceName }: DiscoveredService,
 ): boolean => {
   const text = units[0]?.unitText ?? ''
   return (
-    isOurUnit(text) && !(ownLayout && (serviceName !== layout.serviceName || hasOtherPlaces(text, layout)))
+    isOurUnit(text) &&
+    !(ownLayout && (serviceName !== layout.serviceName || hasOtherPathsOrUser(text, layout)))
   )
 }
 
@@ -39,7 +40,7 @@ export const staysOurs = (
  * Checks whether a drop-in sets etcd's command, user, service type, working directory or variables, which our
  * unit sets in the new layout.
  */
-const setsStart = ({ unitText }: UnitFile): boolean =>
+const overridesStartSettings = ({ unitText }: UnitFile): boolean =>
   parseUnit(unitText).some(
     ({ key, value }) =>
       /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
@@ -57,7 +58,7 @@ export const obsoleteFiles = (host: AdoptedMember, to: Layout): readonly string[
   if (managerOf(host) === 'etcd-deploy') return when(layout.serviceName !== to.serviceName, unitPath(layout))
   return [
     ...localDropIns(adopted)
-      .filter(setsStart)
+      .filter(overridesStartSettings)
       .map(({ path }) => path),
     ...when(override.unitText !== undefined, overridePaths(layout).dropIn),
     ...(override.config === undefined ? [] : [override.config.path]),
@@ -66,24 +67,24 @@ export const obsoleteFiles = (host: AdoptedMember, to: Layout): readonly string[
 
 /** Returns a host's environment and drop-ins as they are without the old unit and its obsolete files. */
 export const withoutOldUnit = (host: AdoptedMember, to: Layout): HostObserved => {
-  const gone = [
+  const removed = [
     ...obsoleteFiles(host, to),
     ...when(managerOf(host) === 'other-tool', host.adopted.units[0]?.path),
   ]
   const given = (host.environment?.given ?? []).filter(
-    ({ file = '', by = '' }) => !gone.includes(file) && !gone.includes(by),
+    ({ file = '', by = '' }) => !removed.includes(file) && !removed.includes(by),
   )
-  const dropIns = (host.service.dropIns ?? []).filter((path) => !gone.includes(path))
+  const dropIns = (host.service.dropIns ?? []).filter((path) => !removed.includes(path))
   return { ...host, environment: { given }, service: { ...host.service, dropIns } }
 }
 
 /** Lines of a unit that our unit replaces with its own, or does not need. */
-const REPLACED =
+const REPLACED_UNIT_KEYS =
   /^(?:User|Group|Environment(?:File)?|NotifyAccess|PermissionsStartOnly|Alias|Conflicts|StartLimit\w+)$/
 
 /**
- * Warns of the settings that another tool's unit had and the new `unit` lacks, and that running that tool or
- * changing its package could still harm the member.
+ * Warns of the settings that another tool's unit had and the new `unit` lacks. Also warns that running that
+ * tool or changing its package could still break the member.
  */
 export const oldUnitWarnings = (host: AdoptedMember, to: Layout, unit: string): readonly Message[] => {
   if (managerOf(host) === 'etcd-deploy') return []
@@ -96,7 +97,7 @@ export const oldUnitWarnings = (host: AdoptedMember, to: Layout, unit: string): 
     nextStartVariables(environment).map(({ name }) => name)
   const kept = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))]
   const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter(
-    (name) => !kept.includes(name) && !REPLACED.test(name) && !name.startsWith('ETCD_'),
+    (name) => !kept.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'),
   )
   return [
     ...when(

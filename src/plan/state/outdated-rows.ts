@@ -23,10 +23,10 @@ const peerAddressesOf = ({ peerUrls }: MemberListed): readonly string[] =>
 const isNameless = (row: MemberListed): boolean => ['', row.id, ...peerAddressesOf(row)].includes(row.name)
 
 /**
- * Checks whether `row`, one of `rows`, is the member that ran on a host. An address counts only if no other
- * row could be that host's member, because a second member on the host might still have its data.
+ * Checks whether `row`, one of `rows`, is the member that ran on a host. An address is a match only if no
+ * other row could be that host's member, because a second member on the host might still have its data.
  */
-export const ranOn = (
+export const ranOnHost = (
   { member, confirmsName, addresses }: HostWithoutData,
   row: MemberListed,
   rows: readonly MemberListed[],
@@ -34,18 +34,18 @@ export const ranOn = (
   if (confirmsName && row.name === member.name) return true
   const own = [...allAddressesOf(member), peerAddressOf(member), ...addresses].map(canonicalAddress)
   const isAtHost = (one: MemberListed): boolean => peerAddressesOf(one).some((at) => own.includes(at))
-  const isRival = (other: MemberListed): boolean =>
+  const alsoMatches = (other: MemberListed): boolean =>
     other.id !== row.id && (other.name === member.name || isAtHost(other))
-  return isNameless(row) && isAtHost(row) && !rows.some(isRival)
+  return isNameless(row) && isAtHost(row) && !rows.some(alsoMatches)
 }
 
 /** Checks whether `gone-members` has the name or the ID of a row. */
-export const isGone = (gone: readonly string[], { id, name }: MemberListed): boolean =>
+export const isInGoneMembers = (gone: readonly string[], { id, name }: MemberListed): boolean =>
   gone.includes(name) || gone.includes(id)
 
 /**
- * Advises `gone-members` for a row. That input refuses a name that is in `hosts`, so the ID replaces such a
- * name. The record of an interrupted restore has no IDs, so there the listed member needs a new name.
+ * Advises adding a row to `gone-members`. That input rejects a name that is in `hosts`, so the ID is advised
+ * instead. The record of an interrupted restore has no IDs, so the member in `hosts` then needs a new name.
  */
 export const goneMembersAdvice = (listed: readonly Member[], { id, name }: MemberListed): string => {
   const isNameTaken = listed.some((member) => member.name === name)

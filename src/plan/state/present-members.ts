@@ -1,14 +1,14 @@
-/** Reads what the members have now, in the terms of the inputs. */
+/** Reads the members' current configuration from their units, as values of the inputs. */
 import { type Desired, type InheritedSettings, isGiven, type KeptInput } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { toolPath } from '../../cluster/paths.js'
-import { judgeFlag } from '../../etcd/flags/check-flag.js'
-import { redactValue } from '../../etcd/settings/hidden.js'
+import { checkFlag } from '../../etcd/flags/check-flag.js'
+import { redactValue } from '../../etcd/settings/redact.js'
 import type { Setting } from '../../etcd/settings/settings.js'
 import { foreignSettings } from '../../etcd/unit/foreign-start.js'
 import { inheritedFromUnit, inheritFrom, inputsFromUnit, type UnitInputs } from '../../etcd/unit/read-unit.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
-import { type AdoptedMember, isAdopted, startOf } from './adopted.js'
+import { type AdoptedMember, isAdopted, startConfigOf } from './adopted.js'
 import { unitTextOf } from './current-member.js'
 
 /** A unit that is ours, or is about to become ours. */
@@ -18,38 +18,38 @@ export interface PresentUnit extends UnitInputs {
   readonly inherited: InheritedSettings | undefined
 }
 
-/** A member with such a unit. */
-export interface Present extends PresentUnit {
+/** A `PresentUnit` and its host. */
+export interface PresentMember extends PresentUnit {
   readonly host: HostObserved
 }
 
-/** Flags that are about the old unit: its source of settings, and what our TLS settings replace. */
-const LEFT_BEHIND =
+/** Flags that our unit never inherits: sources of settings, and what our TLS settings replace. */
+const NOT_INHERITED_FLAGS =
   /^(?:config-file|discovery.*|client-cert-auth|(?:peer-)?(?:client-(?:cert|key)-file|auto-tls))$/
 
 /**
- * Returns the settings that another tool's member can take along into this action's unit: those that
+ * Returns the settings of an adopted member that this action's unit can inherit. These are the settings that
  * `etcd-args` would accept, except the config file, discovery, auto-TLS and separate client certificates.
  */
 export const flagsToInherit = (host: AdoptedMember): readonly Setting[] => {
-  const { all } = foreignSettings(startOf(host))
+  const { all } = foreignSettings(startConfigOf(host))
   const flags = all.map(({ name, value = '' }) => ({ name, value }))
   return all.filter(
     ({ name, value = '' }) =>
-      !LEFT_BEHIND.test(name) && judgeFlag('', { name, value }, flags)?.verdict !== 'refused',
+      !NOT_INHERITED_FLAGS.test(name) && checkFlag('', { name, value }, flags)?.verdict !== 'refused',
   )
 }
 
 /** Checks whether a setting may hold a secret: its value is unknown, or would be redacted in a log. */
-export const maybeSecret = ({ name, value }: Pick<Setting, 'name' | 'value'>): boolean =>
+export const mayHoldSecret = ({ name, value }: Pick<Setting, 'name' | 'value'>): boolean =>
   value === undefined || redactValue(`--${name}`, value) !== value
 
 /** Reads from a unit the inputs that it was written for; undefined unless this action wrote it. */
-export const describeOurUnit = (text: string): PresentUnit | undefined =>
+export const parseOurUnit = (text: string): PresentUnit | undefined =>
   isOurUnit(text) ? { ...inputsFromUnit(text), isOurs: true, inherited: inheritedFromUnit(text) } : undefined
 
-const memberFromOurUnit = (host: HostObserved, text: string): Present | undefined => {
-  const unit = describeOurUnit(text)
+const memberFromOurUnit = (host: HostObserved, text: string): PresentMember | undefined => {
+  const unit = parseOurUnit(text)
   return unit && { ...unit, host }
 }
 
@@ -60,14 +60,14 @@ const memberFromOurUnit = (host: HostObserved, text: string): Present | undefine
 export const presentMemberOn = (
   { ownLayout }: Pick<Desired, 'ownLayout'>,
   host: HostObserved,
-): Present | undefined => {
+): PresentMember | undefined => {
   const ours = memberFromOurUnit(host, unitTextOf(host))
   if (ours || !ownLayout || !isAdopted(host)) return ours
   const { layout } = host.adopted
-  const settings = { ...foreignSettings(startOf(host)), program: toolPath(layout, 'etcd') }
+  const settings = { ...foreignSettings(startConfigOf(host)), program: toolPath(layout, 'etcd') }
   const withDropIns = host.service.unit?.text ?? ''
   const names = flagsToInherit(host)
-    .filter((flag) => !maybeSecret(flag))
+    .filter((flag) => !mayHoldSecret(flag))
     .map(({ name }) => name)
   return {
     ...inputsFromUnit(withDropIns, settings),
@@ -81,14 +81,14 @@ export const presentMemberOn = (
 }
 
 /**
- * Returns the members whose units give unset inputs their values. Members that run or are enabled are
- * preferred, because the host of a removed member still has its unit. If no host has a unit, a restore gets
- * the destroyed members, to bring their cluster back where it was.
+ * Returns the members whose units provide the values of unset inputs. Members that run or are enabled are
+ * preferred, because the host of a removed member still has its unit. If no host has a unit, a restore uses
+ * the destroyed members, so that their cluster is restored with the same layout.
  */
 export const presentMembers = (
   desired: Pick<Desired, 'ownLayout' | 'operation'>,
   hosts: readonly HostObserved[],
-): readonly Present[] => {
+): readonly PresentMember[] => {
   const all = hosts.flatMap((host) => presentMemberOn(desired, host) ?? [])
   const inUse = all.filter(
     ({ host }) => host.process !== undefined || host.service.unitFileState === 'enabled',
@@ -101,24 +101,24 @@ export const presentMembers = (
  * Reads the destroyed members from the units that they had. Returns none if any host has a unit, a process or
  * an enabled service by now.
  */
-const destroyedMembers = (hosts: readonly HostObserved[]): readonly Present[] =>
+const destroyedMembers = (hosts: readonly HostObserved[]): readonly PresentMember[] =>
   hosts.some(({ process, service }) => process ?? service.unit ?? service.unitFileState === 'enabled')
     ? []
     : hosts.flatMap((host) => memberFromOurUnit(host, host.destroyed?.unitText ?? '') ?? [])
 
-/** Returns the most common defined value, or `usual` if none. A tie goes to `usual`, then to the first. */
-export const mostCommon = <T>(values: readonly (T | undefined)[], usual: T): T => {
+/** Returns the most common defined value, or `fallback`. A tie goes to `fallback`, then to the first. */
+export const mostCommon = <T>(values: readonly (T | undefined)[], fallback: T): T => {
   const known = values.filter((value) => value !== undefined)
   const texts = known.map((value) => JSON.stringify(value))
   const votes = (value: T): number => texts.filter((text) => text === JSON.stringify(value)).length
-  return known.reduce<T>((best, value) => (votes(value) > votes(best) ? value : best), usual)
+  return known.reduce<T>((best, value) => (votes(value) > votes(best) ? value : best), fallback)
 }
 
 /**
- * Returns a function that gives an input its value: the one that is set, or else the most common one among
- * the members, or else `usual`.
+ * Returns a function that chooses an input's value: the one that is set, or else the most common one among
+ * the members, or else `fallback`.
  */
 export const inputChooser =
-  (asked: Desired) =>
-  <T>(input: KeptInput, value: T, found: readonly (T | undefined)[], usual = value): T =>
-    isGiven(asked, input) ? value : mostCommon(found, usual)
+  (request: Desired) =>
+  <T>(input: KeptInput, value: T, found: readonly (T | undefined)[], fallback = value): T =>
+    isGiven(request, input) ? value : mostCommon(found, fallback)

@@ -21,19 +21,19 @@ export interface Survivors {
   /** Voters that have to be up. */
   readonly quorum: number
   /**
-   * Sets of hosts whose data forms a quorum of some host's member list. The most recent member may have been
-   * made the only one by hand, while the others are still a quorum of the earlier list.
+   * Sets of hosts whose data forms a quorum of some host's member list. The member with the newest log may
+   * have been made the only member by hand, while the others are still a quorum of the earlier list.
    */
   readonly majorities: readonly Majority[]
   /** Data of other clusters on these hosts. */
-  readonly others: readonly OfflineData[]
-  /** Hosts with data whose owner or extent could not be read. */
+  readonly otherClusters: readonly OfflineData[]
+  /** Hosts with data whose member or end of log could not be read. */
   readonly unread: readonly string[]
   /** Names of members that are on none of these hosts, and whose peer address answers one of them. */
   readonly answering: readonly string[]
 }
 
-/** Hosts with data of voters, and how many of these are a quorum. */
+/** Hosts that have the data of voters, and the quorum of their member list. */
 export interface Majority {
   readonly members: readonly string[]
   readonly quorum: number
@@ -60,35 +60,35 @@ export const findSurvivors = (
   if (clusterId === undefined || reference === undefined) return undefined
   const everyone = stayingAndLeavingMembers(desired)
   const indexInHosts = (row: MemberListed): number => {
-    const place = everyone.findIndex(({ peerUrl }) => hasPeerAddress(row, peerUrl))
-    return place < 0 ? everyone.length : place
+    const index = everyone.findIndex(({ peerUrl }) => hasPeerAddress(row, peerUrl))
+    return index < 0 ? everyone.length : index
   }
   const voters = reference.members
     .filter(({ isLearner }) => !isLearner)
     .sort((one, other) => indexInHosts(one) - indexInHosts(other))
   const holders = usable.filter((entry) => entry === best || isDataOfVoter(entry, reference.members))
-  const without = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id))
-  const asked = everyone.map(({ name }) => name)
+  const withoutData = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id))
+  const namesInHosts = everyone.map(({ name }) => name)
   const nameOf = (entry: MemberListed): string =>
     everyone[indexInHosts(entry)]?.name ?? (entry.name || entry.id)
   return {
     clusterId,
     holders,
-    // If its database lists no members, assume those in `hosts`.
+    // If the database lists no members, assume those in `hosts`.
     missing:
       voters.length > 0
-        ? without.filter(({ name }) => name !== '').map(nameOf)
-        : asked.filter((name) => !holders.some(({ member }) => member === name)),
+        ? withoutData.filter(({ name }) => name !== '').map(nameOf)
+        : namesInHosts.filter((name) => !holders.some(({ member }) => member === name)),
     possibleMembers: (reference.perhaps ?? [])
       .filter(({ id }) => !found.some(({ of }) => of.memberId === id))
       .map(nameOf),
-    unstarted: without.filter(({ name }) => name === '').map(nameOf),
-    quorum: quorumOf(voters.length || asked.length),
+    unstarted: withoutData.filter(({ name }) => name === '').map(nameOf),
+    quorum: quorumOf(voters.length || namesInHosts.length),
     majorities: usable.flatMap(({ members, perhaps = [] }) => [
       ...majorityOf(members, usable),
       ...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], usable)),
     ]),
-    others: offlineData.filter(({ of }) => of.clusterId !== clusterId),
+    otherClusters: offlineData.filter(({ of }) => of.clusterId !== clusterId),
     unread: hosts
       .filter(
         ({ member, hasMemberData }) =>
@@ -122,9 +122,9 @@ export const hasDataForQuorum = ({ holders, quorum, majorities }: Survivors): bo
  * Checks whether the quorum might still return. Unreadable data and members that answer elsewhere count as
  * present, so that nobody is advised to give them up.
  */
-export const mayRegainQuorum = (standing: Survivors): boolean => {
-  const { holders, unread, answering, quorum } = standing
-  return hasDataForQuorum(standing) || holders.length + unread.length + answering.length >= quorum
+export const mayRegainQuorum = (survivors: Survivors): boolean => {
+  const { holders, unread, answering, quorum } = survivors
+  return hasDataForQuorum(survivors) || holders.length + unread.length + answering.length >= quorum
 }
 
 /** A log whose end is unknown is behind every other log. */
@@ -132,8 +132,8 @@ export const hasNewerLog = (one: OfflineData, other: OfflineData): boolean => co
 
 const chooseClusterId = (offlineData: readonly OfflineData[], preferred = ''): string | undefined => {
   const ids = offlineData.map(({ of }) => of.clusterId)
-  const hostsOf = (id: string): number => ids.filter((other) => other === id).length
-  return ids.includes(preferred) ? preferred : [...ids].sort((a, b) => hostsOf(b) - hostsOf(a))[0]
+  const countHosts = (id: string): number => ids.filter((other) => other === id).length
+  return ids.includes(preferred) ? preferred : [...ids].sort((a, b) => countHosts(b) - countHosts(a))[0]
 }
 
 /** Checks whether the data belongs to a voter in `members`. An empty list means unknown, and returns true. */

@@ -4,7 +4,7 @@ import type { TurnMarker } from '../../cluster/roll/turn.js'
 
 export type TurnFacts = Pick<Observed, 'hosts'> & Partial<Pick<Observed, 'cluster'>>
 
-/** The marker file of a turn that an earlier run began. */
+/** The marker file of a member's turn in a rolling operation that an earlier run began. */
 export interface RecordedTurn extends TurnMarker {
   /** The member whose host has the file. */
   readonly host: string
@@ -22,7 +22,7 @@ export const recordedTurns = ({ hosts, cluster }: TurnFacts): readonly RecordedT
       return { ...turn, host, act: hasLeft ? 'remove' : act === 'remove' ? 'roll' : act }
     }),
   )
-  // A member with two markers had its own before its removal began.
+  // If a member has two markers, the marker of its removal is the newer one.
   return all.filter(
     (turn) => turn.removal || !all.some(({ member, removal }) => removal && member === turn.member),
   )

@@ -1,9 +1,11 @@
+/** Compares each replanned step of a run with the plan that was printed and approved at the start. */
+
 import type { RunStep } from '../plan.js'
-import { asReported, type Stage } from '../stage.js'
+import { toReportedStage, type Stage } from '../stage.js'
 import { STAGES } from '../stages/planners.js'
 
 /**
- * Checks whether a stage in a later step of a run may be carried out only if the plan has shown it. That
+ * Checks whether a stage in a later step of a run may be applied only if the printed plan has shown it. That
  * holds for every stage that restarts a member.
  */
 const needsApproval = ({ kind }: Stage): boolean =>
@@ -11,7 +13,7 @@ const needsApproval = ({ kind }: Stage): boolean =>
 
 /** One thing that a step does. */
 interface Action {
-  /** The same text for the same action, whoever leads and whatever the time is. */
+  /** Identifies the action, regardless of the current leader and the time. */
   readonly key: string
   /** The action and its reason, for people. */
   readonly text: string
@@ -40,10 +42,10 @@ export const actionsIn = (step: RunStep): readonly Action[] => {
 
 /**
  * Lists a stage's actions: one per item, but for `roll` one per restart and per part that it changes, and for
- * `snapshot` one in all. `late-certificates` counts as `certificates`.
+ * `snapshot` one in total. `late-certificates` counts as `certificates`.
  */
 const actionsInStage = (stage: Stage): readonly Action[] => {
-  // The host of a snapshot depends on who leads.
+  // The host of a snapshot depends on which member is the leader.
   if (stage.kind === 'snapshot') return [{ key: 'snapshot', text: 'a snapshot is taken' }]
   if (stage.kind === 'roll') {
     return stage.items.flatMap(({ member, parts, reason }) =>
@@ -57,7 +59,7 @@ const actionsInStage = (stage: Stage): readonly Action[] => {
   const kind = stage.kind === 'late-certificates' ? 'certificates' : stage.kind
   return stage.items.map(({ reason, ...item }) => ({
     key: JSON.stringify([
-      kind === stage.kind ? asReported(stage).kind : kind,
+      kind === stage.kind ? toReportedStage(stage).kind : kind,
       Object.entries(item)
         .filter(([name]) => name !== 'cutOff')
         .sort(([a], [b]) => (a < b ? -1 : 1)),
@@ -78,12 +80,12 @@ export type Comparison =
 export const compareWithShown = (step: RunStep, shown: readonly RunStep[]): Comparison => {
   const actions = actionsIn(step)
   if (actions.length === 0) return { kind: 'as-shown', remaining: shown }
-  const surplus = shown.map((candidate) => {
+  const unapproved = shown.map((candidate) => {
     const approved = new Set(actionsIn(candidate).map(({ key }) => key))
     return actions.filter(({ key }) => !approved.has(key))
   })
-  const match = surplus.findIndex(({ length }) => length === 0)
+  const match = unapproved.findIndex(({ length }) => length === 0)
   if (match >= 0) return { kind: 'as-shown', match: shown[match]!, remaining: shown.slice(match + 1) }
-  const [closest] = surplus.sort((a, b) => a.length - b.length)
+  const [closest] = unapproved.sort((a, b) => a.length - b.length)
   return { kind: 'different', differences: [...new Set(closest?.map(({ text }) => text) ?? [step.summary])] }
 }

@@ -1,6 +1,6 @@
 /*
- * The snapshots and old data that a plan deletes. Backups, the leader and the time change them while a plan
- * waits for its approval, so they limit an approved run instead of voiding its approval.
+ * The snapshots and old data that a plan deletes. They change with backups, elections and time while a plan
+ * awaits approval. So the approved deletions are an upper limit, and a difference does not void the approval.
  */
 import type { Observed } from '../../cluster/observed.js'
 import { count } from '../../text.js'
@@ -28,7 +28,7 @@ const deletionsIn = (stages: readonly Stage[]): Deletions => ({
 export const oldDataHash = (removals: readonly OldDataRemoval[]): string =>
   hashOf(removals.flatMap(({ member, paths }) => paths.map((path) => `${member} ${path}`)).sort())
 
-/** Returns each list of removals that a plan has had as its directories expired, from none to all. */
+/** Returns every list of removals that earlier plans could have had as directories expired, none to all. */
 export const earlierRemovals = (
   removals: readonly OldDataRemoval[],
   { oldData }: Pick<Observed, 'oldData'>,
@@ -36,7 +36,7 @@ export const earlierRemovals = (
   const found = (oldData?.found ?? []).filter(({ member, path }) =>
     removals.some((removal) => removal.member === member && removal.paths.includes(path)),
   )
-  const until = (latest: string): readonly OldDataRemoval[] =>
+  const expiredBy = (latest: string): readonly OldDataRemoval[] =>
     removals.flatMap((removal) => {
       const expired = found.filter(({ member, time }) => member === removal.member && time <= latest)
       const paths = removal.paths.filter((path) => expired.some((data) => data.path === path))
@@ -44,11 +44,11 @@ export const earlierRemovals = (
       const reason = `${count(paths.length, 'folder')} that the approved plan lists`
       return paths.length === 0 ? [] : { ...removal, paths, reason }
     })
-  return [[], ...[...new Set(found.map(({ time }) => time))].map(until)]
+  return [[], ...[...new Set(found.map(({ time }) => time))].map(expiredBy)]
 }
 
 /** Returns the plan without the deletions that go beyond `approved`. Earlier steps take precedence. */
-export const limitedTo = (plan: ReadyPlan, approved: Deletions): ReadyPlan => {
+export const limitDeletions = (plan: ReadyPlan, approved: Deletions): ReadyPlan => {
   let { snapshots } = approved
   const stagesOfSteps = stepsIn(plan).map((step) => {
     const stages = step.stages.flatMap((stage) => limitedStage(stage, { ...approved, snapshots }))
@@ -59,7 +59,7 @@ export const limitedTo = (plan: ReadyPlan, approved: Deletions): ReadyPlan => {
 }
 
 /** Returns the plan with no more deletions in its first step than were listed for that step in advance. */
-export const limitedToShown = (plan: ReadyPlan, shown: RunStep | undefined): ReadyPlan => {
+export const limitDeletionsToShown = (plan: ReadyPlan, shown: RunStep | undefined): ReadyPlan => {
   const listed = deletionsIn(shown?.stages ?? [])
   const first = plan.stages.flatMap((stage) => limitedStage(stage, listed))
   return withStages(
@@ -79,10 +79,10 @@ const withStages = (
 ): ReadyPlan => {
   const [before, after] = [deletionsOf(plan), deletionsIn(stagesOfSteps.flat())]
   const snapshots = before.snapshots - after.snapshots
-  const folders = countFolders(before) - countFolders(after)
+  const directories = countDirectories(before) - countDirectories(after)
   const kept = [
     ...(snapshots > 0 ? [count(snapshots, 'older snapshot')] : []),
-    ...(folders > 0 ? [`${count(folders, 'folder')} of old data`] : []),
+    ...(directories > 0 ? [`${count(directories, 'folder')} of old data`] : []),
   ]
   if (kept.length === 0) return plan
   const note = `this run keeps ${kept.join(' and ')} that ${limit} does not delete`
@@ -94,7 +94,7 @@ const withStages = (
   return { ...plan, ...first, ...(steps && { steps }) }
 }
 
-const countFolders = ({ oldData }: Deletions): number => oldData.flatMap(({ paths }) => paths).length
+const countDirectories = ({ oldData }: Deletions): number => oldData.flatMap(({ paths }) => paths).length
 
 const limitedStage = (stage: Stage, { snapshots, oldData }: Deletions): readonly Stage[] => {
   if (stage.kind === 'remove-old-data') return oldData.length > 0 ? [{ ...stage, items: oldData }] : []

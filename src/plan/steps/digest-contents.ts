@@ -12,67 +12,71 @@ import { archOfMachine, givenDigest, pinnedDigest } from '../../etcd/releases/re
 import { sha256 } from '../differences/text-diff.js'
 import { allStages, type ReadyPlan } from '../plan.js'
 import { membersIn, type Stage, replacesCa } from '../stage.js'
-import { certifiedIn } from '../stages/planners.js'
+import { membersWithNewCertificate } from '../stages/planners.js'
 
 /** The inputs of a run and its hosts. */
-export interface PlannedFrom extends Pick<Observed, 'hosts'> {
-  readonly asked: Desired
+export interface PlanInputs extends Pick<Observed, 'hosts'> {
+  readonly request: Desired
 }
 
 /**
- * Returns those contents for a whole run. They come from `asked`, because the target of the first step may
+ * Returns those contents for a whole run. They come from `request`, because the target of the first step may
  * still have the old CA, subject or members.
  */
-export const digestedContents = (plan: ReadyPlan, { asked, hosts }: PlannedFrom): object => {
+export const digestedContents = (plan: ReadyPlan, { request, hosts }: PlanInputs): object => {
   const stages = allStages(plan)
-  const archives = hosts.flatMap((host) => unofficialArchives(asked.release, stages, host)).sort()
+  const archives = hosts.flatMap((host) => unofficialArchives(request.release, stages, host)).sort()
   const laterStages = (plan.steps ?? []).slice(1).flatMap((step) => step.stages)
   const addsUnit = stages.some(({ items }) =>
     items.some((item) => 'act' in item && item.act === 'write-unit'),
   )
   return {
-    // It can refuse a restore, but never changes its work.
-    ...(asked.operation === 'deploy' && asked.stopAfter !== undefined && { stopAfter: asked.stopAfter }),
+    // `stop-after` can refuse a restore, but never changes its work.
+    ...(request.operation === 'deploy' &&
+      request.stopAfter !== undefined && { stopAfter: request.stopAfter }),
     // The name of a unit is not in its text.
-    ...(addsUnit && { serviceName: asked.layout.serviceName }),
-    ...(certifiedIn(stages).length > 0 && { certificates: certificateContents(asked) }),
-    ...(replacesCa(laterStages) && { finalCa: sha256(asked.certificates.caPem) }),
+    ...(addsUnit && { serviceName: request.layout.serviceName }),
+    ...(membersWithNewCertificate(stages).length > 0 && { certificates: certificateContents(request) }),
+    ...(replacesCa(laterStages) && { finalCa: sha256(request.certificates.caPem) }),
     ...(archives.length > 0 && { archives }),
     ...(membersIn(stages, 'snapshot').length > 0 &&
-      snapshotSettings(asked, membersIn(laterStages, 'snapshot').length > 0)),
+      snapshotSettings(request, membersIn(laterStages, 'snapshot').length > 0)),
   }
 }
 
 /** Returns the inputs that decide what members and snapshots contain, whichever stages a plan has. */
-export const digestedSettings = (asked: Desired): object => ({
-  etcd: asked.etcd,
-  layout: asked.layout,
-  leftOut: asked.leftOut,
+export const digestedSettings = (request: Desired): object => ({
+  etcd: request.etcd,
+  layout: request.layout,
+  leftOut: request.leftOut,
   // A restore may be finished without a lost host, and compares its members by itself.
-  certificates: certificateContents({ ...asked, members: [] }),
-  listen: [...new Set(asked.members.flatMap(({ listen = [] }) => listen))].sort(),
-  snapshot: asked.snapshot.when,
-  archives: [asked.release.archiveSha256, asked.release.downloadBaseUrl],
-  ...snapshotSettings(asked, false),
+  certificates: certificateContents({ ...request, members: [] }),
+  listen: [...new Set(request.members.flatMap(({ listen = [] }) => listen))].sort(),
+  snapshot: request.snapshot.when,
+  archives: [request.release.archiveSha256, request.release.downloadBaseUrl],
+  ...snapshotSettings(request, false),
 })
 
-const certificateContents = (asked: Desired): object => {
-  // The first two only select the stages. The issuer is known only with `ca-key`, which a plan may lack.
-  const { rotation, renewBeforeMs, issuerPem, clients, ...contents } = asked.certificates
+const certificateContents = (request: Desired): object => {
+  // `rotation` and `renewBeforeMs` only select stages. The issuer needs `ca-key`, which a plan may lack.
+  const { rotation, renewBeforeMs, issuerPem, clients, ...contents } = request.certificates
   return {
     ...contents,
     sans: contents.sans.toSorted(),
-    members: asked.members.map(({ ssh, detours, ...addresses }) => addresses),
+    members: request.members.map(({ ssh, detours, ...addresses }) => addresses),
     // An adopted member's certificate is copied, except for the inputs that are set.
-    ...(asked.layouts && {
-      given: KEPT_INPUTS.filter((input) => input.startsWith('certificate-') && isGiven(asked, input)),
+    ...(request.layouts && {
+      given: KEPT_INPUTS.filter((input) => input.startsWith('certificate-') && isGiven(request, input)),
       // Its client and peer certificates may be due at different times, which the stages do not show.
       renewBeforeMs,
     }),
   }
 }
 
-/** The version identifies an archive only if its checksum is built in. Without any, the mirror decides. */
+/**
+ * Lists the archives that the version does not identify, because they lack the built-in checksum. Each is
+ * identified by its given checksum, or else by its mirror.
+ */
 const unofficialArchives = (
   release: DesiredRelease,
   stages: readonly Stage[],
@@ -87,7 +91,7 @@ const unofficialArchives = (
       return source === pinned ? [] : `${member} ${version} ${source}`
     })
 
-/** Digests without a directory stand for this one, even if the input's default should change. */
+/** A digest without a snapshot directory means this directory, even if the input's default changes. */
 const IMPLIED_SNAPSHOT_DIR = '/var/backups/etcd'
 
 const snapshotSettings = ({ snapshot }: Desired, isTakenLater: boolean): object => {

@@ -3,7 +3,7 @@ import type { Member } from '../../cluster/member.js'
 import { hashOf } from './canonical-json.js'
 import type { DigestParts } from './digest-format.js'
 
-/** Hashes of what a plan was made with, other than the cluster. They only serve to explain a refusal. */
+/** Hashes of a plan's inputs and of the etcd-deploy version. They serve only to explain a refusal. */
 export type DigestOrigin = Pick<DigestParts, 'release' | 'version' | 'hosts' | 'otherInputs'>
 
 /**

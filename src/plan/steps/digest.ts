@@ -3,36 +3,31 @@ import type { TargetState, Target } from '../../cluster/target.js'
 import { sha256 } from '../differences/text-diff.js'
 import { wantedUnit } from '../differences/unit.js'
 import type { Plan, ReadyPlan } from '../plan.js'
-import { asReported, membersIn, type Stage } from '../stage.js'
+import { toReportedStage, membersIn, type Stage } from '../stage.js'
 import { STAGES } from '../stages/planners.js'
 import { canonicalJson, hashOf } from './canonical-json.js'
 import { actionsIn } from './compare.js'
 import { deletionsOf, oldDataHash } from './deletions.js'
-import { digestedContents, digestedSettings, type PlannedFrom } from './digest-contents.js'
+import { digestedContents, digestedSettings, type PlanInputs } from './digest-contents.js'
 import { formatDigest, MAX_SNAPSHOTS } from './digest-format.js'
 import type { DigestOrigin } from './digest-origin.js'
 
-/** The target of a plan's first step. A plan with one step needs no waypoints. */
+/** The target of a plan's first step. A plan with one step needs no intermediate targets. */
 export type FirstTarget = TargetState & Partial<Target>
 
 const NO_ORIGIN: DigestOrigin = { release: '', version: '', hosts: '', otherInputs: '' }
 
 /**
- * Returns the digest by which a whole run is approved; empty for a blocked plan. Its work covers the cluster,
+ * Returns the digest that approves a whole run; empty for a blocked plan. Its `work` part covers the cluster,
  * the stages, and what they write. It omits what changes by itself: reasons, the time, the leader, the host
  * of the snapshot, and housekeeping. It also omits an unconfirmed change of an earlier run. The hosts roll
  * that back, so a plan that was approved before that run died stays approved.
  */
-export const planDigest = (
-  plan: Plan,
-  target: FirstTarget,
-  from: PlannedFrom,
-  origin = NO_ORIGIN,
-): string => {
+export const planDigest = (plan: Plan, target: FirstTarget, from: PlanInputs, origin = NO_ORIGIN): string => {
   if (plan.kind === 'blocked') return ''
   const { snapshots, oldData } = deletionsOf(plan)
   return formatDigest({
-    work: workHash(digestedFacts(plan, target, from), from.asked),
+    work: workHash(digestedFacts(plan, target, from), from.request),
     snapshots: Math.min(snapshots, MAX_SNAPSHOTS).toString(16),
     oldData: oldDataHash(oldData),
     ...origin,
@@ -46,7 +41,7 @@ export const workHash = (facts: object, { removeOldDataMs }: Desired): string =>
  * Returns the SHA-256 of the settings in the inputs. The plan of an interrupted restore changes as it makes
  * progress, so its approval is tied to this digest instead.
  */
-export const settingsDigest = (asked: Desired): string => hashOf(digestedSettings(asked))
+export const settingsDigest = (request: Desired): string => hashOf(digestedSettings(request))
 
 /** Raising this voids every approval. */
 const DIGEST_SCHEMA = 2
@@ -55,25 +50,25 @@ const DIGEST_SCHEMA = 2
 export const digestedFacts = (
   plan: ReadyPlan,
   target: FirstTarget,
-  { asked, hosts }: PlannedFrom,
+  { request, hosts }: PlanInputs,
 ): object => ({
   schema: DIGEST_SCHEMA,
   clusterId: plan.clusterId ?? '',
   // The target may have a generated token, which differs in each run.
-  clusterToken: asked.etcd.clusterToken,
+  clusterToken: request.etcd.clusterToken,
   version: target.release.version,
   versions: (plan.upgrade?.from ?? []).map(({ member, version }) => `${member} ${version}`).sort(),
   caCertificates: sha256(target.certificates.caPem),
   units: target.members.map((member) => [
     member.name,
-    sha256(wantedUnit({ ...target, etcd: asked.etcd }, member)),
+    sha256(wantedUnit({ ...target, etcd: request.etcd }, member)),
   ]),
   // A move of data is approved by its directories and by `units`.
   files: (membersIn(plan.stages, 'relocate').length > 0 ? [] : (plan.files ?? []))
     .map(({ member, path, before, after }) => [member, path, before, after])
     .sort(),
   ...digestedLaterSteps(plan, target.waypoints ?? []),
-  ...digestedContents(plan, { asked, hosts }),
+  ...digestedContents(plan, { request, hosts }),
   stages: workFingerprint(digestedStages(plan)),
 })
 
@@ -87,20 +82,20 @@ export const digestedStages = ({ stages }: ReadyPlan): readonly Stage[] => {
 
 /**
  * Returns what the digest covers of the steps after the first. For steps that only follow an upgrade path or
- * a CA change, that is their release and phase. For any other run it is also every action.
+ * a CA rotation, that is their release and phase. For any other run it is also every action.
  */
-const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly TargetState[]): object => {
+const digestedLaterSteps = ({ steps = [] }: ReadyPlan, laterTargets: readonly TargetState[]): object => {
   const following = steps.slice(1)
-  const isOnlyWaypoints =
-    following.length <= waypoints.length &&
+  const followsOnlyTargets =
+    following.length <= laterTargets.length &&
     following.every(({ stages }) => membersIn(stages, 'verify').length > 0) &&
     following.every(({ stages }) => membersIn(stages, 'users', 'authentication').length === 0)
-  const later = waypoints.map(({ release: { version }, certificates: { caChange } }) =>
+  const later = laterTargets.map(({ release: { version }, certificates: { caChange } }) =>
     caChange === undefined ? version : `${version} ${caChange.step}`,
   )
   return {
     ...(later.length > 0 && { later }),
-    ...(!isOnlyWaypoints && {
+    ...(!followsOnlyTargets && {
       steps: following.map((step) =>
         actionsIn(step)
           .map(({ key }) => key)
@@ -112,7 +107,7 @@ const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly Targe
 
 /** Returns what stages do and where, without reasons. The same work gives the same text. */
 export const workFingerprint = (stages: readonly Stage[]): string =>
-  canonicalJson(stages.map((stage) => [asReported(stage).kind, ...digestedItems(stage)]))
+  canonicalJson(stages.map((stage) => [toReportedStage(stage).kind, ...digestedItems(stage)]))
 
 /** Returns a stage's items as sorted JSON without short-lived fields; none if only its kind counts. */
 const digestedItems = ({ kind, items }: Stage): readonly string[] =>

@@ -24,15 +24,15 @@ import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { hasV2DataInStore } from '../../etcd/releases/upgrade.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
-import { foreseenCertificate } from '../certificates/foreseen-certificate.js'
+import { forecastCertificate } from '../certificates/forecast-certificate.js'
 import { joinUnits } from '../locate/adopted-layout.js'
 import type { ReadyPlan, PlannedUnit } from '../plan.js'
-import { membersGetting } from '../release/staged-settings.js'
+import { membersRestartedFor } from '../release/staged-settings.js'
 import { membersIn, type StageKind } from '../stage.js'
-import { certifiedIn } from '../stages/planners.js'
+import { membersWithNewCertificate } from '../stages/planners.js'
 import { withAddedTlsFiles } from '../state/added-tls.js'
-import { isAdopted, type AdoptedMember, startOf } from '../state/adopted.js'
-import { listedAt } from '../state/member-list.js'
+import { isAdopted, type AdoptedMember, startConfigOf } from '../state/adopted.js'
+import { findListedMember } from '../state/member-list.js'
 import { withoutOldUnit } from '../state/old-unit.js'
 
 /** The work of one step, and its target. */
@@ -62,17 +62,19 @@ export const observedAfter = (observed: ReachableCluster, step: StepWork): Obser
       : host
   })
   const serving = servingAfter(step)
-  const certified = certifiedIn(step.stages)
+  const certified = membersWithNewCertificate(step.stages)
   const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step)
   // The marker files of a downgrade stay until all members run the same minor release.
-  const isHalfWay =
+  const isDowngradeUnfinished =
     hasDowngradeMarker(observed.hosts) && new Set(statuses?.map(({ version }) => minorOf(version))).size > 1
-  const noted = hosts.map((host) => (isHalfWay ? { ...host, downgradeNote: true as const } : host))
-  const switchesOff = step.stages.some(
+  const withMarkers = hosts.map((host) =>
+    isDowngradeUnfinished ? { ...host, downgradeNote: true as const } : host,
+  )
+  const disablesAuthentication = step.stages.some(
     (stage) => stage.kind === 'revert-authentication' && stage.items.some(({ isOutdated }) => !isOutdated),
   )
   return {
-    hosts: withLivePeers(noted, members, serving),
+    hosts: withLivePeers(withMarkers, members, serving),
     links: observed.links.filter(({ to }) => !serving.includes(to)),
     cluster: {
       ...cluster,
@@ -82,7 +84,7 @@ export const observedAfter = (observed: ReachableCluster, step: StepWork): Obser
     silent: silent.filter(({ member }) => !serving.includes(member)),
     // A new certificate may have a name that etcd's authentication accepts.
     refused: refused.filter(
-      (refusal) => !switchesOff && !refusal.members.some((name) => certified.includes(name)),
+      (refusal) => !disablesAuthentication && !refusal.members.some((name) => certified.includes(name)),
     ),
     upgrade: upgradeFactsAfter(upgrade, cluster, step),
     ...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
@@ -90,22 +92,22 @@ export const observedAfter = (observed: ReachableCluster, step: StepWork): Obser
     ...(observed.networks && { networks: observed.networks }),
     ...historiesAfter(observed, step),
     ...(observed.v2Keys && { v2Keys: observed.v2Keys }),
-    ...(users && { users: { ...users, isOn: users.isOn && !switchesOff } }),
+    ...(users && { users: { ...users, isOn: users.isOn && !disablesAuthentication } }),
     ...(usersUnread !== undefined && { usersUnread }),
   }
 }
 
-/** A repair clears no crash. The history of a member that gets a release or settings is not known yet. */
+/** A repair keeps a member's crash history. A member with a new release or settings has no known history. */
 const historiesAfter = (
   { histories, settingsHistories }: Observed,
   { stages }: StepWork,
 ): Pick<Observed, 'histories' | 'settingsHistories'> => {
   const removed = membersIn(stages, 'remove')
-  const gone = [...membersGetting(stages, 'release'), ...removed]
+  const gone = [...membersRestartedFor(stages, 'release'), ...removed]
   return {
     ...(histories && { histories: histories.filter(({ member }) => !gone.includes(member)) }),
     ...(settingsHistories &&
-      membersGetting(stages, 'unit').length === 0 && {
+      membersRestartedFor(stages, 'unit').length === 0 && {
         settingsHistories: settingsHistories.filter(({ member }) => !removed.includes(member)),
       }),
   }
@@ -135,14 +137,14 @@ const snapshotsAfter = (
 }
 
 /** Stages that end with a new process of the member. */
-const STARTS: readonly StageKind[] = ['join', 'relocate', 'roll']
+const STARTING_STAGES: readonly StageKind[] = ['join', 'relocate', 'roll']
 
 /**
  * Returns the names of the members that are known to serve when the step ends, because it starts them or
  * gives them a new address or certificate.
  */
 const servingAfter = ({ stages }: StepWork): readonly string[] =>
-  membersIn(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates')
+  membersIn(stages, ...STARTING_STAGES, 'readdress', 'certificates', 'late-certificates')
 
 const memberListAfter = (
   { cluster, hosts }: ReachableCluster,
@@ -155,10 +157,10 @@ const memberListAfter = (
   const published = membersIn(stages, 'join', 'roll', 'readdress')
   for (const { name, peerUrl, clientUrl } of target.members.filter(({ name }) => published.includes(name))) {
     const known = [
-      listedAt(cluster, peerUrl)?.id,
+      findListedMember(cluster, peerUrl)?.id,
       hosts.find(({ member }) => member === name)?.dataOf?.memberId,
     ]
-    // etcd makes the id of a new member from the time at which it is added.
+    // etcd derives a new member's ID from the time at which it is added, so this is a placeholder.
     const id = known.find((candidate) => candidate !== undefined && rows.has(candidate)) ?? `(new ${name})`
     rows.set(id, { id, name, peerUrls: [peerUrl], clientUrls: [clientUrl], isLearner: false })
   }
@@ -172,7 +174,7 @@ const statusesAfter = (
   step: StepWork,
 ): readonly MemberStatus[] => {
   const removed = membersIn(step.stages, 'take-out', 'remove')
-  const started = membersIn(step.stages, ...STARTS)
+  const started = membersIn(step.stages, ...STARTING_STAGES)
   const serving = servingAfter(step)
   return hosts.flatMap(({ member, binaries }) => {
     const own = removed.includes(member) ? undefined : before.find((status) => status.member === member)
@@ -210,19 +212,19 @@ const upgradeFactsAfter = (
 ): UpgradeFacts => {
   const { v2 = [], rows = [] } = facts
   const replaced = membersIn(stages, 'take-out', 'remove', 'join')
-  const rolls = membersIn(stages, 'roll').length > 0
-  const savesSnapshot = rolls && target.etcd.args.includes(SNAPSHOT_COUNT)
+  const hasRestarts = membersIn(stages, 'roll').length > 0
+  const savesSnapshot = hasRestarts && target.etcd.args.includes(SNAPSHOT_COUNT)
   const completed = [...replaced, ...membersIn(stages, 'member-rows')]
-  // A raft snapshot, which the members write on an upgrade path, clears the log but not the store.
-  const lasting = v2.filter(
+  // The raft snapshot that members write during an upgrade clears v2 data from the log, but not the store.
+  const remaining = v2.filter(
     (fact) =>
       hasV2DataInStore(fact) ||
-      !((fact.kind === 'found' ? savesSnapshot : rolls) || replaced.includes(fact.member)),
+      !((fact.kind === 'found' ? savesSnapshot : hasRestarts) || replaced.includes(fact.member)),
   )
-  const others = target.members.filter(({ name }) => !lasting.some(({ member }) => member === name))
+  const others = target.members.filter(({ name }) => !remaining.some(({ member }) => member === name))
   return {
     ...facts,
-    v2: [...lasting, ...others.map(({ name }) => ({ member: name, kind: 'none', reason: '' }) as const)],
+    v2: [...remaining, ...others.map(({ name }) => ({ member: name, kind: 'none', reason: '' }) as const)],
     rows: rows.filter(
       (stored) => !completed.includes(stored.member) && !sameMembers(stored.rows, cluster.members),
     ),
@@ -255,17 +257,17 @@ const hostAfter = (
     return withNewProcess(withDataAndEnabled(prepared, work), work)
   }
   const effects: readonly (readonly [applies: boolean, Effect])[] = [
-    [isIn('resume', 'revert-leftovers', ...STARTS), withoutNotedDependents],
+    [isIn('resume', 'revert-leftovers', ...STARTING_STAGES), withoutRecordedDependents],
     [host.unfinishedTurns !== undefined, withoutEndedTurns],
     [parts.includes('layout'), withNewLayout],
     [isIn('join', 'tools') || parts.includes('release'), withRelease],
     [isIn('join') || parts.includes('ca'), withCa],
-    [certifiedIn(work.stages).includes(host.member), withNewCertificate],
+    [membersWithNewCertificate(work.stages).includes(host.member), withNewCertificate],
     [isIn('tls-files'), (plain, { target }) => (isAdopted(plain) ? withAddedTlsFiles(plain, target) : plain)],
     [isIn('join', 'relocate') || parts.includes('unit') || items.some((item) => 'unit' in item), withUnit],
     [isIn('join', 'relocate', 'correct'), withDataAndEnabled],
     [isIn('correct'), withPrivateKey],
-    [isIn(...STARTS), withNewProcess],
+    [isIn(...STARTING_STAGES), withNewProcess],
     [isIn('retire'), withoutMember],
     [isIn('revert-authentication'), ({ unprovenSwitch, ...undone }) => undone],
     [isIn('confirm'), (confirmed) => ({ ...confirmed, bootstrapMarker: undefined })],
@@ -277,18 +279,19 @@ const hostAfter = (
 }
 
 const withoutEndedTurns: Effect = ({ unfinishedTurns = [], ...host }, { stages }) => {
-  const ended = membersIn(stages, 'finish-turns', 'take-out', 'remove', ...STARTS)
+  const ended = membersIn(stages, 'finish-turns', 'take-out', 'remove', ...STARTING_STAGES)
   return { ...host, unfinishedTurns: unfinishedTurns.filter(({ member }) => !ended.includes(member)) }
 }
 
-const withoutNotedDependents: Effect = ({ service: { notedDependents, ...service }, ...host }) => ({
+const withoutRecordedDependents: Effect = ({ service: { notedDependents, ...service }, ...host }) => ({
   ...host,
   service,
 })
 
 /**
- * Forecasts a host in its new layout: the old unit is gone, the new places have release, CA file, key, unit
- * and data, and the service is enabled. Needs `adopted` and `destination`, else only drops facts.
+ * Forecasts a host in its new layout: the old unit is gone, the new paths have the release, CA file, key,
+ * unit and data, and the service is enabled. Without `adopted` and `destination`, it only drops outdated
+ * facts.
  */
 const withNewLayout: Effect = ({ adopted, destination, account, handshake, quotaBytes, ...host }, work) => {
   if (!adopted || !destination) return host
@@ -320,7 +323,7 @@ const withCa: Effect = (host, { target: { layout, certificates } }) => ({
 
 const withNewCertificate: Effect = ({ handshake, pairRefused, rejectedFrom, ...host }, work) => {
   if (host.adopted && work.target.layouts) return { ...host, files: withRenewedInPlace(host.files) }
-  const certificate = foreseenCertificate(work.target, work.member, host.files.ca?.text ?? '')
+  const certificate = forecastCertificate(work.target, work.member, host.files.ca?.text ?? '')
   const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate }
   return withPrivateKey({ ...host, files }, work)
 }
@@ -346,7 +349,7 @@ const withDataAndEnabled: Effect = (host, { target, member, cluster }) => {
     mode: '700',
     owner: target.layout.serviceUser,
   })
-  const row = listedAt(cluster, member.peerUrl)
+  const row = findListedMember(cluster, member.peerUrl)
   return {
     ...host,
     ...(row && { dataOf: { clusterId: cluster.clusterId, memberId: row.id } }),
@@ -369,13 +372,13 @@ const withNewProcess: Effect = (
   process: {
     pid: host.service.mainPid,
     exeSha256: host.binaries.etcd?.sha256 ?? '',
-    // Another tool's line may have variables, which only the process shows.
+    // Another tool's ExecStart may contain variables, whose values only the process shows.
     argv:
       (target.layout.adopted && host.process?.argv) ?? parseExecStart(host.service.unit?.text ?? '') ?? [],
   },
 })
 
-/** Forecasts a host whose service is stopped and disabled, and whose data is set aside. */
+/** Forecasts a host whose service is stopped and disabled, and whose data is moved aside. */
 const withoutMember: Effect = ({
   dataOf,
   damaged,
@@ -398,7 +401,7 @@ export const withDropIn = (host: AdoptedMember, { settled: unitText, config }: P
   const { adopted, service } = host
   const paths = overridePaths(adopted.layout)
   const files = { dropIn: unitText, ...(config !== undefined && { config }) }
-  const { argv = [] } = startAfterDropIn(startOf(host), parentOf(paths.dropIn), files)
+  const { argv = [] } = startAfterDropIn(startConfigOf(host), parentOf(paths.dropIn), files)
   const override = {
     unitText,
     ...(config !== undefined && { config: { path: paths.config, lines: config } }),

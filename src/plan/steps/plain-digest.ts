@@ -1,6 +1,6 @@
 /*
- * Reads the digests of 1.1.0 and earlier. They are one SHA-256 over the work and the housekeeping, so the
- * housekeeping that was approved can only be found by trying.
+ * Reads the digests of etcd-deploy 1.1.0 and earlier. Such a digest is one SHA-256 over the work and the
+ * housekeeping, so the approved housekeeping can be found only by hashing each candidate.
  */
 import type { Observed } from '../../cluster/observed.js'
 import { sha256 } from '../differences/text-diff.js'
@@ -10,10 +10,10 @@ import { canonicalJson } from './canonical-json.js'
 import { type Deletions, deletionsOf, earlierRemovals } from './deletions.js'
 import { digestedStages, workFingerprint } from './digest.js'
 
-/** The most snapshots that a host can have to lose, by the limit of `snapshot-keep`. */
+/** The most snapshots that a plan can delete from a host, given the maximum of `snapshot-keep`. */
 const MAX_DELETIONS = 1000
 
-/** Trying more for every subset of the members would hold up a refusal for seconds. */
+/** Trying more than this for every subset of the members would delay a refusal by seconds. */
 const USUAL_DELETIONS = 10
 
 /** Returns the deletions that `digest` approves; undefined if it is not that of `facts`. */
@@ -24,12 +24,12 @@ export const deletionsInPlainDigest = (
   observed: Observed,
 ): Deletions | undefined => {
   const planned = deletionsOf(plan)
-  const upTo = (most: number): readonly number[] =>
+  const candidateCounts = (most: number): readonly number[] =>
     membersIn(plan.stages, 'snapshot').length > 0
       ? [planned.snapshots, ...Array<undefined>(most + 1).keys()]
       : [0]
   for (const [index, members] of memberRowsChoices(plan, observed).entries()) {
-    const counts = upTo(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS)
+    const counts = candidateCounts(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS)
     for (const oldData of earlierRemovals(planned.oldData, observed)) {
       const stages = workFingerprint(withHousekeeping(digestedStages(plan), members, oldData))
       const [head, tail] = canonicalJson({ ...facts, stages, deletions: 0 }).split('"deletions":0,')
@@ -43,8 +43,8 @@ export const deletionsInPlainDigest = (
 }
 
 /**
- * Lists who may have had the stage `member-rows`, which a member also gets if its database is too busy to be
- * read. The two likely choices come first: the present one, and nobody.
+ * Lists the sets of members that may have had the stage `member-rows`, which a member also gets if its
+ * database is too busy to be read. The two likely sets come first: the current one, and the empty one.
  */
 const memberRowsChoices = (plan: ReadyPlan, { upgrade }: Observed): readonly (readonly string[])[] => [
   membersIn(plan.stages, 'member-rows'),

@@ -10,14 +10,14 @@ import {
   servesWithAutoTls,
 } from '../../etcd/settings/tls.js'
 import { type HostFinding, when } from '../findings.js'
-import { isLocalUrl } from '../locate/places.js'
+import { isLocalUrl } from '../locate/choose-cluster.js'
 import { isCertificateValidFor } from '../members/copy-model.js'
-import { addedTlsFiles, startFlagsOf } from '../state/added-tls.js'
+import { addedTlsFiles, nextStartFlags } from '../state/added-tls.js'
 import type { AdoptedMember } from '../state/adopted.js'
 
 /** Reports adopted TLS settings that have no effect with plain HTTP, but would cause failures with TLS. */
 const unusedSettingFindings = (member: Member, host: AdoptedMember, now: Date): readonly HostFinding[] => {
-  const settings = startFlagsOf(host)
+  const settings = nextStartFlags(host)
   const { files, adopted } = host
   const hasUnusedCertificate = (port: 'client' | 'peer', flag: string): boolean =>
     listensOnlyPlain(settings, port) &&
@@ -53,7 +53,7 @@ const unusedSettingFindings = (member: Member, host: AdoptedMember, now: Date): 
 
 /** Reports the settings of a member that prevent a migration to TLS with a CA without downtime. */
 export const tlsObstacles = (member: Member, host: AdoptedMember, now: Date): readonly HostFinding[] => {
-  const settings = startFlagsOf(host)
+  const settings = nextStartFlags(host)
   return [
     ...when(servesWithAutoTls(settings), {
       kind: 'tls-with-auto-tls',

@@ -18,9 +18,9 @@ import { blockedIfAny } from '../blocked.js'
 import { planChange } from '../change/change.js'
 import { when, withSubject } from '../findings.js'
 import { withNewAddresses } from '../members/new-address.js'
-import { summaryOf, aboutInput, aboutMembers, type Plan } from '../plan.js'
+import { clusterSummary, aboutInput, aboutMembers, type Plan } from '../plan.js'
 import { membersIn } from '../stage.js'
-import { startFlagsOf } from '../state/added-tls.js'
+import { nextStartFlags } from '../state/added-tls.js'
 import { type AdoptedMember, isAdopted } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
@@ -38,7 +38,7 @@ const hostsToSecure = ({ tls, members }: Desired, observed: Observed): readonly 
 /** Returns the steps that `tls` asks for and some member has not taken yet, in order. */
 export const pendingTlsSteps = (desired: Desired, observed: Observed): readonly TlsStep[] =>
   TLS_STEPS.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) =>
-    hostsToSecure(desired, observed).some((host) => lacksTlsStep(startFlagsOf(host), step)),
+    hostsToSecure(desired, observed).some((host) => lacksTlsStep(nextStartFlags(host), step)),
   )
 
 export const refusalOfTls = (desired: Desired, observed: Observed, now: Date): Plan | undefined =>
@@ -72,7 +72,7 @@ const PURPOSES: Readonly<Record<TlsStep, string>> = {
 }
 
 const effectsOnClients = (desired: TargetState, host: AdoptedMember): readonly string[] => {
-  const settings = startFlagsOf(host)
+  const settings = nextStartFlags(host)
   if (desired.tlsStep === 'peers' || !servesPlainClients(settings)) return []
   if (desired.tlsStep === 'listen')
     return ['its client port serves TLS too; it still serves and advertises plain HTTP']
@@ -111,7 +111,10 @@ export const planTlsStep = (
   const clientEffects = hostsToSecure(desired, observed)
     .filter(({ member }) => restarted.includes(member))
     .flatMap((host) => effectsOnClients(desired, host).map((effect) => ofMember(host.member, effect)))
-  const summary = summaryOf(plan.clusterId, `restart ${count(restarted.length, 'member')} ${PURPOSES[step]}`)
+  const summary = clusterSummary(
+    plan.clusterId,
+    `restart ${count(restarted.length, 'member')} ${PURPOSES[step]}`,
+  )
   return { desired, plan: { ...plan, ...summary, ...(clientEffects.length > 0 && { clientEffects }) } }
 }
 
@@ -152,7 +155,7 @@ export const tlsNotes = ({ operation, tls }: Desired, { hosts, cluster }: Observ
       tls === 'both' &&
       cluster !== undefined &&
       !hosts.some((host) => {
-        const settings = isAdopted(host) ? startFlagsOf(host) : serviceSettings(host)?.known
+        const settings = isAdopted(host) ? nextStartFlags(host) : serviceSettings(host)?.known
         return settings !== undefined && servesPlainClients(settings)
       }),
     'plain HTTP stays off: tls: both keeps it where it is served, and no input brings it back',

@@ -12,21 +12,21 @@ import { bareHost, type Member, urlHostname } from '../../cluster/member.js'
 import type { ClusterObserved } from '../../cluster/observed.js'
 import { socketsIn } from '../../etcd/settings/in-force.js'
 import type { Settings } from '../../etcd/settings/settings.js'
-import { isLocalUrl } from '../locate/places.js'
+import { isLocalUrl } from '../locate/choose-cluster.js'
 import type { PresentUnit } from '../state/present-members.js'
 
 /**
- * Returns the inputs with the addresses that each member keeps, and with its host's ways to it. `units` is in
- * the order of `hosts`. The member list has the peer address of a member whose host was wiped.
+ * Returns the inputs with the addresses that each member keeps, and with the `detours` by which its own host
+ * reaches it. `units` is in the order of `hosts`. If a host was wiped, the member list has its peer address.
  */
 export const withKeptAddresses = (
-  asked: Desired,
+  inputs: Desired,
   units: readonly (PresentUnit | undefined)[],
   cluster?: ClusterObserved,
 ): Desired =>
   withMembersReplaced(
-    asked,
-    stayingAndLeavingMembers(asked).map((member, index) => {
+    inputs,
+    stayingAndLeavingMembers(inputs).map((member, index) => {
       const unit = units[index]
       if (unit?.isOurs) return withAddressesOfUnit(member, unit)
       const listed = (cluster?.members ?? []).map(
@@ -34,17 +34,17 @@ export const withKeptAddresses = (
       )
       const advertised = unit && ([unit.settings.urls(CLIENT_URLS), unit.settings.urls(PEER_URLS)] as const)
       const peer = (advertised ? [advertised] : listed)
-        .map((urls) => separatePeer(member, ...urls))
+        .map((urls) => separatePeerAddress(member, ...urls))
         .find(Boolean)
-      return withWayToListeners(withPeer(member, member.peer ?? peer), unit?.settings)
+      return withUsableDetours(withPeer(member, member.peer ?? peer), unit?.settings)
     }),
   )
 
 /**
- * Returns a member that its host asks at its address, if the present `settings` bind that and `listen=` asks
- * for every address. Another tool's member may not listen at loopback until it has this action's unit.
+ * Removes a member's `detours` if `listen=` requests every address, but the current `settings` bind only its
+ * own address. An adopted member may not listen at loopback until it has this action's unit.
  */
-export const withWayToListeners = (member: Member, settings: Pick<Settings, 'urls'> | undefined): Member => {
+export const withUsableDetours = (member: Member, settings: Pick<Settings, 'urls'> | undefined): Member => {
   const { detours, ...direct } = member
   const bound = socketsIn(settings?.urls('listen-client-urls').join() ?? '')
   const bindsAddress = bound.some(({ address }) => address === member.address)
@@ -54,7 +54,7 @@ export const withWayToListeners = (member: Member, settings: Pick<Settings, 'url
 const [CLIENT_URLS, PEER_URLS] = ['advertise-client-urls', 'initial-advertise-peer-urls']
 
 /** Returns the peer address in these URLs, if they have the member's address only for clients. */
-const separatePeer = (
+const separatePeerAddress = (
   { address }: Member,
   clientUrls: readonly string[],
   peerUrls: readonly string[],
@@ -69,8 +69,8 @@ const withPeer = (member: Member, peer: string | undefined): Member =>
   peer === undefined ? member : { ...member, peer, peerUrl: withAddress(member.peerUrl, peer) }
 
 /**
- * Returns a member with what its line leaves out taken from this action's unit on its host. A unit with
- * another address and another name does not count, because it may be on a copy of another member's disk.
+ * Fills in what a member's line in `hosts` omits from this action's unit on its host. A unit with another
+ * address and another name is ignored, because it may be on a copy of another member's disk.
  */
 const withAddressesOfUnit = (given: Member, { address, name, words }: PresentUnit): Member => {
   if (address === undefined || (address !== given.address && name !== given.name)) return given
@@ -80,7 +80,7 @@ const withAddressesOfUnit = (given: Member, { address, name, words }: PresentUni
   return { ...kept, ...detoursDuringChange({ address, ...words }, kept) }
 }
 
-/** Returns the ways to a member that work both before and after its restart with `next`. */
+/** Returns the `detours` that reach a member both before and after its restart with `next`. */
 const detoursDuringChange = (now: Addressing, next: Addressing): Pick<Member, 'detours'> => {
   const [from, to] = [substituteAddress(now), substituteAddress(next)]
   const viaLoopback = { to: now.address, via: LOOPBACK }
@@ -93,15 +93,15 @@ const detoursDuringChange = (now: Addressing, next: Addressing): Pick<Member, 'd
 }
 
 /**
- * Returns the inputs for an operation that changes no member: each is asked where its unit has it listen,
- * whatever a deploy would make of it. `units` is by member name.
+ * Returns the inputs for an operation that changes no member. Each member is queried at the addresses in its
+ * current unit, even if a deploy would change them. `units` is keyed by member name.
  */
-export const withAddressesInForce = (
-  asked: Desired,
+export const withCurrentAddresses = (
+  inputs: Desired,
   units: ReadonlyMap<string, PresentUnit | undefined>,
 ): Desired => ({
-  ...asked,
-  members: asked.members.map((given) => {
+  ...inputs,
+  members: inputs.members.map((given) => {
     const unit = units.get(given.name)
     const { listen, ...member } = given
     return unit?.address === given.address ? withAddressesOfUnit(member, unit) : given

@@ -7,7 +7,7 @@ import { type CertificateFacts, readCertificate } from '../../pki/certificate.js
 import { checkSubject, splitSansByKind } from '../../pki/der.js'
 import { isMarkedShared } from '../../pki/issue.js'
 import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
-import { inputChooser, type Present } from '../state/present-members.js'
+import { inputChooser, type PresentMember } from '../state/present-members.js'
 
 const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']
 
@@ -18,7 +18,7 @@ const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ec
  */
 const trustedCertificates = (
   { certificates: { caPem } }: Desired,
-  present: readonly Present[],
+  present: readonly PresentMember[],
   role: 'serverCertificate' | 'peerCertificate',
 ): readonly CertificateFacts[] => {
   const bundles = present.map(({ host }) => host.files.ca?.text ?? '')
@@ -34,46 +34,48 @@ const trustedCertificates = (
  * certificates have them, unless an input sets them.
  */
 export const keptCertificates = (
-  asked: Desired,
+  inputs: Desired,
   observed: Observed,
-  present: readonly Present[],
+  present: readonly PresentMember[],
 ): Desired['certificates'] => {
-  const keep = inputChooser(asked)
-  const { certificates } = asked
-  // etcd's users and `--peer-cert-allowed-cn` know a member by the pair with which it connects.
-  const leaves = trustedCertificates(asked, present, 'peerCertificate')
+  const keep = inputChooser(inputs)
+  const { certificates } = inputs
+  // etcd's authentication and `--peer-cert-allowed-cn` identify a member by its peer certificate.
+  const leaves = trustedCertificates(inputs, present, 'peerCertificate')
   // A copy of one member's certificate on another host is an error, and does not cover that host.
-  const fitting = present.flatMap(({ host, address = '' }) => {
+  const coveringOwnHost = present.flatMap(({ host, address = '' }) => {
     const leaf = readCertificate(host.files.peerCertificate?.text ?? '')
     return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : []
   })
   const isShared =
     2 * leaves.filter(isMarkedShared).length >= Math.max(leaves.length, 1) ||
-    fitting.some((one) => fitting.some(({ pem, address }) => pem === one.pem && address !== one.address))
+    coveringOwnHost.some((one) =>
+      coveringOwnHost.some(({ pem, address }) => pem === one.pem && address !== one.address),
+    )
   const subjects = leaves
     .map(({ subject }) => subject)
     .filter((subject) => subject.length > 0 && checkSubject(subject).length === 0)
   const isTakenOver = present.some(({ isOurs }) => !isOurs)
   const mode = keep('certificate-mode', certificates.mode, isShared ? (['shared'] as const) : [])
-  const coverOthers =
+  const coversOtherMembers =
     isTakenOver || isShared || mode === 'shared' || new Set(leaves.map(({ pem }) => pem)).size < leaves.length
-  // Otherwise a member's own address is in a minority of the certificates, unless there is only one.
-  const own =
+  // `sansOfMajority` drops a member's own addresses by itself, unless there is only one certificate.
+  const ownAddresses =
     leaves.length < 2
       ? [
           ...present.flatMap(({ address }) => address ?? []),
-          ...asked.members.flatMap((member) => allAddressesOf(member).slice(1)),
+          ...inputs.members.flatMap((member) => allAddressesOf(member).slice(1)),
         ]
       : []
   const implied = [
     '127.0.0.1',
     'localhost',
-    ...(coverOthers ? memberAddresses(asked, observed, present) : own),
+    ...(coversOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
     // Hosts behind NAT may all have the same private address.
     ...present.flatMap(({ address = '', words }) => allAddressesOf({ address, ...words }).slice(1)),
   ]
   const names = isTakenOver
-    ? sansOfAny([...trustedCertificates(asked, present, 'serverCertificate'), ...leaves])
+    ? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...leaves])
     : sansOfMajority(leaves)
   return {
     ...certificates,
@@ -116,11 +118,11 @@ const sansOfAny = (leaves: readonly CertificateFacts[]): readonly string[] =>
  * connects from there, so certificates must keep it.
  */
 const memberAddresses = (
-  asked: Desired,
+  inputs: Desired,
   { cluster, hosts }: Observed,
-  present: readonly Present[],
+  present: readonly PresentMember[],
 ): readonly string[] => {
-  const staying = present.filter(({ host }) => hosts.indexOf(host) < asked.members.length)
+  const staying = present.filter(({ host }) => hosts.indexOf(host) < inputs.members.length)
   const urls = [
     ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
     ...present
@@ -129,7 +131,7 @@ const memberAddresses = (
       .flatMap(([name, url = '']) => (staying.some((one) => one.name === name) ? [] : url)),
   ]
   return [
-    ...stayingAndLeavingMembers(asked).flatMap(allAddressesOf),
+    ...stayingAndLeavingMembers(inputs).flatMap(allAddressesOf),
     ...present.flatMap(({ address }) => address ?? []),
     ...urls
       .filter((url) => url.startsWith('http') && URL.canParse(url))

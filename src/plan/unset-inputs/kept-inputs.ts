@@ -1,6 +1,6 @@
 /*
- * Fills in the inputs that are left out with what the cluster has. If its members differ, the most common
- * value counts, so that a member which was edited by hand is corrected. A new cluster gets the defaults.
+ * Fills in omitted inputs with the cluster's current values. If its members differ, the most common value is
+ * used, so that a member which was edited by hand is corrected. A new cluster gets the defaults.
  */
 import {
   type Desired,
@@ -13,13 +13,13 @@ import { bareHost, defaultMemberName, type Member, urlHostname, hasPeerUrl } fro
 import type { Observed } from '../../cluster/observed.js'
 import { DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import { METRICS_PORT, metricsPorts } from '../../etcd/flags/flags.js'
-import { freePlaces } from '../other-etcds/neighbours.js'
+import { freePathsAndPorts } from '../other-etcds/neighbours.js'
 import {
   inputChooser,
   mostCommon,
-  type Present,
+  type PresentMember,
   presentMembers,
-  describeOurUnit,
+  parseOurUnit,
   type PresentUnit,
 } from '../state/present-members.js'
 import { withKeptAddresses } from './kept-addresses.js'
@@ -30,20 +30,24 @@ import { keptMembersOnly } from './members-only.js'
  * Fills in the inputs that are not set from what the cluster has: ports, names, layout, settings and
  * certificates. Leaving members get their listed address. `observed` must be in the order of `hosts`.
  */
-export const fillUnsetInputs = (asked: Desired, observed: Observed): Desired => {
-  const present = presentMembers(asked, observed.hosts)
+export const fillUnsetInputs = (inputs: Desired, observed: Observed): Desired => {
+  const present = presentMembers(inputs, observed.hosts)
   const units = observed.hosts.map((host) => present.find((one) => one.host === host))
-  const addressed = withKeptAddresses(asked, units, present.length > 0 ? observed.cluster : undefined)
+  const addressed = withKeptAddresses(inputs, units, present.length > 0 ? observed.cluster : undefined)
   const located = withKeptPortsAndNames(withLeavingAsListed(addressed, observed, present), observed, present)
   const isTakenOver = present.some(({ isOurs }) => !isOurs)
-  const free = freePlaces(located, observed.hosts, isTakenOver && located.etcd.peerPort !== DEFAULT_PEER_PORT)
+  const free = freePathsAndPorts(
+    located,
+    observed.hosts,
+    isTakenOver && located.etcd.peerPort !== DEFAULT_PEER_PORT,
+  )
   const certificates = keptCertificates(addressed, observed, present)
   return {
     ...located,
-    layout: keptLayout(asked, present, free),
+    layout: keptLayout(inputs, present, free),
     etcd: {
       ...keptSettings(located, present, free.metricsPort),
-      ...keptInheritance(located, observed, present),
+      ...keptInheritedSettings(located, observed, present),
       ...keptMembersOnly(certificates, observed.hosts, present),
     },
     certificates,
@@ -55,109 +59,113 @@ export const fillUnsetInputs = (asked: Desired, observed: Observed): Desired => 
  * first observation is made where the members probably are. `unitTexts` is in the order of `hosts`. A wrong
  * guess only costs another observation.
  */
-export const guessUnsetInputs = (asked: Desired, unitTexts: readonly string[]): Desired => {
-  const units = unitTexts.map(describeOurUnit)
+export const guessUnsetInputs = (inputs: Desired, unitTexts: readonly string[]): Desired => {
+  const units = unitTexts.map(parseOurUnit)
   const known = units.filter((unit) => unit !== undefined)
-  if (known.length === 0) return asked
-  const atPorts = withKeptPorts(withKeptAddresses(asked, units), known)
+  if (known.length === 0) return inputs
+  const atPorts = withKeptPorts(withKeptAddresses(inputs, units), known)
   const located = withNamesIfDistinct(
     atPorts,
     stayingAndLeavingMembers(atPorts).map((member, index) => keptName(member, units[index])),
   )
   return {
     ...located,
-    layout: keptLayout(asked, known, asked.layout),
+    layout: keptLayout(inputs, known, inputs.layout),
     etcd: keptSettings(located, known, METRICS_PORT),
   }
 }
 
 /**
- * Copies the member names, certificate settings and inherited flags from `found` into `asked`, so that they
+ * Copies the member names, certificate settings and inherited flags from `found` into `inputs`, so that they
  * stay the same for the rest of a run. A later observation could miss the name of a member that is being
- * replaced, take a removed member's address for an extra SAN, or miss a flag that an upgrade overrides
+ * replaced, mistake a removed member's address for an extra SAN, or miss a flag that an upgrade overrides
  * temporarily.
  */
-export const withSettledInputs = (asked: Desired, found: Desired): Desired => {
+export const withPinnedInputs = (inputs: Desired, found: Desired): Desired => {
   const { certificates, etcd } = found
   const names = stayingAndLeavingMembers(found).map(({ name }) => name)
   return {
-    ...withNames(asked, names),
+    ...withNames(inputs, names),
     certificates,
-    etcd: { ...asked.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
-    leftOut: (asked.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
+    etcd: { ...inputs.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
+    leftOut: (inputs.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
   }
 }
 
 /** `names` is in the order of `hosts`. */
-export const withNames = (asked: Desired, names: readonly string[]): Desired =>
+export const withNames = (inputs: Desired, names: readonly string[]): Desired =>
   withMembersReplaced(
-    asked,
-    stayingAndLeavingMembers(asked).map((member, index) => ({ ...member, name: names[index]! })),
+    inputs,
+    stayingAndLeavingMembers(inputs).map((member, index) => ({ ...member, name: names[index]! })),
   )
 
 /**
  * Checks whether the hosts must be read again, because `next` has another layout, other members or other
- * metrics ports than `lookedWith`.
+ * metrics ports than `observedWith`.
  */
-export const needsAnotherPass = (lookedWith: Desired, next: Desired): boolean => {
+export const needsAnotherObservation = (observedWith: Desired, next: Desired): boolean => {
   const scope = (desired: Desired): string =>
     JSON.stringify([
       Object.entries(desired.layout).sort(),
       stayingAndLeavingMembers(desired),
       metricsPorts(desired.etcd),
     ])
-  return scope(lookedWith) !== scope(next)
+  return scope(observedWith) !== scope(next)
 }
 
 /**
  * Gives each member marked `leave` its address from etcd's member list. A member is skipped if the unit on
  * its host is for another name, or a line of `hosts` has that address.
  */
-const withLeavingAsListed = (asked: Desired, { cluster }: Observed, present: readonly Present[]): Desired => {
-  const taken = stayingAndLeavingMembers(asked).map(({ peerUrl }) => urlHostname(peerUrl))
+const withLeavingAsListed = (
+  inputs: Desired,
+  { cluster }: Observed,
+  present: readonly PresentMember[],
+): Desired => {
+  const taken = stayingAndLeavingMembers(inputs).map(({ peerUrl }) => urlHostname(peerUrl))
   const asListed = (member: Member): Member => {
     const isOnHost = present.some(({ host, name }) => host.member === member.name && name === member.name)
     const [url = ''] = cluster?.members.find(({ name }) => name === member.name)?.peerUrls ?? []
     const hostname = urlHostname(url)
     if (!isOnHost || !URL.canParse(url) || taken.includes(hostname)) return member
     if (member.peer !== undefined)
-      return { ...member, peer: bareHost(hostname), peerUrl: `https://${hostname}:${asked.etcd.peerPort}` }
+      return { ...member, peer: bareHost(hostname), peerUrl: `https://${hostname}:${inputs.etcd.peerPort}` }
     return {
       ...member,
       address: bareHost(hostname),
-      clientUrl: `https://${hostname}:${asked.etcd.clientPort}`,
-      peerUrl: `https://${hostname}:${asked.etcd.peerPort}`,
+      clientUrl: `https://${hostname}:${inputs.etcd.clientPort}`,
+      peerUrl: `https://${hostname}:${inputs.etcd.peerPort}`,
     }
   }
-  return asked.leaving ? { ...asked, leaving: asked.leaving.map(asListed) } : asked
+  return inputs.leaving ? { ...inputs, leaving: inputs.leaving.map(asListed) } : inputs
 }
 
-const withKeptPorts = (asked: Desired, present: readonly PresentUnit[]): Desired => {
-  const keep = inputChooser(asked)
+const withKeptPorts = (inputs: Desired, present: readonly PresentUnit[]): Desired => {
+  const keep = inputChooser(inputs)
   const clientPort = keep(
     'client-port',
-    asked.etcd.clientPort,
+    inputs.etcd.clientPort,
     present.map((one) => one.clientPort),
   )
   const peerPort = keep(
     'peer-port',
-    asked.etcd.peerPort,
+    inputs.etcd.peerPort,
     present.map((one) => one.peerPort),
   )
-  const atPorts = stayingAndLeavingMembers(asked).map((member) => ({
+  const atPorts = stayingAndLeavingMembers(inputs).map((member) => ({
     ...member,
     clientUrl: member.clientUrl.replace(/:\d+$/, `:${clientPort}`),
     peerUrl: member.peerUrl.replace(/:\d+$/, `:${peerPort}`),
   }))
-  return withMembersReplaced({ ...asked, etcd: { ...asked.etcd, clientPort, peerPort } }, atPorts)
+  return withMembersReplaced({ ...inputs, etcd: { ...inputs.etcd, clientPort, peerPort } }, atPorts)
 }
 
 const withKeptPortsAndNames = (
-  asked: Desired,
+  inputs: Desired,
   { hosts, cluster }: Observed,
-  present: readonly Present[],
+  present: readonly PresentMember[],
 ): Desired => {
-  const atPorts = withKeptPorts(asked, present)
+  const atPorts = withKeptPorts(inputs, present)
   const names = stayingAndLeavingMembers(atPorts).map((member, index) => {
     // Only the member list has the name of a member whose host was wiped.
     const listed =
@@ -172,8 +180,8 @@ const withKeptPortsAndNames = (
 }
 
 /** `names` is in the order of `hosts`. */
-const withNamesIfDistinct = (asked: Desired, names: readonly string[]): Desired =>
-  new Set(names).size < names.length ? asked : withNames(asked, names)
+const withNamesIfDistinct = (inputs: Desired, names: readonly string[]): Desired =>
+  new Set(names).size < names.length ? inputs : withNames(inputs, names)
 
 /**
  * Returns the name that `hosts` gives a member, or else a valid one from the member list or its unit, or else
@@ -186,12 +194,12 @@ const keptName = ({ name, address }: Member, own: PresentUnit | undefined, liste
 }
 
 const keptLayout = (
-  asked: Desired,
+  inputs: Desired,
   present: readonly PresentUnit[],
   free: Pick<Layout, 'binDir' | 'caDir' | 'dataDir'>,
 ): Layout => {
-  const keep = inputChooser(asked)
-  const { layout } = asked
+  const keep = inputChooser(inputs)
+  const { layout } = inputs
   const ours = present.filter(({ isOurs }) => isOurs)
   return {
     serviceName: layout.serviceName,
@@ -212,7 +220,7 @@ const keptLayout = (
       layout.serviceUser,
       ours.map(({ serviceUser }) => serviceUser),
     ),
-    ...keptDirectories(asked, present, free.dataDir),
+    ...keptDirectories(inputs, present, free.dataDir),
   }
 }
 
@@ -221,22 +229,26 @@ const keptLayout = (
  * layout's marks for inherited ones. Even `layout: own` moves them only if an input asks for it.
  */
 export const keptDirectories = (
-  asked: Desired,
+  inputs: Desired,
   present: readonly PresentUnit[],
-  usual = asked.layout.dataDir,
+  fallback = inputs.layout.dataDir,
 ) => {
-  const dataDir = inputChooser(asked)(
+  const dataDir = inputChooser(inputs)(
     'data-dir',
-    asked.layout.dataDir,
+    inputs.layout.dataDir,
     present.map((one) => one.dataDir),
-    usual,
+    fallback,
   )
   const log = mostCommon(
     present.map((one) => one.log),
     '',
   )
   const inherits = present.some(({ inherited }) => inherited !== undefined)
-  const walDir = isGiven(asked, 'wal-dir') ? asked.layout.walDir : inherits ? log : log.replace(/\/wal$/, '')
+  const walDir = isGiven(inputs, 'wal-dir')
+    ? inputs.layout.walDir
+    : inherits
+      ? log
+      : log.replace(/\/wal$/, '')
   return {
     dataDir,
     walDir,
@@ -246,13 +258,17 @@ export const keptDirectories = (
 }
 
 /** `freePort` is the metrics port if no member has one. */
-const keptSettings = (asked: Desired, present: readonly PresentUnit[], freePort: number): Desired['etcd'] => {
-  const keep = inputChooser(asked)
-  const { metricsUrls: askedUrls = [], ...etcd } = asked.etcd
+const keptSettings = (
+  inputs: Desired,
+  present: readonly PresentUnit[],
+  freePort: number,
+): Desired['etcd'] => {
+  const keep = inputChooser(inputs)
+  const { metricsUrls: requestedUrls = [], ...etcd } = inputs.etcd
   const ours = present.filter(({ isOurs }) => isOurs)
   const metricsUrls = keep(
     'metrics-urls',
-    askedUrls,
+    requestedUrls,
     present.map((one) => one.metricsUrls),
   )
   const metricsPort = mostCommon(
@@ -280,17 +296,17 @@ const keptSettings = (asked: Desired, present: readonly PresentUnit[], freePort:
  * Returns the settings that each member keeps from the unit of the tool that set it up; a new member gets
  * what most others have. Returns nothing if no member has any, or `desired` has them already.
  */
-const keptInheritance = (
+const keptInheritedSettings = (
   desired: Desired,
   { hosts }: Observed,
-  present: readonly Present[],
+  present: readonly PresentMember[],
 ): Pick<Desired['etcd'], 'inherited'> => {
   const all = present.flatMap(({ inherited }) => inherited ?? [])
   if (all[0] === undefined || desired.etcd.inherited) return {}
-  const usual = mostCommon(all, all[0])
+  const typical = mostCommon(all, all[0])
   const isShared = ({ value }: { value: string }): boolean =>
     all.every(({ urls }) => urls.some((url) => url.value === value))
-  const forNew = { ...usual, urls: usual.urls.filter(isShared) }
+  const forNew = { ...typical, urls: typical.urls.filter(isShared) }
   return {
     inherited: stayingAndLeavingMembers(desired).map(({ name }, index) => ({
       member: name,

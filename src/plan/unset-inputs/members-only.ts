@@ -1,4 +1,4 @@
-/** Decides whether the peer port admits only members, unless `etcd-args` does. */
+/** Decides whether `--peer-cert-allowed-cn` restricts the peer port, unless `etcd-args` sets that flag. */
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { flagForVariable, nextStartVariables } from '../../etcd/settings/environment.js'
@@ -9,26 +9,31 @@ import {
   clientsNamed,
   commonNameIn,
 } from '../../etcd/settings/peer-names.js'
-import { mostCommon, type Present } from '../state/present-members.js'
+import { mostCommon, type PresentMember } from '../state/present-members.js'
 
 /**
- * Returns `{ membersOnly: true }` if most members have the flag for it, and for a new cluster whose subject
- * has a common name that no client is to get. Otherwise returns `{}`.
+ * Returns `{ membersOnly: true }` if most members have that flag, or for a new cluster whose subject has a
+ * common name that no client certificate shares. Otherwise returns `{}`.
  */
 export const keptMembersOnly = (
   { subject, clients = [] }: Desired['certificates'],
   hosts: readonly HostObserved[],
-  present: readonly Present[],
+  present: readonly PresentMember[],
 ): Pick<Desired['etcd'], 'membersOnly'> => {
-  const isNew = present.length === 0 && hosts.every(leavesPeerPortToUs)
+  const isNew = present.length === 0 && hosts.every(canRestrictPeerPort)
   const kept = present.map(({ settings }) => settings.value(ALLOWED_CN) !== '')
   const name = commonNameIn(subject)
-  const isOnlyTheirs = canBeAllowed(name) && clientsNamed(clients, [name]).length === 0
-  return mostCommon(kept, isNew && isOnlyTheirs) ? { membersOnly: true } : {}
+  const isNameExclusive = canBeAllowed(name) && clientsNamed(clients, [name]).length === 0
+  return mostCommon(kept, isNew && isNameExclusive) ? { membersOnly: true } : {}
 }
 
 /** Checks that a host has no member, and no variable with which etcd would refuse the flag. */
-const leavesPeerPortToUs = ({ hasMemberData, process, unitHolds = [], environment }: HostObserved): boolean =>
+const canRestrictPeerPort = ({
+  hasMemberData,
+  process,
+  unitHolds = [],
+  environment,
+}: HostObserved): boolean =>
   !hasMemberData &&
   process === undefined &&
   unitHolds.length === 0 &&

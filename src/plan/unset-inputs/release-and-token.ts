@@ -1,6 +1,6 @@
 /*
- * The values of inputs that are not set. A default never changes a running cluster: it only says what a new
- * cluster gets. So `version`, `cluster-token` and tuning flags are resolved after the hosts were observed.
+ * Resolves `version`, `cluster-token` and tuning flags that are not set. A default applies only to a new
+ * cluster and never changes a running one, so these inputs are resolved after the hosts were observed.
  */
 import type { Desired, EtcdFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -8,15 +8,20 @@ import { hasDowngradeMarker, type Observed } from '../../cluster/observed.js'
 import { toolPath } from '../../cluster/paths.js'
 import type { TargetState, TargetRelease } from '../../cluster/target.js'
 import { compareMinors, lowestVersion } from '../../cluster/version.js'
-import { whyFlagUnknown, judgeFlag } from '../../etcd/flags/check-flag.js'
-import { TUNING, type TuningFlag, flagsToKeep, TOKEN } from '../../etcd/flags/flags.js'
+import { whyFlagUnknown, checkFlag } from '../../etcd/flags/check-flag.js'
+import { TUNING, type TuningFlag, flagsToKeep, TOKEN_FLAG } from '../../etcd/flags/flags.js'
 import { RECOMMENDED } from '../../etcd/releases/release.js'
 import { runningSettings, serviceSettings, unitSettings } from '../../etcd/settings/settings.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { aboutInput, type Finding, type Plan, aboutMembers } from '../plan.js'
-import { versionInMarker, bootstrapMarker, sameMarker, begunToken } from '../state/bootstrap-marker.js'
+import {
+  versionInMarker,
+  bootstrapMarker,
+  sameMarker,
+  unfinishedBootstrapToken,
+} from '../state/bootstrap-marker.js'
 import { isDowngradeEnabled, servedVersion, servedVersions } from '../state/versions.js'
 
 /** Reports flags in `etcd-args` that the release X.Y.Z does not know. `next` is the advice to give. */
@@ -42,8 +47,8 @@ export const unknownFlagFindings = (
  * Blocks a deploy whose `etcd-args` would add an unsafe flag to a member. A cluster that already runs with
  * the flag keeps it, so that its workflow goes on working. Other findings of the plan are kept.
  */
-export const blockNewRisks = (plan: Plan, desired: Desired, observed: Observed): Plan => {
-  const findings = desired.operation === 'deploy' ? newRiskFindings(desired, observed) : []
+export const blockNewUnsafeFlags = (plan: Plan, desired: Desired, observed: Observed): Plan => {
+  const findings = desired.operation === 'deploy' ? newUnsafeFlagFindings(desired, observed) : []
   if (findings.length === 0) return plan
   return plan.kind === 'blocked'
     ? { ...plan, findings: [...plan.findings, ...findings] }
@@ -51,11 +56,11 @@ export const blockNewRisks = (plan: Plan, desired: Desired, observed: Observed):
 }
 
 /** Reports unsafe flags in `etcd-args`, except those that all members of an existing cluster have. */
-const newRiskFindings = ({ etcd }: Desired, { hosts }: Observed): readonly Finding[] => {
+const newUnsafeFlagFindings = ({ etcd }: Desired, { hosts }: Observed): readonly Finding[] => {
   // A unit on a host without data belongs to no cluster.
   const members = hosts.filter((host) => host.hasMemberData && serviceSettings(host) !== undefined)
   return etcd.args.flatMap((flag) => {
-    const check = judgeFlag('', flag, etcd.args)
+    const check = checkFlag('', flag, etcd.args)
     if (check?.verdict !== 'kept') return []
     const without = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member)
     if (members.length > 0 && without.length === 0) return []
@@ -80,7 +85,7 @@ const hasUnsafeFlag = (host: HostObserved, { name }: EtcdFlag): boolean =>
       settings !== undefined &&
       flagAliases(name).some((known) => {
         const { value } = settings.get(known)
-        return value !== undefined && judgeFlag('', { name: known, value })?.verdict === 'kept'
+        return value !== undefined && checkFlag('', { name: known, value })?.verdict === 'kept'
       }),
   )
 
@@ -127,9 +132,9 @@ const releasesOfStagedUpgrade = (desired: Desired, observed: Observed): Resolved
   const { hosts, cluster } = observed
   const versions = servedVersions(observed)
   const isClear = (host: HostObserved): boolean => {
-    const runs = servedVersion(host, cluster)
-    const isRunning = cluster?.statuses?.some(({ version }) => version === runs) === true
-    return isRunning && whyReleaseNotKept(desired, host, runs).length === 0
+    const running = servedVersion(host, cluster)
+    const isRunning = cluster?.statuses?.some(({ version }) => version === running) === true
+    return isRunning && whyReleaseNotKept(desired, host, running).length === 0
   }
   if (versions.length < 2 || isDowngradeEnabled(observed) || !hosts.every(isClear)) return undefined
   return {
@@ -140,16 +145,16 @@ const releasesOfStagedUpgrade = (desired: Desired, observed: Observed): Resolved
 }
 
 /**
- * Returns the release that all members run and would start again, or findings if there is none. Half a
- * downgrade is undone, because the consent to it was for one run.
+ * Returns the release that all members run and would start again, or findings if there is none. An unfinished
+ * downgrade is undone, because `allow-downgrade` applied only to the run that began it.
  */
 export const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): ResolvedRelease => {
   const members = hosts.map((host) => ({ host, runs: servedVersion(host, cluster) }))
-  const versions = new Set(members.map(({ runs }) => runs))
-  const findings = members.flatMap(({ host, runs }) => {
+  const versions = new Set(members.map(({ runs: running }) => running))
+  const findings = members.flatMap(({ host, runs: running }) => {
     const problems = [
-      ...when(versions.size > 1 && runs !== '', describeVersion(host, runs)),
-      ...whyReleaseNotKept(desired, host, runs),
+      ...when(versions.size > 1 && running !== '', describeVersion(host, running)),
+      ...whyReleaseNotKept(desired, host, running),
     ]
     return when(problems.length > 0, {
       kind: 'version-ambiguous',
@@ -175,7 +180,7 @@ export const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed)
 const describeVersion = ({ process }: HostObserved, version: string): string =>
   process === undefined ? `is down and would start ${version}` : `runs ${version}`
 
-const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, runs: string): readonly string[] => {
+const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, running: string): readonly string[] => {
   const { etcd, etcdctl } = host.binaries
   const path = toolPath(layout, 'etcd')
   const started = host.process?.argv[0] ?? (host.service.unit && parseExecStart(host.service.unit.text)?.[0])
@@ -185,10 +190,10 @@ const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, runs: string
     return [`there is no ${path}${where}`]
   }
   if (etcd.version === '') return [`${path} does not run`]
-  if (runs === '')
+  if (running === '')
     return [`does not report its version, and runs a different binary than ${path} (${etcd.version})`]
   return [
-    ...when(etcd.version !== runs, `${path} is ${etcd.version}, which it would run after a restart`),
+    ...when(etcd.version !== running, `${path} is ${etcd.version}, which it would run after a restart`),
     ...when(etcdctl === undefined, `there is no ${path}ctl to query it with`),
   ]
 }
@@ -205,7 +210,7 @@ const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRele
         : undefined
     return version === undefined ? [] : [{ member, version }]
   })
-  // An older action wrote no version into the marker. Its members run what is installed.
+  // Older releases of this action wrote no version into the marker. Their members run what is installed.
   const begun = ours.length > 0 ? ours : hosts.flatMap(installedVersionIfHasData)
   const [version, ...others] = new Set(begun.map((entry) => entry.version))
   if (others.length > 0) {
@@ -241,14 +246,16 @@ const installedVersionIfHasData = ({ member, hasMemberData, binaries }: HostObse
  * The placeholder for a generated token in plans and digests, which must be the same each time. No input can
  * have this value.
  */
-export const NEW_TOKEN = '(unique)'
+export const TOKEN_PLACEHOLDER = '(unique)'
 
-/** Fills in an unset `cluster-token`: from an unfinished bootstrap, or else with `NEW_TOKEN`. */
-export const withBegunToken = (asked: Desired, { hosts }: Observed): Desired =>
-  asked.etcd.clusterToken === '' ? withToken(asked, begunToken(asked, hosts) ?? NEW_TOKEN) : asked
+/** Fills in an unset `cluster-token`: from an unfinished bootstrap, or else with `TOKEN_PLACEHOLDER`. */
+export const withResolvedToken = (inputs: Desired, { hosts }: Observed): Desired =>
+  inputs.etcd.clusterToken === ''
+    ? withToken(inputs, unfinishedBootstrapToken(inputs, hosts) ?? TOKEN_PLACEHOLDER)
+    : inputs
 
 export const withNewToken = (desired: Desired, generated: string): Desired =>
-  desired.etcd.clusterToken === NEW_TOKEN ? withToken(desired, generated) : desired
+  desired.etcd.clusterToken === TOKEN_PLACEHOLDER ? withToken(desired, generated) : desired
 
 export const withToken = (desired: Desired, clusterToken: string): Desired => ({
   ...desired,
@@ -257,24 +264,24 @@ export const withToken = (desired: Desired, clusterToken: string): Desired => ({
 
 /**
  * Returns `desired` with the flags that each member keeps: its cluster token, and tuning values that this
- * action once set. `NEW_TOKEN` becomes the first kept token, or empty, since etcd reads the token only at
- * bootstrap.
+ * action once set. `TOKEN_PLACEHOLDER` becomes the first kept token, or empty, since etcd reads the token
+ * only at bootstrap.
  */
 export const withKeptFlags = (
   desired: Desired,
-  asked: Pick<Desired, 'etcd'>,
+  inputs: Pick<Desired, 'etcd'>,
   { hosts }: Observed,
   tuning: readonly TuningFlag[] = TUNING,
 ): TargetState => {
   const kept = desired.members.flatMap(({ name }) => {
     const host = hosts.find(({ member }) => member === name)
     if (host === undefined) return []
-    const flags = flagsToKeep(asked.etcd, flagReader(host), tuning)
+    const flags = flagsToKeep(inputs.etcd, flagReader(host), tuning)
     return when(flags.length > 0, { member: host.member, flags })
   })
-  const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === TOKEN))
+  const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === TOKEN_FLAG))
   const { etcd } = desired
-  const clusterToken = etcd.clusterToken === NEW_TOKEN ? (tokens[0]?.value ?? '') : etcd.clusterToken
+  const clusterToken = etcd.clusterToken === TOKEN_PLACEHOLDER ? (tokens[0]?.value ?? '') : etcd.clusterToken
   return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { kept }) } }
 }
 

@@ -23,7 +23,7 @@ import {
   type StepPlan,
 } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
+import { planStages } from '../stages/planners.js'
 import type { UsersWork } from '../stages/users.js'
 import { observedAfter } from '../steps/forecast.js'
 import { checkClientAccess } from './client-access.js'
@@ -150,7 +150,7 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
     return blocked(summary, { findings })
   }
   // With these facts, no other stage than `verify` has work.
-  const stages = stagesFor({ ...NO_WORK, desired, observed, usersWork: work, skipsVerdict: false }).filter(
+  const stages = planStages({ ...NO_WORK, desired, observed, usersWork: work, skipsVerdict: false }).filter(
     ({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind),
   )
   const remarks = remarksOnUsers(desired, { seen, authConfigs })
@@ -211,7 +211,7 @@ const computeUsersWork = (
   desired: Desired,
   { hosts }: Observed,
   { seen, authConfigs }: CurrentUsers,
-): Required<Omit<UsersWork, 'unproven'>> => {
+): Required<Omit<UsersWork, 'unverified'>> => {
   const { users = [], authentication: willBeOn = seen.isOn, etcdUser, members } = desired
   const member = members[0]!.name
   const enablesAuth = willBeOn && !seen.isOn

@@ -14,7 +14,7 @@ export interface HostWithDependents {
 }
 
 /** Stages that end with a member that was started, so that its dependents must run too. */
-const STARTING: readonly StageKind[] = [
+const STARTING_STAGES: readonly StageKind[] = [
   'resume',
   'force',
   'bootstrap',
@@ -28,9 +28,8 @@ const STARTING: readonly StageKind[] = [
   'restore-open',
 ]
 
-/** Returns the members whose etcd stays stopped after these stages. */
-export const stoppedForGood = (stages: readonly Stage[]): readonly string[] => {
-  // A restore also switches the hosts that leave, but its verdict is only about those that stay.
+export const membersLeftStopped = (stages: readonly Stage[]): readonly string[] => {
+  // `restore-open` also covers the hosts that leave, but `verify` covers only those that stay.
   const staying = membersIn(stages, 'verify')
   const leaving = membersIn(stages, 'restore-open').filter(
     (name) => staying.length > 0 && !staying.includes(name),
@@ -47,13 +46,13 @@ const startedByCancel = (stages: readonly Stage[]): readonly string[] =>
  * Returns the members that these stages start and leave running. The units that depend on them must run
  * afterwards too.
  */
-export const startedIn = (stages: readonly Stage[]): readonly string[] =>
-  [...new Set([...membersIn(stages, ...STARTING), ...startedByCancel(stages)])].filter(
-    (member) => !stoppedForGood(stages).includes(member),
+export const membersStartedIn = (stages: readonly Stage[]): readonly string[] =>
+  [...new Set([...membersIn(stages, ...STARTING_STAGES), ...startedByCancel(stages)])].filter(
+    (member) => !membersLeftStopped(stages).includes(member),
   )
 
 /** Returns the members that these stages stop for longer than a restart. */
-const pausedIn = (stages: readonly Stage[]): readonly string[] => [
+const membersPausedIn = (stages: readonly Stage[]): readonly string[] => [
   ...membersIn(stages, 'disband', 'force', 'relocate', 'reboot', 'restore-stop'),
   ...stages.flatMap(({ kind, items }) =>
     kind === 'make-ready' ? items.flatMap(({ act, member }) => (act === 'clear' ? member : [])) : [],
@@ -67,8 +66,8 @@ const pausedIn = (stages: readonly Stage[]): readonly string[] => [
 export const listUnits = (units: readonly string[]): string => visibleLine([...units].sort().join(', '), 1000)
 
 const effectOnRunningDependents = (stages: readonly Stage[], member: string): string | undefined => {
-  if (stoppedForGood(stages).includes(member)) return 'stopped with etcd, and not started again'
-  if (pausedIn(stages).includes(member)) return 'stopped with etcd, and started again once it is back'
+  if (membersLeftStopped(stages).includes(member)) return 'stopped with etcd, and not started again'
+  if (membersPausedIn(stages).includes(member)) return 'stopped with etcd, and started again once it is back'
   return membersIn(stages, 'roll', 'restart', 'bootstrap').includes(member)
     ? 'restarted with etcd'
     : undefined
@@ -79,15 +78,15 @@ export const dependentEffects = (
   hosts: readonly HostWithDependents[],
 ): readonly Message[] =>
   hosts.flatMap(({ member, service: { dependents = [], notedDependents = [] } }) => {
-    const fate = effectOnRunningDependents(stages, member)
+    const effect = effectOnRunningDependents(stages, member)
     const stopped = notedDependents.filter((unit) => !dependents.includes(unit))
     return [
       ...when(
-        fate !== undefined && dependents.length > 0,
-        ofMember(member, `${listUnits(dependents)} will be ${fate}`),
+        effect !== undefined && dependents.length > 0,
+        ofMember(member, `${listUnits(dependents)} will be ${effect}`),
       ),
       ...when(
-        stopped.length > 0 && startedIn(stages).includes(member),
+        stopped.length > 0 && membersStartedIn(stages).includes(member),
         ofMember(member, `${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`),
       ),
     ]
@@ -104,7 +103,7 @@ export const idleDependentWarnings = (
 ): readonly Message[] =>
   hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [], downDependents = [] } }) => {
     const idle = idleDependents.filter((unit) => ![...notedDependents, ...downDependents].includes(unit))
-    return idle.length > 0 && startedIn(stages).includes(member)
+    return idle.length > 0 && membersStartedIn(stages).includes(member)
       ? ofMember(
           member,
           `this run does not start enabled units that need etcd and are down; start them afterwards with ${shell`systemctl start ${idle.toSorted()}`}`,
@@ -112,7 +111,7 @@ export const idleDependentWarnings = (
       : []
   })
 
-/** Returns a warning for each host with units that an earlier run has started in vain. */
+/** Returns a warning for each host with units that an earlier run failed to start. */
 const leftDownWarnings = (hosts: readonly HostWithDependents[]): readonly Message[] =>
   hosts.flatMap(({ member, service: { downDependents } }) =>
     downDependents

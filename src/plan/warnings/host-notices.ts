@@ -9,7 +9,10 @@ import { membersIn, type Stage } from '../stage.js'
 import { withDependentEffects } from './dependents.js'
 import { unfinishedTurnWarnings } from './unfinished-turns.js'
 
-/** Warns of each marker file that can stop these stages. Only the run compares the health with that file. */
+/**
+ * Warns of each health baseline file that can stop these stages. The plan cannot tell whether it will,
+ * because only the run compares the member's health with that file.
+ */
 export const healthBaselineWarnings = (
   stages: readonly Stage[],
   hosts: readonly HostObserved[],
@@ -29,10 +32,10 @@ export const healthBaselineWarnings = (
   )
 }
 
-const withMarkerWarnings = (plan: Plan, asked: Desired, observed: Observed): Plan => {
+const withMarkerWarnings = (plan: Plan, request: Desired, observed: Observed): Plan => {
   if (plan.kind === 'blocked') return plan
   const warnings = [
-    ...unfinishedTurnWarnings(asked, observed),
+    ...unfinishedTurnWarnings(request, observed),
     ...healthBaselineWarnings(allStages(plan), observed.hosts),
   ]
   if (warnings.length === 0) return plan
@@ -41,5 +44,5 @@ const withMarkerWarnings = (plan: Plan, asked: Desired, observed: Observed): Pla
   return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) }
 }
 
-export const withHostNotices = (plan: Plan, asked: Desired, observed: Observed): Plan =>
-  withMarkerWarnings(withDependentEffects(plan, observed.hosts), asked, observed)
+export const withHostNotices = (plan: Plan, request: Desired, observed: Observed): Plan =>
+  withMarkerWarnings(withDependentEffects(plan, observed.hosts), request, observed)

@@ -2,25 +2,25 @@ import { desiredFor, type EtcdFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
-import { changesBetween, type KnownChange } from '../../etcd/releases/known-changes.js'
+import { knownChangesBetween, type KnownChange } from '../../etcd/releases/known-changes.js'
 import { serviceSettings, type Setting } from '../../etcd/settings/settings.js'
 import { settingsAfterRun } from '../adopted/differences.js'
 import type { MemberChange } from '../changes.js'
 import { isAdopted } from '../state/adopted.js'
 
-/** Returns the known changes of etcd that the restarts bring to this cluster, by the part of the plan. */
+/** Returns the known changes in etcd's behavior that an upgrade brings, grouped by where plans show them. */
 export const knownChangesFor = (
   desired: TargetState,
   observed: Observed,
-  rolling: readonly MemberChange[],
+  restarting: readonly MemberChange[],
 ): Record<KnownChange['shownIn'], readonly string[]> => {
   const authentication = isAuthenticationOn(observed)
-  const changes = rolling
+  const changes = restarting
     // An unknown version would report every change that etcd has ever made.
     .filter(({ version }) => version !== '' && version !== desired.release.version)
     .flatMap((change) => {
       const settings = settingsAfter(desired, change)
-      return changesBetween(change.version, desired.release.version, {
+      return knownChangesBetween(change.version, desired.release.version, {
         authentication,
         usesConfigFile: serviceSettings(change.host)?.configFile !== undefined,
         setting: (name) => settings.findLast((flag) => flag.name === name)?.value,
@@ -46,7 +46,10 @@ const settingsAfter = (
 const asVariable = ({ name, value = '', from }: Setting): readonly EtcdFlag[] =>
   from === 'variable' ? [{ name, value }] : []
 
-/** A deploy reads the users unless the metrics, which also list the peers, show that there never were any. */
+/**
+ * A deploy skips reading the users only if the metrics show that there never were any. `peers` comes from the
+ * metrics too, so it shows that they were read.
+ */
 const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }: Observed): boolean | undefined =>
   users?.isOn ??
   upgrade?.authentication ??

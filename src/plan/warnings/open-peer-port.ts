@@ -1,6 +1,6 @@
 /**
- * Warns of a peer port at which a client's certificate passes for a member's. That matters only with etcd's
- * users and roles: without them, such a certificate may do everything at the client port too.
+ * Warns if the peer port accepts a client's certificate as a member's. That matters only with etcd's users
+ * and roles: without them, such a certificate may do everything at the client port too.
  */
 import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -19,7 +19,7 @@ import { when } from '../findings.js'
 import { needsTlsFiles, withAddedTlsFiles } from '../state/added-tls.js'
 import { fitsOwnLayout, isAdopted } from '../state/adopted.js'
 
-const LIMITS = [ALLOWED_CN, ALLOWED_HOSTNAME]
+const RESTRICTING_FLAGS = [ALLOWED_CN, ALLOWED_HOSTNAME]
 
 /**
  * Returns the warning for a cluster with users whose peer port stays open to clients. There is none if
@@ -27,9 +27,9 @@ const LIMITS = [ALLOWED_CN, ALLOWED_HOSTNAME]
  */
 export const openPeerPortWarnings = (desired: Desired, observed: Observed): readonly Message[] => {
   const hasUsers = observed.hasUsers === true || desired.etcdUser !== undefined || desired.users !== undefined
-  if (!hasUsers || desired.etcd.args.some(({ name }) => LIMITS.includes(name))) return []
+  if (!hasUsers || desired.etcd.args.some(({ name }) => RESTRICTING_FLAGS.includes(name))) return []
   const name = nameToAllow(desired, observed)
-  // `etcd-args` takes no blanks.
+  // `etcd-args` accepts no whitespace in a value.
   return when(canBeAllowed(name) && !/\s/.test(name), {
     text: `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${ALLOWED_CN}=${name} to etcd-args, which restarts the members one at a time`,
     setsFlags: [ALLOWED_CN],
@@ -53,14 +53,16 @@ const nameToAllow = (desired: Desired, { hosts }: Observed): string => {
     const isLimited = (limit: string): boolean =>
       lastFlag(flags, limit) !== undefined ||
       members.some((host) => serviceSettings(host)?.get(limit).from === 'variable')
-    return LIMITS.some(isLimited) ? '' : commonNameIn(desired.certificates.subject)
+    return RESTRICTING_FLAGS.some(isLimited) ? '' : commonNameIn(desired.certificates.subject)
   }
   const fitsConfigFile = takesNameList(desired.release.version)
-  // A second pair may have another name.
+  // A separate peer client certificate may have another common name.
   const canBeLimited = members.every((host) => {
     const settings = serviceSettings(host)
-    const isPlain = [...LIMITS, 'peer-client-cert-file'].every((flag) => settings?.value(flag) === '')
-    return isPlain && (fitsConfigFile || settings?.configFile === undefined) && fitsOwnLayout(host)
+    const hasNoSuchFlags = [...RESTRICTING_FLAGS, 'peer-client-cert-file'].every(
+      (flag) => settings?.value(flag) === '',
+    )
+    return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && fitsOwnLayout(host)
   })
   const [name = '', ...others] = new Set(members.map(peerNameOn))
   return canBeLimited && others.length === 0 ? name : ''

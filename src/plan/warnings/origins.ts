@@ -32,89 +32,103 @@ const VALUE_OF: Readonly<Record<KeptInput, (desired: Desired) => unknown>> = {
   'certificate-key': ({ certificates }) => certificates.key,
 }
 
-/** Another tool's member takes these through our drop-in, and keeps its places. */
+/** An adopted member gets these inputs through our drop-in. It keeps its own paths and ports. */
 const SET_BY_DROP_IN: readonly string[] = ['local-http-listener', 'metrics-urls'] satisfies KeptInput[]
 
 /** Returns the kept inputs that are set to something else than the cluster would keep without them. */
-const keptInputsThatDiffer = (asked: Desired, observed: Observed): readonly KeptInput[] => {
-  const kept = fillUnsetInputs({ ...asked, leftOut: KEPT_INPUTS, ownLayout: true }, observed)
-  const isTheirs = observed.hosts.some((host) => keepsOtherLayout(asked, host))
+const keptInputsThatDiffer = (request: Desired, observed: Observed): readonly KeptInput[] => {
+  const kept = fillUnsetInputs({ ...request, leftOut: KEPT_INPUTS, ownLayout: true }, observed)
+  const keepsOtherUnit = observed.hosts.some((host) => keepsOtherLayout(request, host))
   return KEPT_INPUTS.filter(
     (input) =>
-      isGiven(asked, input) &&
-      (!isTheirs || SET_BY_DROP_IN.includes(input)) &&
-      JSON.stringify(VALUE_OF[input](asked)) !== JSON.stringify(VALUE_OF[input](kept)),
+      isGiven(request, input) &&
+      (!keepsOtherUnit || SET_BY_DROP_IN.includes(input)) &&
+      JSON.stringify(VALUE_OF[input](request)) !== JSON.stringify(VALUE_OF[input](kept)),
   )
 }
 
 /** Checks whether a member runs without one of `etcd-args`, or with a flag that they no longer have. */
-const argsDiffer = (asked: Desired, observed: Observed): boolean =>
-  asked.members.some((member) => flagsDroppedFrom(asked, observed, member).length > 0) ||
+const argsDiffer = (request: Desired, observed: Observed): boolean =>
+  request.members.some((member) => flagsDroppedFrom(request, observed, member).length > 0) ||
   observed.hosts.some((host) => {
     const running = runningSettings(host)
-    return running !== undefined && asked.etcd.args.some(({ name, value }) => running.value(name) !== value)
+    return running !== undefined && request.etcd.args.some(({ name, value }) => running.value(name) !== value)
   })
 
-/** The inputs that shape a new cluster. */
-const SHAPING = ['hosts', 'version', 'ca-cert', 'etcd-args', 'keep-proxy', 'cluster-token', ...KEPT_INPUTS]
+/** The inputs that configure a new cluster. */
+const BOOTSTRAP_INPUTS = [
+  'hosts',
+  'version',
+  'ca-cert',
+  'etcd-args',
+  'keep-proxy',
+  'cluster-token',
+  ...KEPT_INPUTS,
+]
 
-const inputsThatDiffer = (asked: Desired, observed: Observed): readonly string[] => {
+const inputsThatDiffer = (request: Desired, observed: Observed): readonly string[] => {
   const { cluster, hosts } = observed
-  const { caPem } = asked.certificates
-  const { version } = asked.release
+  const { caPem } = request.certificates
+  const { version } = request.release
   const isOtherCa = hosts.some(({ files: { ca } }) => ca && caPem !== '' && !sameCaBundle(ca.text, caPem))
-  const isOtherProxy = presentMembers(asked, hosts).some(
-    ({ keepProxy }) => keepProxy !== asked.etcd.keepProxy,
+  const isOtherProxy = presentMembers(request, hosts).some(
+    ({ keepProxy }) => keepProxy !== request.etcd.keepProxy,
   )
-  const isOtherListen = presentMembers(asked, hosts).some(({ host, words }) =>
-    asked.members.some(
+  const isOtherListen = presentMembers(request, hosts).some(({ host, words }) =>
+    request.members.some(
       (one) => one.name === host.member && nonDefaultAddresses(one).listen?.join() !== words.listen?.join(),
     ),
   )
   return [
     ...when(
-      isOtherListen || (cluster !== undefined && membershipDifferences(asked, cluster).length > 0),
+      isOtherListen || (cluster !== undefined && membershipDifferences(request, cluster).length > 0),
       'hosts',
     ),
     ...when(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
     ...when(isOtherCa, 'ca-cert'),
-    ...when(asked.ownLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
-    ...when(argsDiffer(asked, observed), 'etcd-args'),
+    ...when(request.ownLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
+    ...when(argsDiffer(request, observed), 'etcd-args'),
     ...when(isOtherProxy, 'keep-proxy'),
-    ...keptInputsThatDiffer(asked, observed),
+    ...keptInputsThatDiffer(request, observed),
   ]
 }
 
-/** The place of each input that is set, such as `etcd-clusters.yml:12`. */
+/** The location at which each input is set, such as `etcd-clusters.yml:12`. */
 export type Origins = Readonly<Partial<Record<string, string>>>
 
 /** Every input applies to a new cluster, so one note lists the sources, without line numbers. */
 const bootstrapOriginNotes = (origins: Origins): readonly string[] => {
-  const sources = new Set(SHAPING.flatMap((input) => origins[input]?.replace(/:\d+$/, '') ?? []))
+  const sources = new Set(BOOTSTRAP_INPUTS.flatMap((input) => origins[input]?.replace(/:\d+$/, '') ?? []))
   return when(sources.size > 0, `the settings come from ${[...sources].join(' and ')}`)
 }
 
-const originNotes = (plan: ReadyPlan, asked: Desired, observed: Observed, origins: Origins) => {
+const originNotes = (plan: ReadyPlan, request: Desired, observed: Observed, origins: Origins) => {
   if (planKind(plan) === 'bootstrap') return bootstrapOriginNotes(origins)
-  return inputsThatDiffer(asked, observed).flatMap((input) => {
+  return inputsThatDiffer(request, observed).flatMap((input) => {
     if (origins[input] !== undefined) return `${input} comes from ${origins[input]}`
     return when(input === 'etcd-args', `${input} is not set`)
   })
 }
 
 /**
- * Adds notes to the plan of a deploy that say where each value that changes something was set. Without
- * `origins` the run has only one place for its inputs, and the plan stays as it is.
+ * Adds notes to a deploy's plan that show where each input that causes a change was set. Without `origins`,
+ * the run has only one source of inputs, and the plan stays as it is.
  */
-export const withOrigins = (
+export const withOriginNotes = (
   plan: Plan,
-  { asked, observed, origins }: { asked: Desired; observed: Observed; origins: Origins | undefined },
+  { asked: request, observed, origins }: { asked: Desired; observed: Observed; origins: Origins | undefined },
 ): Plan => {
-  if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || asked.operation !== 'deploy')
+  if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || request.operation !== 'deploy')
     return plan
-  const notes = originNotes(plan, asked, observed, origins)
+  const notes = originNotes(plan, request, observed, origins)
   if (notes.length === 0) return plan
-  const noted = <S extends StepPlan>(step: S): S => ({ ...step, notes: [...notes, ...(step.notes ?? [])] })
+  const withNotes = <S extends StepPlan>(step: S): S => ({
+    ...step,
+    notes: [...notes, ...(step.notes ?? [])],
+  })
   const { steps } = plan
-  return { ...noted(plan), ...(steps && { steps: steps.map((step, at) => (at === 0 ? noted(step) : step)) }) }
+  return {
+    ...withNotes(plan),
+    ...(steps && { steps: steps.map((step, at) => (at === 0 ? withNotes(step) : step)) }),
+  }
 }

@@ -5,13 +5,13 @@ import type { Observed } from '../../cluster/observed.js'
 import { isNearQuota } from '../../cluster/sizes.js'
 import { clauseWithFix, matchingRules } from '../../etcd/flags/catalogue.js'
 import { flagForVariable, formatVariable, processVariables } from '../../etcd/settings/environment.js'
-import { redactValue } from '../../etcd/settings/hidden.js'
+import { redactValue } from '../../etcd/settings/redact.js'
 import { usesAutoTls } from '../../etcd/settings/in-force.js'
 import { quotaFor } from '../../etcd/settings/quota.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { type Message, ofMember } from '../../message.js'
 import { nextStartOf } from '../checks/environment.js'
-import { dormantOthers, conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
+import { dormantOtherEtcds, conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { hostOf } from '../state/hosts.js'
 
 /** The facts of a host that risks are read from. */
@@ -33,11 +33,11 @@ interface Risk {
  * true if no deploy rewrites the member's unit.
  */
 export const riskySettings = (desired: Desired, host: HostSettings, keepsUnit = false): readonly Risk[] => [
-  ...flagRisks(desired, host).map(({ name, flag, danger, isAsked }) => ({
+  ...flagRisks(desired, host).map(({ name, flag, danger, isInEtcdArgs }) => ({
     name,
     text:
       `its etcd runs with ${flag}, which ${danger}; ` +
-      (isAsked
+      (isInEtcdArgs
         ? 'it stays until you remove it from etcd-args, which restarts the members'
         : keepsUnit
           ? 'remove it where it is set, then run the restart operation'
@@ -57,18 +57,18 @@ interface FlagRisk {
   readonly name: string
   readonly flag: string
   readonly danger: string
-  readonly isAsked: boolean
+  readonly isInEtcdArgs: boolean
 }
 
 const flagRisks = ({ etcd }: Pick<Desired, 'etcd'>, host: HostSettings): readonly FlagRisk[] =>
   (runningSettings(host)?.all ?? []).flatMap(({ name, value, from }) => {
     if (value === undefined || from === 'variable' || isNeededForTls(host, name)) return []
     const dashed = `--${name}`
-    const isAsked = etcd.args.some((flag) => flag.name === name)
-    const danger = describeRisk({ name, value }, isAsked)
+    const isInEtcdArgs = etcd.args.some((flag) => flag.name === name)
+    const danger = describeRisk({ name, value }, isInEtcdArgs)
     return danger === undefined
       ? []
-      : [{ name, flag: `${dashed}=${redactValue(dashed, value)}`, danger, isAsked }]
+      : [{ name, flag: `${dashed}=${redactValue(dashed, value)}`, danger, isInEtcdArgs }]
   })
 
 const variableRisks = (desired: Desired, host: HostSettings): readonly Risk[] => {
@@ -86,12 +86,12 @@ const variableRisks = (desired: Desired, host: HostSettings): readonly Risk[] =>
 
 /**
  * Returns a clause on the risk of a setting; undefined if it has none or is empty, which etcd treats as not
- * set. With `isAsked` (it is in `etcd-args`), a flag that a new cluster would refuse is a risk too.
+ * set. With `isInEtcdArgs`, a flag that a new cluster would refuse is a risk too.
  */
-const describeRisk = (flag: EtcdFlag, isAsked = false): string | undefined => {
+const describeRisk = (flag: EtcdFlag, isInEtcdArgs = false): string | undefined => {
   if (flag.value === '') return undefined
   const rule = matchingRules(flag).find(
-    ({ risk, verdict }) => risk === true || (isAsked && verdict === 'kept'),
+    ({ risk, verdict }) => risk === true || (isInEtcdArgs && verdict === 'kept'),
   )
   return rule && clauseWithFix(rule)
 }
@@ -102,7 +102,7 @@ export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly M
     const host = hostOf(observed, member)
     const others = [
       ...runningOtherEtcds(desired, member, host).filter((other) => !conflictsWithMember(other)),
-      ...dormantOthers(desired, member, host),
+      ...dormantOtherEtcds(desired, member, host),
     ]
     return [
       ...others.map(({ name }) => `also on this host: ${name}; left alone`),
@@ -116,7 +116,7 @@ export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly M
  * Returns the members whose database is near their present quota. Even a tiny write may raise the alarm
  * NOSPACE there (server/etcdserver/apply/apply.go, quotaApplierV3).
  */
-export const fullDatabases = (observed: Pick<Observed, 'hosts' | 'cluster'>): readonly string[] =>
+export const membersNearQuota = (observed: Pick<Observed, 'hosts' | 'cluster'>): readonly string[] =>
   (observed.cluster?.statuses ?? [])
     .filter(({ member, dbSize = 0 }) => isNearQuota(dbSize, quotaOfMember(observed, member)))
     .map(({ member }) => member)

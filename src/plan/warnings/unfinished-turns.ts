@@ -9,7 +9,7 @@ const adviceWithoutHook = (turn: UnfinishedTurn): string =>
     ? 'this run has no after-member, so run again with that hook, or with the command true as after-member if the member is back in service'
     : 'this run has no after-member, so it ends that turn without the hook'
 
-/** Warns of each member whose `after-member` an earlier run has left out, if the operation runs hooks. */
+/** Warns of each member whose `after-member` hook an earlier run did not run, if the operation has hooks. */
 export const unfinishedTurnWarnings = (desired: Desired, observed: Observed): readonly string[] =>
   recordedTurns(observed)
     .filter(({ needsHook }) => needsHook && stageKindsOf(desired.operation).includes('finish-turns'))

@@ -13,12 +13,12 @@ import type { MessageParts } from '../../message.js'
 import { blocked } from '../blocked.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, type ReadyPlan } from '../plan.js'
 import { membersIn } from '../stage.js'
-import { isAdopted, startOf } from '../state/adopted.js'
-import type { PlanFor } from '../step.js'
+import { isAdopted, startConfigOf } from '../state/adopted.js'
+import type { PlanWithTarget } from '../step.js'
 import { observedAfter } from '../steps/forecast.js'
 
-const MANUAL = 'see docs/backup.md#keys-of-the-v2-api'
-const SAVE = 'save them with a GET of /v2/keys/?recursive=true'
+const SEE_DOCS = 'see docs/backup.md#keys-of-the-v2-api'
+const SAVE_ADVICE = 'save them with a GET of /v2/keys/?recursive=true'
 
 /**
  * Returns a phrase for the keys of the v2 API that a cluster has, or may have if they could not be listed.
@@ -52,9 +52,9 @@ export const v2KeysNotInSnapshot = (observed: Observed): readonly MessageParts[]
   if (keys === undefined) return []
   const isEnabled = Boolean(observed.v2Keys?.enabledOn.length)
   const next = isEnabled
-    ? `${SAVE}, or move their clients to the v3 API`
-    : `if they are needed, deploy with --${ENABLE_V2}=true in etcd-args and ${SAVE}`
-  const text = `it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`
+    ? `${SAVE_ADVICE}, or move their clients to the v3 API`
+    : `if they are needed, deploy with --${ENABLE_V2}=true in etcd-args and ${SAVE_ADVICE}`
+  const text = `it lacks ${keys}, which no snapshot of etcd holds: ${next} (${SEE_DOCS})`
   return [isEnabled ? { text } : { text, setsFlags: [ENABLE_V2] }]
 }
 
@@ -66,7 +66,7 @@ export const v2RestoreFindings = (desired: Desired, observed: Observed): readonl
       kind: 'v2-keys-dropped',
       about: ABOUT_CLUSTER,
       problem: `would lose ${keys}, which no snapshot of etcd holds`,
-      next: `${SAVE} if they are needed, then set allow-v2-loss: true (${MANUAL})`,
+      next: `${SAVE_ADVICE} if they are needed, then set allow-v2-loss: true (${SEE_DOCS})`,
     },
   ]
 }
@@ -81,7 +81,7 @@ export const v2RestoreWarnings = (observed: Observed): readonly string[] => {
 }
 
 const startsWithV2 = (host: HostObserved): boolean => {
-  const settings = isAdopted(host) ? foreignSettings(startOf(host)) : unitSettings(host)
+  const settings = isAdopted(host) ? foreignSettings(startConfigOf(host)) : unitSettings(host)
   return servesV2(host.binaries.etcd?.version ?? '', settings?.get(ENABLE_V2).value)
 }
 
@@ -101,11 +101,11 @@ const membersLosingV2 = (plan: ReadyPlan, target: Desired, observed: Observed): 
         : enabledOn.includes(host.member) && !leaving.includes(host.member),
     )
     .map(({ member }) => member)
-  // Members may also give way to new ones that never had the API.
+  // Members may also be replaced by new ones that never served the API.
   return enabledOn.filter((name) => !serving.includes(name) && (started.includes(name) || !serving.length))
 }
 
-const withV2SwitchOffChecked = (plan: ReadyPlan, target: Desired, observed: Observed): Plan => {
+const withV2DisablingChecked = (plan: ReadyPlan, target: Desired, observed: Observed): Plan => {
   const keys = observed.v2Keys && describeV2KeysAtStake(observed.v2Keys)
   const members = keys === undefined ? [] : membersLosingV2(plan, target, observed)
   if (members.length === 0) return plan
@@ -117,7 +117,7 @@ const withV2SwitchOffChecked = (plan: ReadyPlan, target: Desired, observed: Obse
     kind: 'v2-switched-off' as const,
     about: aboutMembers(...members),
     problem: `would no longer serve ${keys}`,
-    next: `keep --${ENABLE_V2}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
+    next: `keep --${ENABLE_V2}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${SEE_DOCS})`,
     setsFlags: [ENABLE_V2],
   }
   return blocked('the v2 API would be disabled while it may be in use', { findings: [finding] })
@@ -127,12 +127,12 @@ const withV2SwitchOffChecked = (plan: ReadyPlan, target: Desired, observed: Obse
  * Adds to a step the warning that its snapshot lacks keys of the v2 API, and a note if the step disables that
  * API. Blocks the step if disabling the API needs `allow-v2-loss`.
  */
-export const withV2KeyChecks = (step: PlanFor, observed: Observed): PlanFor => {
+export const withV2KeyChecks = (step: PlanWithTarget, observed: Observed): PlanWithTarget => {
   if (step.plan.kind === 'blocked' || observed.v2Keys === undefined) return step
   const { stages, warnings = [] } = step.plan
   const lacking = membersIn(stages, 'snapshot').flatMap((member) =>
     v2KeysNotInSnapshot(observed).map((lack) => ({ ...lack, text: `snapshot of ${member}: ${lack.text}` })),
   )
   const plan = lacking.length === 0 ? step.plan : { ...step.plan, warnings: [...warnings, ...lacking] }
-  return { ...step, plan: withV2SwitchOffChecked(plan, step.target, observed) }
+  return { ...step, plan: withV2DisablingChecked(plan, step.target, observed) }
 }

@@ -2,17 +2,17 @@
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { weaknessOf } from '../../etcd/flags/catalogue.js'
-import { redactValue } from '../../etcd/settings/hidden.js'
+import { redactValue } from '../../etcd/settings/redact.js'
 import { type Listener, servesClientsWithTls, socketsOf, usesAutoTls } from '../../etcd/settings/in-force.js'
 import { servesWithAutoTls } from '../../etcd/settings/tls.js'
 import type { Message } from '../../message.js'
-import { UNIT_SANDBOX } from '../adopted/remarks.js'
+import { MANUAL_SANDBOX_ADVICE } from '../adopted/remarks.js'
 import { when } from '../findings.js'
 
 /**
  * Returns warnings on settings that weaken a member: listeners without TLS, metrics that anyone can read, and
- * weak flags. They do not name the member, and name an input only if it would be accepted: none is for a
- * member in a container.
+ * weak flags. The warnings do not name the member. They suggest an input only if it would be accepted, which
+ * is never the case for a member in a container.
  */
 export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = false): readonly Message[] => {
   const plain = (flag: Listener) => socketsOf(settings, flag).filter(({ isPlain }) => isPlain)
@@ -22,7 +22,7 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
   const canClose = !isInContainer && servesClientsWithTls(settings)
   const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '')
   const hasAutoTls = servesWithAutoTls(settings)
-  const wayOut =
+  const advice =
     isInContainer || hasAutoTls
       ? `no input changes that ${isInContainer ? 'in a container' : 'beside auto-tls'}`
       : !canClose
@@ -34,7 +34,7 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
   return [
     ...(isOpen
       ? [
-          `etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; ${wayOut}`,
+          `etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; ${advice}`,
         ]
       : local
         ? [
@@ -66,13 +66,13 @@ export const sandboxWarning = (isOurs: boolean, settings: readonly EtcdFlag[] = 
   const hasCas = ['trusted-ca-file', 'peer-trusted-ca-file'].every((flag) =>
     settings.some(({ name, value }) => name === flag && value !== ''),
   )
-  const advice = isOurs ? 'hardening: true gives it one' : hasCas ? 'layout: own gives it one' : UNIT_SANDBOX
+  const advice = isOurs
+    ? 'hardening: true gives it one'
+    : hasCas
+      ? 'layout: own gives it one'
+      : MANUAL_SANDBOX_ADVICE
   return `etcd runs without a sandbox; ${advice}`
 }
 
-/**
- * Returns the warning about a host on which authentication was enabled, but the logins have not been verified
- * yet.
- */
-export const unprovenSwitchWarning = (timer: 'runs' | 'gone'): string =>
+export const unverifiedAuthenticationWarning = (timer: 'runs' | 'gone'): string =>
   `a deploy has enabled authentication, and has not verified the logins; ${timer === 'runs' ? 'unless that deploy is still running, a timer on this host disables it again' : 'its timer is gone, so the next deploy disables it'}; deploy with authentication set to true to finish that`

@@ -1,6 +1,6 @@
 /**
- * Warns of what weakens a member. The warnings follow from the settings that it runs with, or will run with
- * after the run. So they stay when an input is left out and its value is kept, and go when the weakness does.
+ * Warns of settings that weaken a member's security. The warnings are based on the settings that it has after
+ * the run, not on the inputs. So they remain if an omitted input keeps its value, and end with the weakness.
  */
 import { type Desired, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -41,11 +41,11 @@ const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member
   const running = runningSettings(host)
   if (observed.hosts.some(({ runBy }) => runBy !== undefined))
     return running ? settingWarnings(running.known, true) : []
-  // A new member in another tool's layout becomes like the others, which are warned of.
+  // A new member in another tool's layout copies the other members, which already get the warnings.
   return desired.layout.adopted ? [] : ownLayoutWarnings(desired, observed, member)
 }
 
-export const withWeaknesses = (plan: ReadyPlan, desired: Desired, observed: Observed): ReadyPlan => {
+export const withWeaknessWarnings = (plan: ReadyPlan, desired: Desired, observed: Observed): ReadyPlan => {
   if (desired.operation !== 'deploy') return plan
   const ofMembers = desired.members.flatMap((member) =>
     weaknessesOfMember(desiredFor(desired, member), observed, member).map((text) =>

@@ -11,7 +11,7 @@ import type { EndpointHealth } from '../../health/verdict.js'
 import { planKind } from '../../plan/plan-kind.js'
 import { allStages } from '../../plan/plan.js'
 import { membersIn, type StageKind } from '../../plan/stage.js'
-import { touchedBy } from '../../plan/stages/planners.js'
+import { membersChangedBy } from '../../plan/stages/planners.js'
 import { formatDuration } from '../../time/format.js'
 import { block, escapeMarkdown, type Piece, table } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
@@ -153,7 +153,7 @@ const describeChange = (outcome: Outcome, name: string): string => {
     .filter(({ member }) => member === name)
   const parts = [...new Set(rolling.flatMap((item) => item.parts))].join(', ')
   // Unused releases are pruned on all hosts, which changes no member.
-  const isTouched = stages.some((stage) => stage.kind !== 'prune' && touchedBy(stage).includes(name))
+  const isTouched = stages.some((stage) => stage.kind !== 'prune' && membersChangedBy(stage).includes(name))
   if (roll?.rolled.includes(name)) return `updated: ${parts}`
   if (roll?.reverted === name) return `⏪ rolled back: ${parts}`
   if (roll?.untouched.includes(name)) return `not touched (planned: ${parts})`

@@ -9,7 +9,7 @@ import { Failure, NOTHING_CHANGED } from '../../failure.js'
 import { type CertificateRequest, memberCertificateRequest } from '../../pki/issue.js'
 import { createCa } from '../../pki/new-ca.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
-import { certifiedIn } from '../../plan/stages/planners.js'
+import { membersWithNewCertificate } from '../../plan/stages/planners.js'
 import { count } from '../../text.js'
 import { issuePair } from '../certificates/issue.js'
 import { obtainRelease } from '../release-archive.js'
@@ -24,7 +24,7 @@ export const signCertificatesInAdvance = async (
   stages: readonly Stage[],
   context: IssuingContext & Pick<ApplyContext, 'hosts'>,
 ): Promise<void> => {
-  const members = certifiedIn(stages)
+  const members = membersWithNewCertificate(stages)
   if (!run.inputs.issuer || members.length === 0) return
   await run.group(`Have the certificates of ${count(members.length, 'member')} signed`, async () => {
     const waiting = context.hosts.filter(({ member }) => members.includes(member.name))

@@ -8,12 +8,12 @@ import { type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../../plan/pla
 import { recordFacts } from '../../plan/record.js'
 import { staleVersionAdvice } from '../../plan/release/upgrade.js'
 import { stagesBeforeReplan } from '../../plan/stage.js'
-import type { PlanFor } from '../../plan/step.js'
+import type { PlanWithTarget } from '../../plan/step.js'
 import { compareWithShown } from '../../plan/steps/compare.js'
-import { limitedToShown } from '../../plan/steps/deletions.js'
+import { limitDeletionsToShown } from '../../plan/steps/deletions.js'
 import { refusedDigestFailure } from '../../plan/steps/refused-digest.js'
 import { withHostNotices } from '../../plan/warnings/host-notices.js'
-import { withOrigins } from '../../plan/warnings/origins.js'
+import { withOriginNotes } from '../../plan/warnings/origins.js'
 import { unfinishedTurnWarnings } from '../../plan/warnings/unfinished-turns.js'
 import { overviewLines, planDetailLines, planLines } from '../../report/lines.js'
 import { mergeMessages, stageLines } from '../../report/plan-steps.js'
@@ -31,7 +31,7 @@ export interface Decision {
   readonly isPublished?: true
 }
 
-export const planFrom = ({ inputs, startedAt }: Run, observed: Observed): PlanFor =>
+export const planFrom = ({ inputs, startedAt }: Run, observed: Observed): PlanWithTarget =>
   // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
   planRun(inputs.desired, observed, { now: startedAt, newToken: randomBytes(16).toString('hex') })
 
@@ -71,7 +71,7 @@ export const decideNextStep = (
   }
   const comparison = compareWithShown(firstStep(plan, target), previous.remaining)
   if (comparison.kind === 'as-shown') {
-    const limited = limitedToShown(plan, comparison.match)
+    const limited = limitDeletionsToShown(plan, comparison.match)
     printNextStep(run, firstStep(limited, target))
     return { plan: limited, target, remaining: comparison.remaining }
   }
@@ -95,10 +95,10 @@ const printNextStep = ({ ci }: Run, step: RunStep): void => {
  * Omits what the run's last message prints: the findings of a blocked plan, and the summary if the run only
  * plans. The plan of a backup is debug output, because the backup logs each thing that it does.
  */
-export const publishPlan = (run: Run, observed: Observed, planned: PlanFor): string => {
+export const publishPlan = (run: Run, observed: Observed, planned: PlanWithTarget): string => {
   const { ci, inputs, progress, startedAt } = run
   const [{ target }, { desired: requested, origins }] = [planned, inputs]
-  const plan = withOrigins(withHostNotices(planned.plan, requested, observed), {
+  const plan = withOriginNotes(withHostNotices(planned.plan, requested, observed), {
     asked: requested,
     observed,
     origins,

@@ -3,7 +3,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { planRun } from '../../plan/make-plan.js'
 import type { ReadyPlan } from '../../plan/plan.js'
 import { approvedDeletions } from '../../plan/steps/approval.js'
-import { type Deletions, limitedTo } from '../../plan/steps/deletions.js'
+import { type Deletions, limitDeletions } from '../../plan/steps/deletions.js'
 import { digestOrigin } from '../../plan/steps/digest-origin.js'
 import { type FirstTarget, planDigest } from '../../plan/steps/digest.js'
 import { withoutComparedPasswords } from '../../plan/users/plan-users.js'
@@ -15,7 +15,7 @@ interface Planned {
 }
 
 export const digestOfRun = ({ inputs, given }: Run, { hosts }: Observed, { plan, target }: Planned): string =>
-  planDigest(plan, target, { asked: inputs.desired, hosts }, digestOrigin(given, version))
+  planDigest(plan, target, { request: inputs.desired, hosts }, digestOrigin(given, version))
 
 /**
  * Returns the plan without any deletions beyond those that `expect-plan` approves; undefined if it approves
@@ -27,7 +27,7 @@ export const approvedPlan = (run: Run, observed: Observed, planned: Planned): Re
   const deletions =
     approvedDeletions(desired.expectPlan, planned, desired, observed) ??
     approvedWithoutPasswords(run, observed)
-  return deletions && limitedTo(planned.plan, deletions)
+  return deletions && limitDeletions(planned.plan, deletions)
 }
 
 /** Checks the digest against the plan of a job without `user-passwords`, which sets every password. */

@@ -7,7 +7,7 @@ import { observedComparison } from '../../observe/data.js'
 import { touchesMembers } from '../../plan/plan-kind.js'
 import type { ReadyPlan } from '../../plan/plan.js'
 import { membersIn, replacesCa } from '../../plan/stage.js'
-import { certifiedIn } from '../../plan/stages/planners.js'
+import { membersWithNewCertificate } from '../../plan/stages/planners.js'
 import { recordCertificateExpiry, observedPems, readMemberPems } from '../certificates/expiry.js'
 import { requireHealthy } from '../health/check.js'
 import { probeFromHosts, clientCollector } from '../health/client-collector.js'
@@ -35,7 +35,7 @@ const comparisonAfterRestarts = (
 }
 
 const changesTlsFiles = ({ stages }: ReadyPlan): boolean =>
-  certifiedIn(stages).length > 0 || replacesCa(stages)
+  membersWithNewCertificate(stages).length > 0 || replacesCa(stages)
 
 export interface FinishedPlan {
   readonly plan: ReadyPlan

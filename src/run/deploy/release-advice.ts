@@ -5,7 +5,7 @@ import { isDowngrade, minorOf } from '../../cluster/version.js'
 import { missingFixes } from '../../etcd/releases/upgrade-rules.js'
 import { releaseWarning } from '../../inputs/etcd.js'
 import { allStages, type Plan } from '../../plan/plan.js'
-import type { PlanFor } from '../../plan/step.js'
+import type { PlanWithTarget } from '../../plan/step.js'
 import { servedVersions } from '../../plan/state/versions.js'
 
 /**
@@ -16,7 +16,7 @@ import { servedVersions } from '../../plan/state/versions.js'
 export const releaseAdvice = (
   requested: Desired,
   observed: Observed,
-  { plan, target }: PlanFor,
+  { plan, target }: PlanWithTarget,
 ): string | undefined => {
   const version = requested.release.version || target.release.version
   const warning = releaseWarning(version)
@@ -38,7 +38,7 @@ const describeMissingFixes = (version: string): string | undefined => {
     .map((fix) => fix.in[minorOf(version)]!)
     .reduce((newest, patch) => (isDowngrade([patch], newest) ? patch : newest))
   return (
-    `etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ fault }) => fault).join('; ')}. ` +
+    `etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ bug }) => bug).join('; ')}. ` +
     `To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
     `https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`
   )

@@ -15,7 +15,7 @@ import { describeFinding, findingsAsProblems } from '../../plan/blocked.js'
 import { alarmsAfterRepair, alarmFindings } from '../../plan/checks/alarms.js'
 import { allStages, type ReadyPlan } from '../../plan/plan.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
-import { certifiedIn } from '../../plan/stages/planners.js'
+import { membersWithNewCertificate } from '../../plan/stages/planners.js'
 import { runsWithoutCa } from '../../plan/state/adopted.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { workFingerprint } from '../../plan/steps/digest.js'
@@ -107,7 +107,11 @@ export const requireCaInputs = (
 
 const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: readonly Stage[]): boolean => {
   const hasAdoptedMember = hosts.some((host) => keepsOtherLayout(inputs.desired, host))
-  return !hasAdoptedMember || certifiedIn(stages).length > 0 || testsCertificateLogins({ inputs }, stages)
+  return (
+    !hasAdoptedMember ||
+    membersWithNewCertificate(stages).length > 0 ||
+    testsCertificateLogins({ inputs }, stages)
+  )
 }
 
 /** The same work may be tried this often. A cluster without a quorum can be slow to show its effect. */

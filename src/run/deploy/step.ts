@@ -4,7 +4,7 @@ import type { Site } from '../../host/site.js'
 import { describeStateBeforeStep } from '../../plan/blocked.js'
 import { allStages } from '../../plan/plan.js'
 import { membersIn, stagesBeforeReplan } from '../../plan/stage.js'
-import type { PlanFor } from '../../plan/step.js'
+import type { PlanWithTarget } from '../../plan/step.js'
 import { snapshotsForPlan } from '../backup/snapshots.js'
 import { issueClientCertificates } from '../certificates/client-files.js'
 import { loadExecutors } from '../load-executors.js'
@@ -21,7 +21,7 @@ import { requireRequestedTls } from './verify-tls.js'
 /** A plan that is not approved yet, and the facts that it was made from. */
 interface Proposal {
   readonly observed: Observed
-  readonly planned: PlanFor
+  readonly planned: PlanWithTarget
 }
 
 /** Reads the facts that only some plans need, and plans the rest of the run. Throws Failure. */

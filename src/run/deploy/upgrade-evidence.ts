@@ -12,7 +12,7 @@ import type { Site } from '../../host/site.js'
 import { type MemberHistories, readMemberHistory } from '../../host/start-history.js'
 import { allStages, type Plan, type ReadyPlan, stepsIn } from '../../plan/plan.js'
 import { completedUpgrades } from '../../plan/release/point-of-no-return.js'
-import { membersAhead, membersGetting } from '../../plan/release/staged-settings.js'
+import { membersAhead, membersRestartedFor } from '../../plan/release/staged-settings.js'
 import { membersIn } from '../../plan/stage.js'
 import { servedVersion } from '../../plan/state/versions.js'
 import { evidenceLines } from '../../report/upgrade-evidence.js'
@@ -59,8 +59,8 @@ const dependsOnHistories = (plan: Plan): boolean =>
   plan.kind === 'ready' &&
   [
     ...(plan.remaining ?? []),
-    ...membersGetting(allStages(plan), 'release'),
-    ...membersGetting(allStages(plan), 'unit'),
+    ...membersRestartedFor(allStages(plan), 'release'),
+    ...membersRestartedFor(allStages(plan), 'unit'),
     ...membersIn(allStages(plan), 'remove'),
   ].length > 0
 
@@ -81,7 +81,7 @@ export const showUpgradeEvidence = async (
   next: Plan,
 ): Promise<void> => {
   const lacking =
-    next.kind === 'ready' ? [...membersGetting(allStages(next), 'unit'), ...(next.remaining ?? [])] : []
+    next.kind === 'ready' ? [...membersRestartedFor(allStages(next), 'unit'), ...(next.remaining ?? [])] : []
   const histories = observed.histories ?? membersAhead(observed, lacking)
   if (histories.length === 0) return
   const { desired } = run.inputs

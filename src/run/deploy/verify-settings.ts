@@ -4,7 +4,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { overridePaths } from '../../cluster/paths.js'
-import { type InForce, judgeInForce } from '../../etcd/settings/in-force.js'
+import { type SettingsCheck, judgeInForce } from '../../etcd/settings/in-force.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { Failure, kindsOf } from '../../failure.js'
 import type { EndpointHealth } from '../../health/verdict.js'
@@ -20,7 +20,7 @@ import type { Run } from '../run.js'
 
 const METRICS_MS = 3000
 
-export interface MemberSettingsCheck extends InForce {
+export interface MemberSettingsCheck extends SettingsCheck {
   readonly member: string
   readonly warnings: readonly Message[]
 }
@@ -95,16 +95,16 @@ export const requireSettingsInEffect = (
   if (progress.verdict && notes.length > 0)
     progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] }
   for (const warning of merged(({ warnings }) => warnings)) ci.warning(warning)
-  const failed = results.filter(({ faults }) => faults.length > 0)
+  const failed = results.filter(({ mismatches }) => mismatches.length > 0)
   if (failed.length === 0) return
   throw new Failure({
     what: 'a setting is not in effect',
-    why: merged(({ faults }) => faults.map(({ problem }) => problem))
+    why: merged(({ mismatches }) => mismatches.map(({ problem }) => problem))
       .map(renderMessage)
       .join('; '),
     state: 'the changes were made, and every endpoint is healthy',
     next: 'find what else sets it, in systemctl cat of the service and in the first lines that etcd logs, and remove that',
-    kinds: kindsOf(failed.flatMap(({ faults }) => faults)),
+    kinds: kindsOf(failed.flatMap(({ mismatches }) => mismatches)),
     member: failed[0]?.member,
   })
 }

@@ -1,7 +1,7 @@
 /** Advises a new plan after a failed run whose changes have made its `expect-plan` digest outdated. */
 import { type Operation, operationName } from '../../cluster/operations.js'
 import { type AdvisedRun, Failure } from '../../failure.js'
-import { PLAN_NOT_APPROVED, planAgain } from '../../plan/blocked.js'
+import { PLAN_NOT_APPROVED, planAgainAdvice } from '../../plan/blocked.js'
 import type { StageKind } from '../../plan/stage.js'
 import type { CommandFor } from '../../report/next-run.js'
 import type { Progress } from '../run.js'
@@ -59,7 +59,7 @@ export const adviseAfterApprovedRun = (
   if (isFromPullRequest && failure instanceof Failure && failure.facts.kinds?.includes(PLAN_NOT_APPROVED))
     return { failure: failure.withFacts({ next: NEW_PULL_REQUEST }), commandFor }
   if (failure === undefined || !isDigestOutdated(operation, progress)) return { failure, commandFor }
-  const how = isFromPullRequest ? NEW_PULL_REQUEST : planAgain(operation).next
+  const how = isFromPullRequest ? NEW_PULL_REQUEST : planAgainAdvice(operation).next
   return {
     failure: withNewPlanAdvised(operation, failure, how),
     // The problems that a failure lists have their own commands.

@@ -6,7 +6,7 @@ import { hasPeerUrl, quorumOf } from '../../cluster/member.js'
 import { logDirectory, unitName } from '../../cluster/paths.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import { exitReasonInJournal, type ExitReason } from '../../etcd/exit-reason.js'
-import { redactWords } from '../../etcd/settings/hidden.js'
+import { redactText } from '../../etcd/settings/redact.js'
 import { Failure, type FailureFacts, type NextStep, advisedRun } from '../../failure.js'
 import { raisedAlarms } from '../../health/advice.js'
 import { describeServiceDown, isStoppedCleanly } from '../../health/service-state.js'
@@ -81,7 +81,7 @@ const whyServiceIsDown = async (site: Site): Promise<DownMember | undefined> => 
       journal,
     }
   }
-  const logged = exit.lastWarning ?? exit.said
+  const logged = exit.lastWarning ?? exit.fatalMessage
   return {
     member,
     site,
@@ -245,7 +245,7 @@ const logService = (
   isOfCrash = false,
 ): void => {
   // A hand-written unit may pass a password as a flag, which both the status and the journal would show.
-  const lines = failureDetails({ member, serviceName, status, journal, isOfCrash }).map(redactWords)
+  const lines = failureDetails({ member, serviceName, status, journal, isOfCrash }).map(redactText)
   for (const line of lines) run.ci.info(line)
   run.progress.service = { member, lines }
 }

@@ -25,7 +25,11 @@ import { type InspectedHost, inspectMemberHost } from '../../observe/health/host
 import { readMemberJournal } from '../../observe/health/journal.js'
 import { CA_NOT_LOADED } from '../../plan/certificates/outdated-ca.js'
 import { riskySettings } from '../../plan/warnings/risks.js'
-import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../../plan/warnings/weak-settings.js'
+import {
+  sandboxWarning,
+  settingWarnings,
+  unverifiedAuthenticationWarning,
+} from '../../plan/warnings/weak-settings.js'
 import { locksToTake } from '../locate/sites.js'
 import type { Run } from '../run.js'
 
@@ -53,7 +57,7 @@ const runningWarnings = (
   const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer]
   const isOurs = isOurUnit(host.heading)
   const settings = knownSettings(host, config)
-  const { faults } = judgeInForce({ settings, sockets: host.sockets, quotaBytes: undefined })
+  const { mismatches } = judgeInForce({ settings, sockets: host.sockets, quotaBytes: undefined })
   const service = host.signals.service.ok ? host.signals.service.value : undefined
   const risks = riskySettings(desired, { ...host, config }, !isOurs)
   const advice = [
@@ -65,13 +69,15 @@ const runningWarnings = (
     ...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? text : [])),
     ...(host.startedAt && hasUnloadedCa(discovery?.pems ?? host.pems, host.startedAt) ? [CA_NOT_LOADED] : []),
     // A member opens some of its ports only at the end of its start.
-    ...(service?.activeState === 'activating' ? [] : faults.map(({ problem }) => problem)),
+    ...(service?.activeState === 'activating' ? [] : mismatches.map(({ problem }) => problem)),
     ...misadvertisedUrls(settings ?? []).map(
       (url) =>
         `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'the deploy operation corrects the unit' : 'correct --advertise-client-urls, then restart it'}`,
     ),
     ...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
-    ...(host.switchTimer && desired.operation !== 'deploy' ? [unprovenSwitchWarning(host.switchTimer)] : []),
+    ...(host.switchTimer && desired.operation !== 'deploy'
+      ? [unverifiedAuthenticationWarning(host.switchTimer)]
+      : []),
     // While a run holds the lock, the turn may be in progress.
     ...(!host.lockHolder && host.turns.some(waitsForHook) ? [MAY_BE_DRAINED] : []),
   ]

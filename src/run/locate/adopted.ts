@@ -13,9 +13,9 @@ import { observeFirstPass } from '../../observe/observe.js'
 import {
   asRunningEtcd,
   describeAdopted,
-  type Examined,
+  type ExaminedService,
   filesToCheckForAdopted,
-  wantedConfigs,
+  configFilesToCheck,
 } from '../../plan/locate/adopted-layout.js'
 import {
   chooseClusterAtOtherPorts,
@@ -24,10 +24,10 @@ import {
   withAdvertisedUrls,
   withListedNames,
   withReachablePeerUrl,
-} from '../../plan/locate/places.js'
+} from '../../plan/locate/choose-cluster.js'
 import { pathsToObserve } from '../../plan/members/model.js'
-import { staysOurs } from '../../plan/state/old-unit.js'
-import { withWayToListeners } from '../../plan/unset-inputs/kept-addresses.js'
+import { keepsOurUnit } from '../../plan/state/old-unit.js'
+import { withUsableDetours } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { DiscoveryContext } from '../run.js'
 import {
@@ -162,15 +162,15 @@ const examineMemberOnHost = async (
 ): Promise<ExaminedHost> => {
   if (etcd === undefined) return { member, etcdName: '' }
   const named = (start: EtcdCandidate) => ({
-    member: withWayToListeners(member, startSettings(start)),
+    member: withUsableDetours(member, startSettings(start)),
     etcdName: startSettings(start)?.value('name') ?? '',
   })
   const { serviceName, ...container } = etcd
   if (serviceName === undefined || startsContainer(etcd))
     return { ...named(etcd), discovery: await discoverMember(run, session, member, container) }
   const service = await readService(session, serviceName)
-  if (service === undefined || staysOurs(run.inputs.desired, service)) return named(etcd)
-  const read = async (before: Examined, wanted: readonly FileToCheck[]): Promise<Examined> => {
+  if (service === undefined || keepsOurUnit(run.inputs.desired, service)) return named(etcd)
+  const read = async (before: ExaminedService, wanted: readonly FileToCheck[]): Promise<ExaminedService> => {
     const privileges = etcd.running?.process ?? service.privileges
     const files = wanted.length === 0 ? [] : await checkMemberFiles(session, privileges, wanted, serviceName)
     return { ...before, files: [...before.files, ...files] }
@@ -178,7 +178,7 @@ const examineMemberOnHost = async (
   // With `layout: own` the inputs say where the files must go, and not where they are.
   const given = run.inputs.desired.ownLayout ? {} : run.inputs.givenPlaces
   const unread = { etcd, service, files: [] }
-  const configured = await read(unread, wantedConfigs(unread))
+  const configured = await read(unread, configFilesToCheck(unread))
   const examined = await read(configured, filesToCheckForAdopted(configured, given))
   const { discovery, facts } = describeAdopted(member, examined, given)
   return { ...named(asRunningEtcd(examined)), discovery, facts }

@@ -11,20 +11,20 @@ import type { GivenPaths } from '../../cluster/paths.js'
 import { metricsPorts } from '../../etcd/flags/flags.js'
 import { readFacts } from '../../host/facts.js'
 import { type FirstPass, observeFirstPass } from '../../observe/observe.js'
-import { placesToSearchFor } from '../../plan/locate/search.js'
+import { searchCriteria } from '../../plan/locate/search.js'
 import { hasOtherCa, keepsTlsFiles } from '../../plan/new-layout/obstacles.js'
 import {
   peerPortOfServiceToRename,
-  otherServiceMeant,
+  findMatchingService,
   separateCaDir,
 } from '../../plan/other-etcds/neighbours.js'
-import { hasOtherPlaces } from '../../plan/state/old-unit.js'
+import { hasOtherPathsOrUser } from '../../plan/state/old-unit.js'
 import { presentMembers } from '../../plan/state/present-members.js'
 import {
   fillUnsetInputs,
-  needsAnotherPass,
+  needsAnotherObservation,
   withNames,
-  withSettledInputs,
+  withPinnedInputs,
   guessUnsetInputs,
 } from '../../plan/unset-inputs/kept-inputs.js'
 import type { HostSession } from '../../ssh/port.js'
@@ -57,11 +57,11 @@ export const newMemberFinder = (
     const { desired, firstPass } = await firstRoundTripInOwnLayout(requested, last, sessions)
     const former = formerLayoutToSearch(desired, firstPass.observed)
     last = former ? { ...desired, ownLayout: true } : desired
-    search = former ?? placesToSearchFor(desired, firstPass.observed, run.inputs.givenPlaces)
+    search = former ?? searchCriteria(desired, firstPass.observed, run.inputs.givenPlaces)
     const found = await findAdopted(last)
     if (found) return found
     search = undefined
-    requested = withSettledInputs(requested, last)
+    requested = withPinnedInputs(requested, last)
     return { desired, sites: makeSites(sessions, desired), observed: await firstPass.complete() }
   }
 }
@@ -97,11 +97,11 @@ const firstRoundTripInOwnLayout = async (
   for (let attempts = 1; ; attempts++) {
     const firstPass = await observeFirstPass(desired, makeSites(sessions, desired))
     const service =
-      !last && attempts === 1 ? otherServiceMeant(requested, firstPass.observed.hosts) : undefined
+      !last && attempts === 1 ? findMatchingService(requested, firstPass.observed.hosts) : undefined
     const next = service
       ? await guessFromUnits(withServiceName(requested, service), sessions)
       : fillUnsetInputs(withServiceName(requested, desired.layout.serviceName), firstPass.observed)
-    if (!needsAnotherPass(desired, next)) return { desired: next, firstPass }
+    if (!needsAnotherObservation(desired, next)) return { desired: next, firstPass }
     if (attempts === MAX_ATTEMPTS) return { desired, firstPass }
     desired = next
   }
@@ -116,7 +116,7 @@ const formerLayoutToSearch = (desired: Desired, { hosts }: Observed): GivenPaths
   const peerPort = peerPortOfServiceToRename(desired, hosts)
   if (peerPort !== undefined) return { peerPort }
   const moves = hosts.some(
-    ({ process, service }) => process && hasOtherPlaces(service.unit?.text ?? '', desired.layout),
+    ({ process, service }) => process && hasOtherPathsOrUser(service.unit?.text ?? '', desired.layout),
   )
   return moves ? { serviceName: desired.layout.serviceName } : undefined
 }

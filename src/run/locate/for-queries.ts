@@ -23,9 +23,9 @@ import {
   quotaOf,
   withAdvertisedUrls,
   withListedNames,
-} from '../../plan/locate/places.js'
-import { describeOurUnit } from '../../plan/state/present-members.js'
-import { withAddressesInForce } from '../../plan/unset-inputs/kept-addresses.js'
+} from '../../plan/locate/choose-cluster.js'
+import { parseOurUnit } from '../../plan/state/present-members.js'
+import { withCurrentAddresses } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/port.js'
 import { type Run, withDesired } from '../run.js'
 import {
@@ -59,9 +59,9 @@ export const findMembers = async (
       reply ? { member: memberOn(requested, sessions[index]!), ...reply } : [],
     )
   const units = await unitsIn(requested.layout)
-  const desired = withAddressesInForce(
+  const desired = withCurrentAddresses(
     requested,
-    new Map(units.map(({ member, unit }) => [member.name, describeOurUnit(unit)])),
+    new Map(units.map(({ member, unit }) => [member.name, parseOurUnit(unit)])),
   )
   const run = withDesired(initialRun, desired)
   if (units.length === 0) return locatedByInputs(desired, sessions)

@@ -17,8 +17,8 @@ import { runEtcdctl } from '../../host/etcdctl.js'
 import { checkMemberFiles, findEtcds } from '../../host/find-etcds.js'
 import { addressesOfName } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
-import { peerPortOf, possibleAliases, type HostEtcds } from '../../plan/locate/places.js'
-import { decideDiscovery, wantedFiles } from '../../plan/locate/toolkit.js'
+import { peerPortOf, possibleAliases, type HostEtcds } from '../../plan/locate/choose-cluster.js'
+import { decideDiscovery, filesToCheckForDiscovery } from '../../plan/locate/client-tools.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { DiscoveryContext } from '../run.js'
 import { makeSite } from './sites.js'
@@ -83,7 +83,7 @@ export const discoverMember = async (
   etcd: EtcdCandidate | undefined,
 ): Promise<Discovery> => {
   const files = etcd?.running
-    ? await checkMemberFiles(session, etcd.running.process, wantedFiles(etcd, givenPlaces))
+    ? await checkMemberFiles(session, etcd.running.process, filesToCheckForDiscovery(etcd, givenPlaces))
     : []
   const discovery = decideDiscovery(member, etcd, givenPlaces, files)
   if (desired.operation !== 'backup') return discovery

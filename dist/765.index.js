@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 76;
-exports.ids = [76];
+exports.id = 765;
+exports.ids = [765];
 exports.modules = {
 
 /***/ 1907:
@@ -916,7 +916,7 @@ const isAuthenticationOn = async ({ member, site, host }) => {
 	if (host.service.activeState !== 'active')
 		return undefined;
 	// The plan mentions it if this stays unknown.
-	return (0,host_etcdctl/* runEtcdctl */.Rk)(site, (0,etcdctl/* statusAsStranger */.PN)({ endpoint: member.clientUrl })).then(api_replies/* parseAuthenticationStatus */.s_, () => undefined);
+	return (0,host_etcdctl/* runEtcdctl */.Rk)(site, (0,etcdctl/* statusWithUnknownUser */.Ax)({ endpoint: member.clientUrl })).then(api_replies/* parseAuthenticationStatus */.s_, () => undefined);
 };
 const v2DataEvidence = ({ member: { name }, raftSnapshot }, isOn34, { listed, areInDatabase } = {}) => {
 	if (listed?.names.length && !areInDatabase)
@@ -951,11 +951,11 @@ const observeExitReason = async (site, { service, process, deleted, raftSnapshot
 	const ended = service.activeState === 'failed' || service.subState.startsWith('auto-restart');
 	if (process !== undefined || !ended)
 		return {};
-	const { said } = (0,exit_reason/* exitReasonInJournal */.rH)(await (0,host_service/* lastStartJournal */.cI)(site));
-	const pairRefused = (0,exit_reason/* whyKeyPairRejected */.Gh)(said);
+	const { fatalMessage } = (0,exit_reason/* exitReasonInJournal */.rH)(await (0,host_service/* lastStartJournal */.cI)(site));
+	const pairRefused = (0,exit_reason/* whyKeyPairRejected */.Gh)(fatalMessage);
 	if (pairRefused !== '')
 		return { pairRefused };
-	return (0,data/* showsDamagedData */.YZ)(said) ? { damaged: said } : {};
+	return (0,data/* showsDamagedData */.YZ)(fatalMessage) ? { damaged: fatalMessage } : {};
 };
 const observeServedCertificate = async (site, { address, clientUrl }) => {
 	try {
@@ -1229,11 +1229,11 @@ const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
 
 
 const withRenewedInPlace = (files) => {
-	const foreseen = (file) => file && { ...file, names: '' };
+	const asRenewed = (file) => file && { ...file, names: '' };
 	return {
 		...files,
-		serverCertificate: foreseen(files.serverCertificate),
-		peerCertificate: foreseen(files.peerCertificate),
+		serverCertificate: asRenewed(files.serverCertificate),
+		peerCertificate: asRenewed(files.peerCertificate),
 	};
 };
 const keyPairsOf = ({ files, adopted }) => ['server', 'peer'].flatMap((role) => {
@@ -1278,7 +1278,7 @@ const whyPairNotReplaceable = ({ certificate, key, leaf }, host) => {
 	const sharesKey = keyPairsOf(host).some((other) => other.leaf.pem !== leaf.pem && other.leaf.x509.publicKey.equals(leaf.x509.publicKey));
 	return sharesKey ? 'shares its key with the certificate of the other port' : undefined;
 };
-const renewalObstacle = (desired, pair, host, isAsked) => {
+const renewalObstacle = (desired, pair, host, isRequested) => {
 	const why = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_2__/* .whyNotReissuable */ .p)(pair.leaf) ?? whyPairNotReplaceable(pair, host);
 	if (why !== undefined)
 		return { why: `it ${why}`, next: 'renew it with the tool that issued it' };
@@ -1290,8 +1290,7 @@ const renewalObstacle = (desired, pair, host, isAsked) => {
 			next: 'remove it',
 		};
 	}
-	// A plan needs no key to show what an input asks for.
-	if (desired.certificates.issuerPem === undefined && !(isAsked && desired.mode === 'plan')) {
+	if (desired.certificates.issuerPem === undefined && !(isRequested && desired.mode === 'plan')) {
 		return { why: 'this run cannot sign', next: 'set ca-key or ca-sign-command' };
 	}
 	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isFromSameAuthority */ .qW)(pair.certificate.text, desired.certificates, pair.caPem)
@@ -1325,10 +1324,10 @@ const keyWarnings = (desired, host, pair, isSharedAfter) => {
 };
 const decidePairRenewal = (desired, pair, { host, others, now }) => {
 	const { issuerPem = '', renewBeforeMs } = desired.certificates;
-	const asked = requestedChanges(desired, pair, others);
+	const requested = requestedChanges(desired, pair, others);
 	const due = (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_3__/* .reviewValidity */ .Jz)(pair.leaf, (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .issuerIn */ .NM)(pair.leaf.pem, issuerPem), now, renewBeforeMs);
-	const reasons = [...due, ...asked].map((clause) => `${pair.certificate.path} ${clause}`);
-	const obstacle = reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, asked.length > 0);
+	const reasons = [...due, ...requested].map((clause) => `${pair.certificate.path} ${clause}`);
+	const obstacle = reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, requested.length > 0);
 	const renews = reasons.length > 0 && obstacle === undefined;
 	const warnings = keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others));
 	const kept = { pairs: [], renew: [], findings: [], warnings };
@@ -1337,7 +1336,7 @@ const decidePairRenewal = (desired, pair, { host, others, now }) => {
 	if (obstacle === undefined)
 		return kept;
 	const problem = `${reasons.join('; ')}, and is not renewed, because ${obstacle.why}`;
-	return asked.length === 0 || obstacle.needsOtherRun
+	return requested.length === 0 || obstacle.needsOtherRun
 		? { ...kept, warnings: [`${problem}; ${obstacle.next}`, ...warnings] }
 		: { ...kept, findings: [{ kind: 'adopted-pair-not-renewable', problem, next: obstacle.next }] };
 };
@@ -1364,7 +1363,7 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Iw: function() { return /* binding */ overrideChanges; },
+/* harmony export */   Qk: function() { return /* binding */ dropInFileChanges; },
 /* harmony export */   SM: function() { return /* binding */ adoptedChange; },
 /* harmony export */   zG: function() { return /* binding */ settingsAfterRun; }
 /* harmony export */ });
@@ -1412,12 +1411,16 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 
 
 
-const planAskedAndUnaskedDropIns = (desired, member, host, runs) => {
+const planDropIns = (desired, member, host, runningVersion) => {
 	const { layout, release, etcd } = desired;
-	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host);
-	const present = { folder: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn), runs, orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .orOwnLayout */ .o4)(host) };
+	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(host);
+	const present = {
+		folder: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
+		runs: runningVersion,
+		orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .orOwnLayout */ .o4)(host),
+	};
 	const metricsUrls = () => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value;
-	const asked = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, {
+	const requested = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, {
 		...present,
 		version: release.version,
 		program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
@@ -1427,40 +1430,42 @@ const planAskedAndUnaskedDropIns = (desired, member, host, runs) => {
 		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'metrics-urls') ? metricsUrls() : undefined,
 		localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
 	});
-	return { asked, unasked: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, { ...present, version: runs }) };
+	return { requested, baseline: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, { ...present, version: runningVersion }) };
 };
 const dropInFingerprint = ({ changes, findings, program }) => JSON.stringify([changes, findings, program]);
-const inputsAskForNewDropIn = (desired, { asked, unasked }) => dropInFingerprint(asked) !== dropInFingerprint(unasked) ||
+const inputsAskForNewDropIn = (desired, { requested, baseline }) => dropInFingerprint(requested) !== dropInFingerprint(baseline) ||
 	// An upgrade that stopped after an intermediate release is undone by setting that release.
-	(asked.endsTemporaryFlag === true && desired.release.version !== '' && !desired.release.kept) ||
-	asked.unmet.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, input));
-const settingsAfterRun = (desired, member, host, runs) => {
-	const last = desired.tls && { tlsStep: desired.tls === 'only' ? 'close' : 'peers' };
-	const plans = planAskedAndUnaskedDropIns({ ...desired, ...last, release: { ...desired.release, version: runs } }, member, host, runs);
-	const files = inputsAskForNewDropIn(desired, plans) ? plans.asked.files : undefined;
+	(requested.endsTemporaryFlag === true && desired.release.version !== '' && !desired.release.kept) ||
+	requested.unmet.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, input));
+const settingsAfterRun = (desired, member, host, runningVersion) => {
+	const finalTlsStep = desired.tls && {
+		tlsStep: desired.tls === 'only' ? 'close' : 'peers',
+	};
+	const plans = planDropIns({ ...desired, ...finalTlsStep, release: { ...desired.release, version: runningVersion } }, member, host, runningVersion);
+	const files = inputsAskForNewDropIn(desired, plans) ? plans.requested.files : undefined;
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host);
 	if (files === undefined && running !== undefined)
 		return running.known;
-	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host);
+	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(host);
 	const folder = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dropIn);
 	return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .startAfterDropIn */ .J)(start, folder, files) : start).all.map(({ name, value = '' }) => ({
 		name,
 		value,
 	}));
 };
-const restartParts = ({ layout, release: { version } }, host, runs, dropIn) => {
+const restartParts = ({ layout, release: { version } }, host, runningVersion, dropIn) => {
 	const installed = host.binaries.etcd?.version;
 	const { activeState, subState } = host.service;
 	const parts = new Map();
 	if (installed !== version)
-		parts.set('release', [`${runs || 'etcd'} -> ${version}, in ${layout.binDir}`]);
+		parts.set('release', [`${runningVersion || 'etcd'} -> ${version}, in ${layout.binDir}`]);
 	if (dropIn?.files) {
 		const changes = dropIn.changes.join(', ') || `it starts ${dropIn.program}`;
 		parts.set('unit', [`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
 	}
 	if (activeState !== 'active')
 		parts.set('process', [`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${activeState} (${subState})`]);
-	else if (installed === version && runs !== version)
+	else if (installed === version && runningVersion !== version)
 		parts.set('process', [`its binary is ${version}, which it does not run yet`]);
 	return parts;
 };
@@ -1473,18 +1478,18 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 	const { release } = desired;
 	const status = cluster?.statuses?.find((one) => one.member === member.name);
 	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .servedVersion */ .aw)(host, cluster);
-	const { asked, unasked } = planAskedAndUnaskedDropIns(desired, member, host, version || release.version);
+	const { requested, baseline } = planDropIns(desired, member, host, version || release.version);
 	const keepsRelease = version === release.version && host.binaries.etcd?.version === version;
-	const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { asked, unasked }) ? undefined : asked;
+	const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested;
 	const parts = restartParts(desired, host, version, dropIn);
 	const relisted = moved.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE);
 	if (relisted.length > 0)
 		parts.set('address', relisted);
 	const pending = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
-	const remarks = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .overrideRemarks */ .Wp)(host, version, dropIn ? undefined : unasked);
+	const remarks = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .dropInRemarks */ .q0)(host, version, dropIn ? undefined : baseline);
 	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_14__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
 	const isActive = host.service.activeState === 'active';
-	// As in our own layout, a new pair brings back a member that waits for its peers, or one without a quorum.
+	// As in our own layout, a new certificate revives a member that waits for its peers, or has no quorum.
 	const cutOff = renewal.renew.length > 0 &&
 		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .isCutOff */ .o7)(host, hosts, now) &&
 		(host.process !== undefined || cluster === undefined);
@@ -1493,7 +1498,7 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 	if (!isActive && !cutOff && renewal.renew.length > 0)
 		parts.set('certificate', renewal.renew);
 	const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .snapshotTool */ .xz)(release.version);
-	const about = (message) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, message);
+	const withMember = (message) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, message);
 	return {
 		member,
 		host,
@@ -1515,7 +1520,7 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 			...(parts.size > 0 ? pending : []),
 		],
 		unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
-		override: { flags: asked.flags, config: dropIn?.files?.config },
+		override: { flags: requested.flags, config: dropIn?.files?.config },
 		rewritten: parts.has('unit'),
 		warnings: [
 			...pending.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
@@ -1525,11 +1530,11 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 				(0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) !== undefined &&
 				(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_21__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
 			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .adoptedUnitWarnings */ .hV)(desired, host),
-		].map(about),
-		notes: [...remarks.notes, ...renewal.notes].map(about),
+		].map(withMember),
+		notes: [...remarks.notes, ...renewal.notes].map(withMember),
 	};
 };
-const overrideChanges = ({ member, adopted }, dropIn, config) => {
+const dropInFileChanges = ({ member, adopted }, dropIn, config) => {
 	const paths = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
 	const { unitText = '', config: copy } = adopted.override;
 	const change = (path, before, after) => ({
@@ -1557,7 +1562,7 @@ const overrideChanges = ({ member, adopted }, dropIn, config) => {
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
-/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75480);
+/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51394);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56266);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7234);
 
@@ -1567,10 +1572,10 @@ const overrideChanges = ({ member, adopted }, dropIn, config) => {
 
 
 const flagsForPeers = ({ peerUrl, address }, host) => {
-	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_2__/* .isAdopted */ .YP)(host) && host.environment?.process && !(0,_locate_places_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr)(peerUrl) ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .runningSettings */ .t)(host) : undefined;
+	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_2__/* .isAdopted */ .YP)(host) && host.environment?.process && !(0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr)(peerUrl) ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .runningSettings */ .t)(host) : undefined;
 	if (settings === undefined || settings.configFile?.isRead === false)
 		return undefined;
-	if (!settings.urls('initial-advertise-peer-urls').every(_locate_places_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr))
+	if (!settings.urls('initial-advertise-peer-urls').every(_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr))
 		return undefined;
 	const listening = settings.urls('listen-peer-urls');
 	// etcd listens only at IP addresses.
@@ -1602,7 +1607,7 @@ const isClosedToPeers = (members, observed) => members.length === 1 && members.e
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69818);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75480);
+/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51394);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
@@ -1632,13 +1637,13 @@ const containerFindings = ({ hosts }) => hosts.flatMap(({ member, runBy, isPod, 
 			? `change it with the tool that set it up; ${STILL_WORKS}`
 			: 'keep its data, and start it with the tool that set it up',
 	});
-const LOCATING = ['bin-dir', 'ca-dir', 'data-dir', 'client-port', 'peer-port'];
+const LOCATING_INPUTS = ['bin-dir', 'ca-dir', 'data-dir', 'client-port', 'peer-port'];
 const inputsAskingForChange = (desired, { hosts, cluster }) => {
 	const { release, certificates: { caPem }, } = desired;
 	const isOfOtherCa = ({ files: { serverCertificate: file } }) => file !== undefined && caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_0__/* .isTrustedBy */ .Z8)(file.text, caPem);
-	const asks = {
+	const requestsChange = {
 		version: release.version !== '' && cluster?.statuses?.some(({ version }) => version !== release.version),
-		hosts: cluster && (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_2__/* .listMismatches */ .rx)(desired.members, cluster.members).length > 0,
+		hosts: cluster && (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .listMismatches */ .rx)(desired.members, cluster.members).length > 0,
 		'etcd-args': desired.etcd.args.length > 0,
 		'ca-cert': hosts.some(isOfOtherCa),
 		'force-new-cluster': desired.force,
@@ -1647,17 +1652,17 @@ const inputsAskingForChange = (desired, { hosts, cluster }) => {
 		tls: desired.tls && desired.members.some(({ clientUrl, peerUrl }) => [clientUrl, peerUrl].some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainUrl */ .Aj)),
 	};
 	return [
-		...Object.entries(asks).flatMap(([input, isAsked]) => (isAsked ? input : [])),
-		..._cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .KEPT_INPUTS */ .fe.filter((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .isGiven */ .qR)(desired, input) && !LOCATING.includes(input)),
+		...Object.entries(requestsChange).flatMap(([input, isRequested]) => (isRequested ? input : [])),
+		..._cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .KEPT_INPUTS */ .fe.filter((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .isGiven */ .qR)(desired, input) && !LOCATING_INPUTS.includes(input)),
 	];
 };
-const planContainers = (asked, observed) => {
+const planContainers = (request, observed) => {
 	const { hosts, cluster } = observed;
 	const members = containerFindings(observed);
 	if (members.length === 0)
 		return undefined;
 	const versions = cluster?.statuses?.map(({ version }) => version) ?? [];
-	const inputs = inputsAskingForChange(asked, observed).map((input) => ({
+	const inputs = inputsAskingForChange(request, observed).map((input) => ({
 		kind: 'changes-container',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)(input),
 		problem: 'asks for a change of the members',
@@ -1665,10 +1670,10 @@ const planContainers = (asked, observed) => {
 	}));
 	const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .refusalOfDivergence */ .SM)(observed);
 	if (refusal)
-		return { plan: refusal, desired: asked };
+		return { plan: refusal, desired: request };
 	if (cluster === undefined || inputs.length > 0 || versions.length < hosts.length) {
 		const summary = 'this action neither changes nor starts members in containers';
-		return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(summary, { findings: [...inputs, ...members] }), desired: asked };
+		return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(summary, { findings: [...inputs, ...members] }), desired: request };
 	}
 	const { clusterId } = cluster;
 	const summary = `nothing to change: ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(clusterId)} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_8__/* .count */ .U9)(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`;
@@ -1677,7 +1682,7 @@ const planContainers = (asked, observed) => {
 		: []);
 	return {
 		plan: { kind: 'ready', stages: [], units: [], clusterId, summary, warnings },
-		desired: { ...asked, release: { ...asked.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .lowestVersion */ .fN)(versions), kept: true } },
+		desired: { ...request, release: { ...request.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .lowestVersion */ .fN)(versions), kept: true } },
 	};
 };
 const refusalOfIncompleteAdopted = (desired, observed) => {
@@ -1726,7 +1731,7 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(48992);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80575);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24869);
 /* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42204);
 /* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51075);
 /* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(30612);
@@ -1736,7 +1741,7 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
 /* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(70640);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(87452);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(27191);
 /* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(88738);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
 /* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(49689);
@@ -1768,9 +1773,9 @@ const newMemberFindings = (desired, observed, member, { expectsFiles } = { expec
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), [
 		...portFindings(desired, host),
 		...conflictingEtcdFindings(desired, member, host),
-		...(0,_other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__/* .sharedPlaceFindings */ .dA)(desired, host, 'ours'),
+		...(0,_other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__/* .sharedDirectoryFindings */ .LF)(desired, host, 'ours'),
 		...(expectsFiles ? [] : contentFindings(desired, host)),
-		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkHost */ .RC)({ desired, observed, host, works: bootstrapWork(desired, host) }),
+		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkHost */ .RC)({ desired, observed, host, tasks: bootstrapWork(desired, host) }),
 		...(desired.layout.adopted ? [] : (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentFindings */ .c9)(desired, member, host)),
 	]);
 };
@@ -1857,7 +1862,7 @@ const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the hosts are not ready for a bootstrap', { findings });
 	}
 	const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of';
-	const remarks = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentRemarks */ .TI)(desired, observed);
+	const remarks = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentNotesAndWarnings */ .Xv)(desired, observed);
 	const notes = [
 		...desired.members.flatMap((member) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_4__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member), desired.layout)),
 		...remarks.notes,
@@ -1867,7 +1872,7 @@ const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 	const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__/* .riskWarnings */ .f0)(desired, host))];
 	return {
 		kind: 'ready',
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_11__/* .stagesFor */ .vP)({
+		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_11__/* .planStages */ .VC)({
 			..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__/* .NO_WORK */ .I,
 			desired,
 			observed,
@@ -1942,7 +1947,7 @@ const FINDING_KINDS = {
 	unlinked: 'log-deleted-while-running',
 	foreign: 'other-etcd',
 };
-const hasRetiredUnit = (host) => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy' && host.service.unitFileState === 'disabled' && !(0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .holdsDataOfUnit */ .g8)(host);
+const hasRetiredUnit = (host) => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy' && host.service.unitFileState === 'disabled' && !(0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .ourMemberHoldsData */ .fm)(host);
 const layoutInUnit = (desired, host) => {
 	const present = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_7__/* .presentMemberOn */ .pX)({}, host);
 	if (present === undefined)
@@ -1985,7 +1990,7 @@ const classifyHost = (desired, observed, member) => {
 	}
 	// Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
 	const { cluster } = observed;
-	const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	const lostLog = hasLeft ? undefined : describeLostLog(desired, member, host);
 	if (lostLog !== undefined)
 		return evidence('lost', lostLog);
@@ -2029,7 +2034,7 @@ const serviceWithDataElsewhere = (desired, member, host, hasOurMarker) => {
 	}
 	return undefined;
 };
-const stoppedEtcdEvidence = (desired, observed, member, findOthers = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .dormantOthers */ .n$) => {
+const stoppedEtcdEvidence = (desired, observed, member, findOthers = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .dormantOtherEtcds */ .VB) => {
 	const conflicts = findOthers(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
 	const [first] = conflicts;
 	return first === undefined
@@ -2076,8 +2081,8 @@ const usesRequestedDirectories = (desired, member, settings) => {
 /* harmony export */   Tm: function() { return /* binding */ clientNameFindings; },
 /* harmony export */   W8: function() { return /* binding */ peerNameFindings; },
 /* harmony export */   WK: function() { return /* binding */ nameListFindings; },
-/* harmony export */   mH: function() { return /* binding */ isNameTurnedAway; },
 /* harmony export */   t9: function() { return /* binding */ peerNameOn; },
+/* harmony export */   yA: function() { return /* binding */ isNameRejected; },
 /* harmony export */   zZ: function() { return /* binding */ nextNameStep; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
@@ -2092,7 +2097,7 @@ const usesRequestedDirectories = (desired, member, settings) => {
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
 /* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78332);
 /* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(55409);
-/* harmony import */ var _foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(60121);
+/* harmony import */ var _forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(27117);
 /*
  * The peer port tells members from clients by the members' common name. A member reads the allowed names only
  * at startup, but reads its certificate at each handshake. A new name therefore takes three steps: the
@@ -2114,64 +2119,67 @@ const usesRequestedDirectories = (desired, member, settings) => {
 
 const hostsOfMembers = (hosts) => hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined);
 const peerNameOn = ({ files }) => {
-	const subject = (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
+	const subject = (0,_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
 	return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject);
 };
-const allowedOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) || []);
-const isNameTurnedAway = (host, hosts) => {
+const allowedNamesOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) || []);
+const isNameRejected = (host, hosts) => {
 	const others = hostsOfMembers(hosts).filter(({ member }) => member !== host.member);
-	const turnsAway = (other) => allowedOn(other).length > 0 && !allowedOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
+	const rejects = (other) => allowedNamesOn(other).length > 0 &&
+		!allowedNamesOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
 	const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U$)(other));
-	return others.every(turnsAway) && others.some(trusts);
+	return others.every(rejects) && others.some(trusts);
 };
-const allowedBy = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) ?? '';
-const withAllowed = (desired, value) => ({
+const requestedAllowedNames = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) ?? '';
+const withAllowedNames = (desired, value) => ({
 	...desired,
 	etcd: {
 		...desired.etcd,
 		args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz, value }],
 	},
 });
-const nextNameStep = (asked, { hosts, cluster }) => {
+const nextNameStep = (request, { hosts, cluster }) => {
 	// A bootstrap restarts all its members at once, and other tools' members keep their flags.
 	const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker);
-	if (asked.operation !== 'deploy' || asked.layouts || isBootstrap)
+	if (request.operation !== 'deploy' || request.layouts || isBootstrap)
 		return undefined;
 	const members = hostsOfMembers(hosts);
-	const [inForce, atEnd] = [members.flatMap(allowedOn), allowedBy(asked)];
-	if (inForce.length === 0 && atEnd === '')
+	const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(request)];
+	if (allowedNow.length === 0 && allowedAtEnd === '')
 		return undefined;
-	const isAdmitted = (name) => inForce.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name));
-	// A name that is turned away already is not let in for the sake of a step.
+	const isAdmitted = (name) => allowedNow.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name));
+	// An intermediate step never allows a name that is rejected now.
 	const inUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAdmitted);
-	const meanwhile = (...names) => atEnd === '' || inForce.length === 0 ? '' : (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .allowedCnValue */ .Xm)([...atEnd.split(','), ...inUse, ...names]);
-	if (isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(asked.certificates.subject))) {
-		const isReached = inUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(atEnd, name));
-		return isReached ? undefined : { kind: 'renew', desired: withAllowed(asked, meanwhile()) };
+	const allowedMeanwhile = (...names) => allowedAtEnd === '' || allowedNow.length === 0
+		? ''
+		: (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .allowedCnValue */ .Xm)([...allowedAtEnd.split(','), ...inUse, ...names]);
+	if (isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(request.certificates.subject))) {
+		const isReached = inUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowedAtEnd, name));
+		return isReached ? undefined : { kind: 'renew', desired: withAllowedNames(request, allowedMeanwhile()) };
 	}
-	const subject = admittedSubject(asked, members, isAdmitted);
+	const subject = admittedSubject(request, members, isAdmitted);
 	if (subject === undefined)
 		return undefined;
-	const waiting = { ...asked, certificates: { ...asked.certificates, subject } };
-	return { kind: 'admit', desired: withAllowed(waiting, meanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))) };
+	const waiting = { ...request, certificates: { ...request.certificates, subject } };
+	return { kind: 'admit', desired: withAllowedNames(waiting, allowedMeanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))) };
 };
 const admittedSubject = ({ certificates }, members, isAdmitted) => {
 	const present = members
 		.flatMap(({ files }) => files.peerCertificate ?? [])
 		.filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(text, ca.text)))
-		.map((file) => (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(file) ?? [])
+		.map((file) => (0,_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(file) ?? [])
 		.filter((subject) => isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .checkSubject */ .jj)(subject).length === 0);
 	if (present[0])
 		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .mostCommon */ .fA)(present, present[0]);
-	const areAllLimited = members.length > 1 && members.every((host) => allowedOn(host).length > 0);
-	const name = areAllLimited ? allowedOn(members[0])[0]?.split(',').find(isAdmitted) : undefined;
+	const areAllLimited = members.length > 1 && members.every((host) => allowedNamesOn(host).length > 0);
+	const name = areAllLimited ? allowedNamesOn(members[0])[0]?.split(',').find(isAdmitted) : undefined;
 	const others = certificates.subject.filter(([attribute]) => attribute !== 'CN');
 	return name === undefined ? undefined : [...others, ['CN', name]];
 };
-const explainNameStep = (plan, { kind }, asked) => {
+const explainNameStep = (plan, { kind }, request) => {
 	if (plan.kind === 'blocked')
 		return plan;
-	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(asked.certificates.subject));
+	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(request.certificates.subject));
 	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_11__/* .hasNoOwnWork */ .ts)(plan)) {
 		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz} that is not in their units`;
 		const next = 'remove that setting (see systemctl cat of the service), or keep the present common name';
@@ -2183,27 +2191,27 @@ const explainNameStep = (plan, { kind }, asked) => {
 	}
 	const note = kind === 'admit'
 		? `members get certificates with ${name} once all of them allow those at their peer port`
-		: `the peer port is limited to ${allowedBy(asked)} once all members have certificates with ${name}`;
+		: `the peer port is limited to ${requestedAllowedNames(request)} once all members have certificates with ${name}`;
 	return { ...plan, notes: [...(plan.notes ?? []), note] };
 };
 const describeName = (name) => (name === '' ? 'no common name' : `the common name ${name}`);
 const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows';
-const toAllow = (desired, value, purpose = '') => ({
+const adviceToAllow = (desired, value, purpose = '') => ({
 	next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
 	setsFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
 	advice: {
 		set: {
-			'etcd-args': withAllowed(desired, value)
+			'etcd-args': withAllowedNames(desired, value)
 				.etcd.args.map((flag) => `--${flag.name}=${flag.value}`)
 				.join('\n'),
 		},
 	},
 });
-const OPENS = ', with nothing after the =, which lets every certificate of the CA impersonate a member';
+const EMPTY_VALUE_CAVEAT = ', with nothing after the =, which lets every certificate of the CA impersonate a member';
 const peerNameFindings = (desired, { hosts }) => {
 	if (desired.layouts)
-		return theirPeerNameFindings(desired, hostsOfMembers(hosts));
-	const [allowed, name] = [allowedBy(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject)];
+		return adoptedPeerNameFindings(desired, hostsOfMembers(hosts));
+	const [allowed, name] = [requestedAllowedNames(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject)];
 	const isLeftToUs = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
 	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .canBeAllowed */ .SU)(name) && !/\s/.test(name);
 	return [
@@ -2211,23 +2219,23 @@ const peerNameFindings = (desired, { hosts }) => {
 			kind: 'peer-name-not-allowed',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
 			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
-			...(canBeWritten ? toAllow(desired, name) : toAllow(desired, '', OPENS)),
+			...(canBeWritten ? adviceToAllow(desired, name) : adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT)),
 		}),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
 			kind: 'peer-name-missing',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
 			problem: `has ${name === '' ? 'no common name' : 'a comma in its common name'}, so the peer port could no longer tell members from clients`,
-			...toAllow(desired, '', `${OPENS}; or give the subject a CN without a comma`),
+			...adviceToAllow(desired, '', `${EMPTY_VALUE_CAVEAT}; or give the subject a CN without a comma`),
 		}),
 	];
 };
-const theirPeerNameFindings = (desired, members) => {
+const adoptedPeerNameFindings = (desired, members) => {
 	const given = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz);
 	const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))];
 	const refused = names.filter((name) => given !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(given, name));
-	const next = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject);
-	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isGiven */ .qR)(desired, 'certificate-subject') && names.some((name) => name !== next);
-	const limit = [...members.flatMap(allowedOn), given ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, next));
+	const newName = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject);
+	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isGiven */ .qR)(desired, 'certificate-subject') && names.some((name) => name !== newName);
+	const limit = [...members.flatMap(allowedNamesOn), given ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, newName));
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(refused.length > 0, {
 			kind: 'peer-name-not-allowed',
@@ -2238,21 +2246,21 @@ const theirPeerNameFindings = (desired, members) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isRenamed && limit !== undefined, {
 			kind: 'peer-name-not-allowed',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
-			problem: `has ${describeName(next)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${limit} reject`,
+			problem: `has ${describeName(newName)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${limit} reject`,
 			next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later)`,
 			setsFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
 		}),
 	];
 };
-const nameListFindings = (asked, target) => {
+const nameListFindings = (request, target) => {
 	const { version } = target.release;
-	const allowed = target.layouts ? '' : allowedBy(target);
+	const allowed = target.layouts ? '' : requestedAllowedNames(target);
 	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(target.certificates.subject);
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .takesNameList */ .wP)(version), {
 		kind: 'peer-name-list',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('version'),
 		problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
-		...toAllow(asked, '', `${OPENS}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later with the present certificate-subject`),
+		...adviceToAllow(request, '', `${EMPTY_VALUE_CAVEAT}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later with the present certificate-subject`),
 	});
 };
 const clientNameFindings = (desired, { hosts }) => {
@@ -2260,14 +2268,14 @@ const clientNameFindings = (desired, { hosts }) => {
 	if (clients.length === 0)
 		return [];
 	const members = hostsOfMembers(hosts);
-	const asked = desired.layouts ? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) : allowedBy(desired);
-	const limits = asked === '' ? [] : [asked ?? '', ...members.flatMap(allowedOn)];
+	const requested = desired.layouts ? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) : requestedAllowedNames(desired);
+	const limits = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)];
 	const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!desired.layouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
 	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .clientsNamed */ .wV)(clients, taken).map(({ name }) => ({
 		kind: 'client-named-like-members',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('client-certificates'),
 		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .IMPERSONATES_MEMBER */ .Sj}`,
-		next: `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
+		next: `give the client another name; or ${adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT).next}`,
 		setsFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
 	}));
 };
@@ -2275,14 +2283,14 @@ const clientNameFindings = (desired, { hosts }) => {
 
 /***/ }),
 
-/***/ 60121:
+/***/ 27117:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   JY: function() { return /* binding */ whyReplaceForeseenCertificate; },
+/* harmony export */   Du: function() { return /* binding */ forecastCertificate; },
 /* harmony export */   TF: function() { return /* binding */ namesOfCertificate; },
 /* harmony export */   Xz: function() { return /* binding */ subjectOfCertificate; },
-/* harmony export */   vI: function() { return /* binding */ foreseenCertificate; }
+/* harmony export */   v5: function() { return /* binding */ whyReplaceForecastCertificate; }
 /* harmony export */ });
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -2296,7 +2304,7 @@ const clientNameFindings = (desired, { hosts }) => {
 
 
 
-const foreseenCertificate = (target, member, trustedPem) => ({
+const forecastCertificate = (target, member, trustedPem) => ({
 	path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(target.layout).serverCertificate,
 	mode: '644',
 	owner: 'root',
@@ -2311,7 +2319,7 @@ const namesOfCertificate = (file) => {
 	const { dns = [], ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .readCertificate */ .w$)(file?.text ?? '')?.sans ?? {};
 	return [...dns, ...ips].map(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5);
 };
-const whyReplaceForeseenCertificate = (file, request, member) => {
+const whyReplaceForecastCertificate = (file, request, member) => {
 	if (!('names' in file))
 		return undefined;
 	const names = requestedNames(request, member);
@@ -2333,7 +2341,7 @@ const requestedNames = ({ members, certificates }, member) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   g: function() { return /* binding */ judgeTrust; }
+/* harmony export */   R: function() { return /* binding */ checkTrust; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -2353,22 +2361,22 @@ const requestedNames = ({ members, certificates }, member) => {
 
 
 
-const judgeTrust = (desired, all, now) => {
+const checkTrust = (desired, all, now) => {
 	const { certificates, layout } = desired;
 	const wanted = certificates.caPem;
 	const hosts = all.filter((host) => !isDownWithForeignCa(host, all));
 	const present = hosts.map(({ files }) => files.ca?.text ?? '');
 	const ours = hosts.filter(({ member: name }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name }).adopted === undefined);
-	const changes = wanted !== '' && !ours.every(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', wanted));
+	const isCaChanging = wanted !== '' && !ours.every(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', wanted));
 	const issuer = certificates.issuerPem ?? wanted;
 	const mayRenew = hosts.every(({ files, process }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .bundleContains */ ._g)(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true);
 	const refused = hosts.filter(({ files }) => {
 		const leaf = files.peerCertificate?.text ?? '';
 		// A certificate that no member trusts now is no worse off afterwards.
-		return changes && present.some((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, ca)) && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, wanted);
+		return isCaChanging && present.some((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, ca)) && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, wanted);
 	});
 	const accepted = removedButAccepted(desired, ours, now);
-	const dropped = changes ? present.flatMap((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(ca, wanted)) : [];
+	const dropped = isCaChanging ? present.flatMap((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(ca, wanted)) : [];
 	const lockedOut = dropped.filter((one) => !accepted.some(({ ca }) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .isSameCa */ .Rj)(ca, one)));
 	return {
 		mayRenew,
@@ -2468,13 +2476,13 @@ var release_upgrade = __webpack_require__(77449);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/stages/change.ts
-var stages_change = __webpack_require__(58699);
+var change = __webpack_require__(58699);
 // EXTERNAL MODULE: ./src/plan/stages/finish-turns.ts
 var finish_turns = __webpack_require__(96265);
 // EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
-var planners = __webpack_require__(87452);
+var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/member-list.ts
@@ -2575,7 +2583,7 @@ const introducedIn = ({ since }, version) => {
 		? first
 		: undefined;
 };
-const changesBetween = (from, to, member) => KNOWN_CHANGES.flatMap((change) => {
+const knownChangesBetween = (from, to, member) => KNOWN_CHANGES.flatMap((change) => {
 	const { shownIn, effect, only } = change;
 	const release = introducedIn(change, to);
 	return release === undefined || introducedIn(change, from) !== undefined || only?.test(member) === false
@@ -2592,14 +2600,14 @@ var settings_settings = __webpack_require__(42445);
 
 
 
-const knownChangesFor = (desired, observed, rolling) => {
+const knownChangesFor = (desired, observed, restarting) => {
 	const authentication = isAuthenticationOn(observed);
-	const changes = rolling
+	const changes = restarting
 		// An unknown version would report every change that etcd has ever made.
 		.filter(({ version }) => version !== '' && version !== desired.release.version)
 		.flatMap((change) => {
 		const settings = settingsAfter(desired, change);
-		return changesBetween(change.version, desired.release.version, {
+		return knownChangesBetween(change.version, desired.release.version, {
 			authentication,
 			usesConfigFile: (0,settings_settings/* serviceSettings */.xw)(change.host)?.configFile !== undefined,
 			setting: (name) => settings.findLast((flag) => flag.name === name)?.value,
@@ -2666,13 +2674,13 @@ var summary = __webpack_require__(66844);
 
 
 
-const onlyCutOffRenewal = (change) => ({
+const limitWithoutQuorum = (change) => ({
 	...change,
 	parts: new Map(),
 	rewritten: false,
 	renew: change.cutOff ? change.renew : [],
 });
-const describePresent = (desired, observed, rollout) => {
+const describeCurrentCluster = (desired, observed, rollout) => {
 	const { members, release } = desired;
 	if (rollout)
 		return `${rollout.updated.length} of ${(0,src_text/* count */.U9)(members.length, 'member')} with the requested version and settings`;
@@ -2681,63 +2689,63 @@ const describePresent = (desired, observed, rollout) => {
 };
 const planWithoutChanges = ({ desired, observed, limit }, { stages, units }) => {
 	const { hosts, cluster } = observed;
-	const what = describePresent(desired, observed, limit.rollout);
-	const asAsked = `${cluster ? `${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`;
-	// Markers that an interrupted run has left would be mistaken for an unfinished bootstrap one day.
+	const what = describeCurrentCluster(desired, observed, limit.rollout);
+	const alreadyMatches = `${cluster ? `${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`;
+	// Markers that an interrupted run has left would later be mistaken for an unfinished bootstrap.
 	const summary = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
 		? `finish the bootstrap of ${what}: all of them are started`
 		: stages.length === 0
-			? `nothing to change: ${asAsked}`
+			? `nothing to change: ${alreadyMatches}`
 			: stages.every(({ kind }) => kind === 'cancel-downgrade' || kind === 'verify')
-				? `cancel the downgrade that an earlier run left enabled: ${asAsked}`
+				? `cancel the downgrade that an earlier run left enabled: ${alreadyMatches}`
 				: stages[0]?.kind === 'resume'
-					? `start the units that an earlier run stopped with etcd: ${asAsked}`
+					? `start the units that an earlier run stopped with etcd: ${alreadyMatches}`
 					: stages[0]?.kind === 'finish-turns'
-						? `${(0,finish_turns/* summariseEarlierTurns */.v)(stages)}: ${asAsked}`
-						: `confirm or roll back what an earlier run left unconfirmed: ${asAsked}`;
+						? `${(0,finish_turns/* summariseEarlierTurns */.v)(stages)}: ${alreadyMatches}`
+						: `confirm or roll back what an earlier run left unconfirmed: ${alreadyMatches}`;
 	return { kind: 'ready', stages, units, summary };
 };
-const planChange = (desired, observed, options, waypoints = []) => {
-	const change = assessChange(desired, observed, options, waypoints);
-	return (refusalOfImpossible(change) ??
-		(0,rollout/* refusalOfPause */.O_)(change.limit.findings) ??
-		(0,blocked/* blockedIfAny */.mV)('the hosts are not ready for this change', change.readiness.findings) ??
-		planQuorumRepair(change) ??
-		refusalOfRelease(change) ??
-		refusalOfUnsafe(change) ??
-		refusalOfSnapshot(change) ??
-		planAllowedChange(change));
+const planChange = (desired, observed, options, laterTargets = []) => {
+	const assessment = assessChange(desired, observed, options, laterTargets);
+	return (refusalOfImpossibleChange(assessment) ??
+		(0,rollout/* refusalOfPause */.O_)(assessment.limit.findings) ??
+		(0,blocked/* blockedIfAny */.mV)('the hosts are not ready for this change', assessment.readiness.findings) ??
+		planQuorumRepair(assessment) ??
+		refusalOfRelease(assessment) ??
+		refusalOfUnsafeChange(assessment) ??
+		refusalOfSnapshot(assessment) ??
+		planAllowedChange(assessment));
 };
-const assessChange = (desired, observed, { now, moved = [] }, waypoints) => {
-	const releases = (0,release_upgrade/* laterReleases */.$A)(desired, waypoints);
-	const trust = (0,certificates_trust/* judgeTrust */.g)(desired, observed.hosts, now);
+const assessChange = (desired, observed, { now, moved = [] }, laterTargets) => {
+	const releases = (0,release_upgrade/* laterReleases */.$A)(desired, laterTargets);
+	const trust = (0,certificates_trust/* checkTrust */.R)(desired, observed.hosts, now);
 	const wanted = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now, moved }));
 	const { changes: staged, ...limit } = (0,rollout/* limitRollout */.xU)(desired, observed, wanted, releases);
 	const { changes, ...raftSnapshots } = (0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(desired, observed, staged);
-	const rolling = changes.filter(({ parts }) => parts.size > 0);
-	const voters = (0,quorum/* judgeQuorum */.BI)(desired, observed, changes, rolling);
+	const restarting = changes.filter(({ parts }) => parts.size > 0);
+	const voters = (0,quorum/* checkQuorum */.eh)(desired, observed, changes, restarting);
 	const repairsQuorum = !voters.held && mayRestoreQuorum(changes);
-	const restarts = !repairsQuorum && rolling.length > 0;
-	const versionChanges = (0,release_upgrade/* changesVersion */.QC)(desired, rolling);
+	const hasRestarts = !repairsQuorum && restarting.length > 0;
+	const versionChanges = (0,release_upgrade/* changesVersion */.QC)(desired, restarting);
 	const staysMixed = !versionChanges &&
 		changes.some(({ keepsVersion, version }) => keepsVersion && version !== desired.release.version);
-	const snapshotOn = restarts ? (0,stages_change/* snapshotMember */.Bj)(desired, changes, versionChanges) : undefined;
-	const possible = repairsQuorum ? changes.map(onlyCutOffRenewal) : changes;
+	const snapshotOn = hasRestarts ? (0,change/* snapshotMember */.Bj)(desired, changes, versionChanges) : undefined;
+	const possible = repairsQuorum ? changes.map(limitWithoutQuorum) : changes;
 	return {
 		desired,
 		observed,
-		waypoints,
+		laterTargets,
 		releases,
 		changes,
-		rolling,
+		restarting,
 		trust,
 		limit,
 		raftSnapshots,
 		voters,
 		repairsQuorum,
 		snapshotOn,
-		readiness: (0,quorum/* judgeReadiness */.qs)(desired, observed, possible, { snapshotOn, rolls: 1 + releases.length }),
-		release: restarts && !staysMixed ? (0,release_upgrade/* judgeRelease */.fP)(desired, observed, changes, releases) : undefined,
+		readiness: (0,quorum/* checkReadiness */.Ll)(desired, observed, possible, { snapshotOn, rolls: 1 + releases.length }),
+		release: hasRestarts && !staysMixed ? (0,release_upgrade/* checkRelease */.me)(desired, observed, changes, releases) : undefined,
 		staleAdvice: (0,release_upgrade/* staleVersionAdvice */.Gd)(desired.release.version, changes.map(({ version }) => version)),
 		deadLinks: deadLinkFindings(desired, observed, changes),
 	};
@@ -2751,23 +2759,23 @@ const deadLinkFindings = (desired, observed, changes) => {
 	const rejected = changes.flatMap(({ member, cutOff }) => (cutOff ? [member.name] : []));
 	return (0,links/* linkFindings */.To)(desired, observed, new Map(restored), rejected);
 };
-const refusalOfImpossible = ({ desired, observed, changes, trust }) => (0,blocked/* blockedIfAny */.mV)('the cluster differs from the inputs in ways that restarting its members cannot change', [
+const refusalOfImpossibleChange = ({ desired, observed, changes, trust, }) => (0,blocked/* blockedIfAny */.mV)('the cluster differs from the inputs in ways that restarting its members cannot change', [
 	...membershipFindings(desired, observed),
 	...changes.flatMap(({ member, findings }) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), findings)),
 	...trust.findings,
 ]);
-const planQuorumRepair = (change) => {
-	if (!change.repairsQuorum)
+const planQuorumRepair = (assessment) => {
+	if (!assessment.repairsQuorum)
 		return undefined;
-	const { desired, observed, releases, trust, readiness } = change;
-	const changes = change.changes.map(onlyCutOffRenewal);
+	const { desired, observed, releases, trust, readiness } = assessment;
+	const changes = assessment.changes.map(limitWithoutQuorum);
 	return {
 		kind: 'ready',
-		stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, later: releases, changes, skipsVerdict: true }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, later: releases, changes, skipsVerdict: true }),
 		...(0,summary/* summariseChange */.N)({
 			clusterId: observed.cluster?.clusterId,
 			changes,
-			rolling: [],
+			restarting: [],
 			upgrade: undefined,
 		}),
 		notes: [...trust.notes, ...changes.flatMap(({ notes }) => notes), ...readiness.notes, NO_QUORUM],
@@ -2775,23 +2783,23 @@ const planQuorumRepair = (change) => {
 	};
 };
 const NO_QUORUM = 'the cluster has no quorum until these members are back';
-const refusalOfRelease = (change) => {
-	const { desired, observed, releases, changes, rolling, release, staleAdvice } = change;
+const refusalOfRelease = (assessment) => {
+	const { desired, observed, releases, changes, restarting, release, staleAdvice } = assessment;
 	const advice = staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `;
 	return (0,blocked/* blockedIfAny */.mV)('the members cannot be restarted with these inputs', [
 		...(release?.ok === false ? [(0,release_upgrade/* releaseFinding */.Vj)({ ...release, next: `${advice}${release.next}` })] : []),
-		...(enablesDowngrade(change) ? (0,downgrade/* enablingFindings */.bO)(changes) : []),
-		...(goesBack(change) ? (0,downgrade/* untranslatedFlagFindings */.kN)(desired, changes) : []),
-		...(0,release_upgrade/* laterFindings */.pl)(desired, releases, observed),
-		...(rolling.length === 0 ? [] : (0,release_upgrade/* incompleteMemberListFindings */.Z8)(desired, observed)),
+		...(enablesDowngrade(assessment) ? (0,downgrade/* downgradeEnableFindings */.LT)(changes) : []),
+		...(isMinorDowngradeStep(assessment) ? (0,downgrade/* untranslatedFlagFindings */.kN)(desired, changes) : []),
+		...(0,release_upgrade/* laterReleaseFindings */.W)(desired, releases, observed),
+		...(restarting.length === 0 ? [] : (0,release_upgrade/* incompleteMemberListFindings */.Z8)(desired, observed)),
 	]);
 };
 const enablesDowngrade = ({ release }) => release?.ok === true && release.enablesDowngrade === true;
-const goesBack = ({ desired, rolling, changes, release }) => release?.ok === true && (0,downgrade/* goesBackAMinor */.Mp)((0,release_upgrade/* upgradeOf */.Ao)(desired, rolling, changes, false));
-const refusalOfUnsafe = ({ changes, rolling, voters, deadLinks, raftSnapshots, }) => {
-	if (rolling.length === 0 && changes.every(({ renew }) => renew.length === 0))
+const isMinorDowngradeStep = ({ desired, restarting, changes, release }) => release?.ok === true && (0,downgrade/* isMinorDowngrade */.ps)((0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, false));
+const refusalOfUnsafeChange = ({ changes, restarting, voters, deadLinks, raftSnapshots, }) => {
+	if (restarting.length === 0 && changes.every(({ renew }) => renew.length === 0))
 		return undefined;
-	const what = rolling.length > 0 ? 'restarting members' : 'replacing certificates';
+	const what = restarting.length > 0 ? 'restarting members' : 'replacing certificates';
 	return (0,blocked/* blockedIfAny */.mV)(`${what} now is not safe`, [
 		...voters.findings,
 		...deadLinks,
@@ -2800,13 +2808,13 @@ const refusalOfUnsafe = ({ changes, rolling, voters, deadLinks, raftSnapshots, }
 };
 const refusalOfSnapshot = ({ desired, snapshotOn }) => snapshotOn &&
 	(0,blocked/* blockedIfAny */.mV)('the snapshot could not be verified', (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(snapshotOn.member.name), (0,release_upgrade/* snapshotToolFindings */.Z6)(desired, snapshotOn)));
-const planAllowedChange = (change) => {
-	const { desired, observed, waypoints, releases, changes, rolling, release } = change;
+const planAllowedChange = (assessment) => {
+	const { desired, observed, laterTargets, releases, changes, restarting, release } = assessment;
 	const clusterId = observed.cluster?.clusterId;
-	const upgrade = (0,release_upgrade/* upgradeOf */.Ao)(desired, rolling, changes, release?.ok === true && release.minor);
-	const { rollout } = change.limit;
-	const snapshotOn = (0,stages_change/* snapshotBeforeRoll */.Pt)(change.snapshotOn);
-	const stages = (0,planners/* stagesFor */.vP)({
+	const upgrade = (0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, release?.ok === true && release.minor);
+	const { rollout } = assessment.limit;
+	const snapshotOn = (0,change/* snapshotBeforeRestarts */.cu)(assessment.snapshotOn);
+	const stages = (0,planners/* planStages */.VC)({
 		...planned_work/* NO_WORK */.I,
 		desired,
 		observed,
@@ -2815,22 +2823,22 @@ const planAllowedChange = (change) => {
 		snapshotOn,
 		upgrade,
 		rollout,
-		enablesDowngrade: enablesDowngrade(change),
+		enablesDowngrade: enablesDowngrade(assessment),
 		skipsVerdict: false,
 	});
 	const units = plannedUnits(changes);
 	const common = {
 		clusterId: clusterId || undefined,
-		...notesAndWarnings(change, stages, upgrade),
+		...notesAndWarnings(assessment, stages, upgrade),
 		caStep: desired.certificates.caChange?.step,
 		...(rollout && { rollout }),
 	};
 	if ((0,plan_kind/* onlyFinishesEarlierWork */.Dl)(stages))
-		return { ...planWithoutChanges(change, { stages, units }), ...common };
+		return { ...planWithoutChanges(assessment, { stages, units }), ...common };
 	const files = changes
 		.filter(({ rewritten }) => rewritten)
 		.flatMap(({ host, unit, override }) => override && (0,adopted/* isAdopted */.YP)(host)
-		? (0,differences/* overrideChanges */.Iw)(host, unit, override.config)
+		? (0,differences/* dropInFileChanges */.Qk)(host, unit, override.config)
 		: (0,text_diff/* unitChange */.ZX)(desired, host, unit));
 	return {
 		kind: 'ready',
@@ -2838,57 +2846,57 @@ const planAllowedChange = (change) => {
 		...(0,summary/* summariseChange */.N)({
 			clusterId,
 			changes,
-			rolling,
+			restarting,
 			upgrade,
-			later: releases.map((waypoint) => waypoint.release.version),
-			saving: (0,stage/* membersIn */.Jp)(stages, 'save-snapshots').length,
-			last: waypoints.flatMap((waypoint) => (0,ca_summary/* caSummary */.BN)(waypoint) ?? []),
+			laterVersions: releases.map((target) => target.release.version),
+			raftSnapshots: (0,stage/* membersIn */.Jp)(stages, 'save-snapshots').length,
+			laterCaSteps: laterTargets.flatMap((target) => (0,ca_summary/* caSummary */.BN)(target) ?? []),
 		}),
 		...common,
 		units,
-		quorum: rolling.length > 0 ? change.voters.quorum : undefined,
+		quorum: restarting.length > 0 ? assessment.voters.quorum : undefined,
 		upgrade,
 		...(files.length > 0 && { files }),
 	};
 };
-const notesAndWarnings = (change, stages, upgrade) => {
-	const { desired, observed, waypoints, changes, release, raftSnapshots, staleAdvice } = change;
-	const ours = changes.flatMap(({ member, override }) => (override ? [] : member));
-	const environment = (0,checks_environment/* environmentRemarks */.TI)({ ...desired, members: ours }, observed);
-	const { clientEffects, ...known } = knownChangesFor(desired, observed, change.rolling);
+const notesAndWarnings = (assessment, stages, upgrade) => {
+	const { desired, observed, laterTargets, changes, release, raftSnapshots, staleAdvice } = assessment;
+	const inOurLayout = changes.flatMap(({ member, override }) => (override ? [] : member));
+	const environment = (0,checks_environment/* environmentNotesAndWarnings */.Xv)({ ...desired, members: inOurLayout }, observed);
+	const { clientEffects, ...known } = knownChangesFor(desired, observed, assessment.restarting);
 	const oldLog = (0,raft_snapshots/* oldLogPrecaution */.EM)(desired, observed, upgrade);
 	const notes = [
 		...(release?.ok === true ? release.notes : []),
 		...(typeof oldLog === 'object' ? [oldLog.note] : []),
 		...known.notes,
-		...(0,release_upgrade/* snapshotCountNotes */.LL)(desired, change.releases, observed),
-		...(0,ca_summary/* caNotes */.Wd)(desired, waypoints, change.trust),
-		...change.trust.notes,
+		...(0,release_upgrade/* snapshotCountNotes */.LL)(desired, assessment.releases, observed),
+		...(0,ca_summary/* caNotes */.Wd)(desired, laterTargets, assessment.trust),
+		...assessment.trust.notes,
 		...changes.flatMap((member) => member.notes),
 		...raftSnapshots.notes,
-		...change.readiness.notes,
+		...assessment.readiness.notes,
 		...environment.notes,
 		...(0,risks/* otherEtcdNotes */.Ge)(desired, observed),
 	];
 	const mixed = desired.release.kept && (0,cluster_version/* describeMixedVersions */.GJ)(observed.cluster?.statuses ?? []);
 	const warnings = [
 		...(mixed ? [`${mixed}: to continue or undo it, set version`] : []),
-		...change.limit.warnings,
+		...assessment.limit.warnings,
 		...known.warnings,
-		...(staleAdvice === undefined || enablesDowngrade(change)
+		...(staleAdvice === undefined || enablesDowngrade(assessment)
 			? []
 			: [
 				`version asks for etcd ${desired.release.version}, which is older than what the members run: unless that is intended, ${staleAdvice}`,
 			]),
-		...(goesBack(change) ? (0,downgrade/* revivedSettingWarnings */.$3)(desired, changes) : []),
-		...(0,ca_summary/* caWarnings */.e_)(desired, waypoints, observed.hosts, change.trust),
-		...change.trust.stillAccepted,
+		...(isMinorDowngradeStep(assessment) ? (0,downgrade/* revivedSettingWarnings */.$3)(desired, changes) : []),
+		...(0,ca_summary/* caWarnings */.e_)(desired, laterTargets, observed.hosts, assessment.trust),
+		...assessment.trust.stillAccepted,
 		...environment.warnings,
 		...observed.hosts.flatMap((host) => (0,risks/* riskWarnings */.f0)(desired, host, (0,observed_host/* keepsOtherLayout */.H)(desired, host))),
 		...changes.flatMap((member) => member.warnings),
 		...((0,stage/* membersIn */.Jp)(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
-		...ours.flatMap((member) => (0,links/* proxyWarnings */.cc)(desired, observed, member)),
-		...change.deadLinks.map(({ about, problem, next }) => `${(0,plan/* subjectName */.wn)(about)} ${problem}: ${next}`),
+		...inOurLayout.flatMap((member) => (0,links/* proxyWarnings */.cc)(desired, observed, member)),
+		...assessment.deadLinks.map(({ about, problem, next }) => `${(0,plan/* subjectName */.wn)(about)} ${problem}: ${next}`),
 	];
 	return {
 		...(notes.length > 0 && { notes }),
@@ -2902,7 +2910,7 @@ const plannedUnits = (changes) => changes.map(({ member, unit, override }) => ({
 const membershipFindings = (desired, observed) => observed.cluster === undefined
 	? []
 	: (0,member_list/* membershipDifferences */.j6)(desired, observed.cluster).map(({ kind, about, detail, next }) => about.kind === 'listed'
-		? (0,surplus_members/* surplusFinding */.mP)(desired, observed, about.row)
+		? (0,surplus_members/* surplusMemberFinding */.wJ)(desired, observed, about.row)
 		: {
 			kind,
 			about,
@@ -2982,19 +2990,19 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 	const restartReasons = (...aspects) => matchingDetails(differences, 'restart', aspects);
 	const liveReasons = (...aspects) => matchingDetails(differences, 'nothing', aspects);
 	const reasons = liveReasons('certificate');
-	const isRefused = reasons.length > 0 &&
+	const isRejected = reasons.length > 0 &&
 		((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
-	const renewal = decideRenewal(desired, host, reasons, { trust, isRefused });
-	const cutOff = renewal.renew.length > 0 && isRefused;
+	const renewal = decideRenewal(desired, host, reasons, { trust, isRefused: isRejected });
+	const cutOff = renewal.renew.length > 0 && isRejected;
 	// A process that waits for its peers needs no restart once they accept its certificate.
-	const waits = cutOff && host.process !== undefined;
-	// Without a quorum, a member that has exited is started with its new pair, because nothing else can be done
-	// first. A member that moves gets the pair together with its new address.
+	const waitsForPeers = cutOff && host.process !== undefined;
+	// Without a quorum, a member that has exited is started with its new certificate, because nothing else can
+	// be done first. A member that moves gets the certificate together with its new address.
 	const hasExited = cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0;
-	const place = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .atCurrentAddress */ .D2)(member, host);
+	const current = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .atCurrentAddress */ .D2)(member, host);
 	// A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
 	// certificate change in one restart.
-	const canSwapWhileRunning = (active && place === member) || waits || hasExited;
+	const canSwapWhileRunning = (active && current === member) || waitsForPeers || hasExited;
 	const links = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .proxyReasons */ .qs)(desired, observed, member);
 	const parts = new Map([
 		['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE)],
@@ -3013,7 +3021,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .isMemberDown */ .Rd)(observed, member),
 		cutOff: cutOff && canSwapWhileRunning,
 		leads: status?.isLeader ?? false,
-		mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksMendedBy */ .cQ)(desired, observed, member) : undefined,
+		mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksRepairedByRestart */ .Uu)(desired, observed, member) : undefined,
 		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .servedVersion */ .aw)(host, observed.cluster),
 		parts,
 		correct: liveReasons('modes', 'directories', 'boot', 'unit'),
@@ -3032,12 +3040,12 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 				text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,
 				setsFlags,
 			})),
-			...openUnitWarnings(desired, host).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_17__/* .ofMember */ .mB)(member.name, warning)),
+			...writableUnitWarnings(desired, host).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_17__/* .ofMember */ .mB)(member.name, warning)),
 		],
 		notes: [...renewal.notes, ...dropInNotes(host)].map((note) => (0,_message_js__WEBPACK_IMPORTED_MODULE_17__/* .ofMember */ .mB)(member.name, note)),
 	};
 };
-const openUnitWarnings = ({ layout }, { service }) => {
+const writableUnitWarnings = ({ layout }, { service }) => {
 	// The unit of a masked service is a link to /dev/null.
 	if (service.unit === undefined || service.loadState === 'masked')
 		return [];
@@ -3059,17 +3067,17 @@ const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dr
 		setsFlags: [],
 	}));
 const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
-const decideRenewal = ({ certificates }, { files: { serverCertificate: certificate } }, reasons, { trust: { mayRenew, remedy }, isRefused }) => {
+const decideRenewal = ({ certificates }, { files: { serverCertificate: certificate } }, reasons, { trust: { mayRenew, remedy }, isRefused: isRejected, }) => {
 	if (reasons.length === 0)
 		return { renew: [], notes: [], findings: [] };
-	const waits = certificates.caChange?.step === 'trust' && !isRefused;
-	if (mayRenew && !waits)
+	const waitsForClients = certificates.caChange?.step === 'trust' && !isRejected;
+	if (mayRenew && !waitsForClients)
 		return { renew: reasons, notes: [], findings: [] };
-	const lasts = !isRefused && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
-	const until = waits
+	const isStillUsable = !isRejected && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
+	const until = waitsForClients
 		? 'until members get certificates from the new CA'
 		: 'in this run, and is renewed by the next';
-	return lasts
+	return isStillUsable
 		? { renew: [], notes: [`its certificate stays ${until}: ${reasons.join('; ')}`], findings: [] }
 		: {
 			renew: [],
@@ -3091,9 +3099,9 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   BI: function() { return /* binding */ judgeQuorum; },
+/* harmony export */   Ll: function() { return /* binding */ checkReadiness; },
 /* harmony export */   Pn: function() { return /* binding */ differentCaCause; },
-/* harmony export */   qs: function() { return /* binding */ judgeReadiness; }
+/* harmony export */   eh: function() { return /* binding */ checkQuorum; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
@@ -3107,7 +3115,7 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(48992);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81199);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(24869);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
 /* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
 /* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(68578);
@@ -3165,7 +3173,7 @@ const peerSchemeCause = (observed, change, changes) => {
 const adviceToBringBack = (desired, { member, host: { service, process } }) => process !== undefined && ['active', 'activating'].includes(service.activeState)
 	? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
 	: `bring the members back first (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member).serviceName}`})`;
-const judgeQuorum = (desired, observed, changes, rolling) => {
+const checkQuorum = (desired, observed, changes, restarting) => {
 	const { members, roll, health } = desired;
 	const { cluster, hosts, silent = [] } = observed;
 	const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .countVoters */ .Tu)(cluster.members) : members.length;
@@ -3173,7 +3181,7 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
 	const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(voters);
 	const down = changes.filter((change) => change.down);
 	const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff);
-	const running = rolling.filter(({ host }) => host.service.activeState === 'active');
+	const running = restarting.filter(({ host }) => host.service.activeState === 'active');
 	const held = voters - down.length >= quorum;
 	const downClause = ({ member, host: { service } }) => {
 		if (service.activeState !== 'active')
@@ -3181,7 +3189,7 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
 		const why = silent.find((one) => one.member === member.name)?.reason;
 		return `does not answer at its client URL${why === undefined ? '' : ` (${why})`}`;
 	};
-	const waiting = down.filter((change) => !rolling.includes(change) && !change.cutOff);
+	const stayingDown = down.filter((change) => !restarting.includes(change) && !change.cutOff);
 	return {
 		held,
 		quorum: {
@@ -3204,7 +3212,7 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
 				}))
 				: []),
 			...(tolerance > 0 && held && running.some((change) => !change.down)
-				? waiting.map((change) => ({
+				? stayingDown.map((change) => ({
 					kind: 'restart-while-member-down',
 					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
 					problem: `${downClause(change)}, and no member is restarted while another one is down`,
@@ -3212,8 +3220,8 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
 					down: true,
 				}))
 				: []),
-			...(held && rolling.length === 0 && renewing.some((change) => !change.down)
-				? waiting
+			...(held && restarting.length === 0 && renewing.some((change) => !change.down)
+				? stayingDown
 					.filter((change) => change.renew.length === 0 || down.length > 1)
 					.map((change) => ({
 					kind: 'renewal-while-member-down',
@@ -3238,22 +3246,22 @@ const describeDowntime = ({ voters, quorum, tolerance }, restarts, { timeoutMs }
 	return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_15__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
 		`database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
 };
-const judgeReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
+const checkReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
 	const restarts = changes.some(({ parts }) => parts.size > 0);
 	const hosts = changes.map((change) => ({
 		change,
 		planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rolls },
 	}));
-	const cluster = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartFindings */ .Es)(desired, observed);
+	const clusterFindings = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartFindings */ .Es)(desired, observed);
 	return {
 		findings: [
 			...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)(planned))),
-			...(restarts ? cluster : []),
+			...(restarts ? clusterFindings : []),
 		],
 		notes: [
 			...(restarts
 				? []
-				: cluster.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_7__/* .describeFinding */ .jb)(finding)}`)),
+				: clusterFindings.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_7__/* .describeFinding */ .jb)(finding)}`)),
 			...hosts.flatMap(({ change: { member, host }, planned }) => [
 				...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartNotes */ .Lv)(planned).map((problem) => (0,_message_js__WEBPACK_IMPORTED_MODULE_17__/* .ofMember */ .mB)(member.name, `${problem}, which would block a restart of its member`)),
 				...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_10__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member)),
@@ -3273,7 +3281,7 @@ const plannedWork = (desired, observed, { member, host, parts, tools, renew, cor
 		desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member),
 		observed,
 		host,
-		works: new Set(works),
+		tasks: new Set(works),
 		snapshotOf: isSnapshotTaken ? dbSize : undefined,
 	};
 };
@@ -3286,9 +3294,9 @@ const plannedWork = (desired, observed, { member, host, parts, tools, renew, cor
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   O_: function() { return /* binding */ refusalOfPause; },
-/* harmony export */   ct: function() { return /* binding */ withoutIneffectiveLimit; },
 /* harmony export */   lX: function() { return /* binding */ refusalOfUnlimitedStep; },
-/* harmony export */   xU: function() { return /* binding */ limitRollout; }
+/* harmony export */   xU: function() { return /* binding */ limitRollout; },
+/* harmony export */   zF: function() { return /* binding */ withoutIneffectiveStopAfter; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98898);
@@ -3312,9 +3320,9 @@ const plannedWork = (desired, observed, { member, host, parts, tools, renew, cor
 
 
 
-const withoutIneffectiveLimit = (asked) => {
-	const { stopAfter, ...unlimited } = asked;
-	return typeof stopAfter === 'number' && stopAfter >= asked.members.length ? unlimited : asked;
+const withoutIneffectiveStopAfter = (request) => {
+	const { stopAfter, ...unlimited } = request;
+	return typeof stopAfter === 'number' && stopAfter >= request.members.length ? unlimited : request;
 };
 const limitRollout = (desired, observed, wanted, later) => {
 	const { stopAfter } = desired;
@@ -3322,12 +3330,12 @@ const limitRollout = (desired, observed, wanted, later) => {
 		return { changes: wanted, rollout: undefined, findings: [], warnings: [] };
 	const pending = inRolloutOrder(desired, wanted.filter(needsChange));
 	const updated = wanted.filter((change) => !pending.includes(change));
-	// Members that join later in the run count toward a number, so it can exceed the present members.
+	// Members that join later in the run count toward `stop-after`, so it can exceed the current members.
 	const total = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1);
 	const held = pending.slice(Math.max(0, total - updated.length));
 	const remaining = wanted.filter((change) => held.includes(change));
 	return {
-		changes: wanted.map((change) => (held.includes(change) ? heldBack(change) : change)),
+		changes: wanted.map((change) => (held.includes(change) ? holdBack(change) : change)),
 		rollout: held.length === 0 ? undefined : { updated: namesOf(updated), remaining: namesOf(remaining) },
 		findings: [...cannotPauseFindings(desired, observed, wanted), ...remaining.flatMap(cannotStartFindings)],
 		warnings: heldOnNewerVersionWarnings(desired, remaining),
@@ -3347,7 +3355,7 @@ const inRolloutOrder = ({ release, etcd }, pending) => {
 		missingFlags(a) - missingFlags(b) ||
 		Number(b.down) - Number(a.down));
 };
-const heldBack = (change) => {
+const holdBack = (change) => {
 	const { host, parts, override } = change;
 	const start = [...parts].filter(([part]) => isStopped(change) && ['process', 'certificate'].includes(part));
 	return {
@@ -3382,12 +3390,12 @@ const cannotPauseFindings = (desired, observed, wanted) => {
 	if (isDowngrading)
 		return [DOWNGRADE_CANNOT_PAUSE];
 	if (desired.tlsStep !== undefined)
-		return [cannotPause('a migration to TLS')];
+		return [cannotPauseFinding('a migration to TLS')];
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ parts }) => parts.has('ca')), 'a change of the CA certificates'),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ parts }) => parts.has('address')), 'a change of addresses or ports'),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some((change) => changesAuthToken(desired, change)), "a change of --auth-token, during which members reject each other's tokens"),
-	].map(cannotPause);
+	].map(cannotPauseFinding);
 };
 const changesAuthToken = (desired, { member, host, parts, override }) => {
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
@@ -3399,7 +3407,7 @@ const changesAuthToken = (desired, { member, host, parts, override }) => {
 		: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .desiredFor */ .ER)(desired, member), member), 'auth-token');
 	return (requested ?? 'simple') !== (present ?? 'simple');
 };
-const cannotPause = (change) => ({
+const cannotPauseFinding = (change) => ({
 	kind: 'stage-cannot-pause',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)('stop-after'),
 	problem: `cannot pause ${change}`,
@@ -3414,15 +3422,15 @@ const DOWNGRADE_CANNOT_PAUSE = {
 	advice: { set: { 'stop-after': '' } },
 };
 const refusalOfPause = (findings) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blockedIfAny */ .mV)('this change cannot be rolled out in stages', findings);
-const refusalOfUnlimitedStep = (asked, observed, { stages, changesCommonName }) => {
-	if (asked.stopAfter === undefined)
+const refusalOfUnlimitedStep = (request, observed, { stages, changesCommonName }) => {
+	if (request.stopAfter === undefined)
 		return undefined;
 	// An interrupted move is finished whatever the inputs are.
 	const beginsMove = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'relocate').length > 0 && !observed.hosts.some(({ moving }) => moving);
 	return refusalOfPause([
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersInNewLayout */ .XL)(stages).length > 0, cannotPause('a change of the layout')),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(beginsMove, cannotPause('a move of the data')),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(changesCommonName, cannotPause("a change of the members' common name")),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersInNewLayout */ .XL)(stages).length > 0, cannotPauseFinding('a change of the layout')),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(beginsMove, cannotPauseFinding('a move of the data')),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(changesCommonName, cannotPauseFinding("a change of the members' common name")),
 	]);
 };
 
@@ -3441,22 +3449,22 @@ const refusalOfUnlimitedStep = (asked, observed, { stages, changesCommonName }) 
 
 
 
-const summariseChange = ({ clusterId, changes, rolling, upgrade, saving = 0, later = [], last = [], }) => {
+const summariseChange = ({ clusterId, changes, restarting, upgrade, raftSnapshots = 0, laterVersions = [], laterCaSteps = [], }) => {
 	const cluster = clusterId === undefined || clusterId === '' ? 'the cluster' : `cluster ${clusterId}`;
 	const old = [...new Set(upgrade?.from.map(({ version }) => version || 'an unknown version'))];
 	const from = old.filter((version) => version !== upgrade?.to).join(', ');
-	const membersWith = (reasons) => changes.filter((change) => reasons(change).length > 0).length;
+	const countMembersWith = (reasons) => changes.filter((change) => reasons(change).length > 0).length;
 	const withoutRestart = [
-		{ verb: 'renew the certificate of', number: membersWith(({ renew }) => renew), noun: 'member' },
-		{ verb: 'correct', number: membersWith(({ correct }) => correct), noun: 'host' },
-		{ verb: 'install the tools on', number: membersWith(({ tools }) => tools), noun: 'host' },
-		{ verb: 'save a raft snapshot of', number: saving, noun: 'member' },
+		{ verb: 'renew the certificate of', number: countMembersWith(({ renew }) => renew), noun: 'member' },
+		{ verb: 'correct', number: countMembersWith(({ correct }) => correct), noun: 'host' },
+		{ verb: 'install the tools on', number: countMembersWith(({ tools }) => tools), noun: 'host' },
+		{ verb: 'save a raft snapshot of', number: raftSnapshots, noun: 'member' },
 	].flatMap(({ verb, number, noun }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(number > 0, `${verb} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(number, noun)}`));
-	const restarts = (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(rolling.length > 0, `restart ${rolling.length} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(changes.length, 'member')}${rolling.length === 1 ? '' : ', one at a time'}`);
+	const restarts = (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(restarting.length > 0, `restart ${restarting.length} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(changes.length, 'member')}${restarting.length === 1 ? '' : ', one at a time'}`);
 	const work = `${[...restarts, ...withoutRestart].join(', ')}${restarts.length === 0 ? ', without a restart' : ''}`;
 	const followedBy = [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(later.length > 0, `${upgrade === undefined ? 'upgrade ' : ''}to ${later.join(' and ')} in the same way`),
-		...last,
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(laterVersions.length > 0, `${upgrade === undefined ? 'upgrade ' : ''}to ${laterVersions.join(' and ')} in the same way`),
+		...laterCaSteps,
 	];
 	if (upgrade === undefined)
 		return { summary: `change ${cluster}: ${work}`, brief: work, followedBy };
@@ -3564,17 +3572,17 @@ const memberNameOrId = (cluster, memberId) => cluster?.members.find(({ id }) => 
 
 /***/ }),
 
-/***/ 80575:
+/***/ 24869:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   RC: function() { return /* binding */ checkHost; },
+  l$: function() { return /* binding */ dataChangeFindings; },
   sv: function() { return /* binding */ privatePathsCheck; },
   Es: function() { return /* binding */ restartFindings; },
-  Lv: function() { return /* binding */ restartNotes; },
-  tJ: function() { return /* binding */ reworkFindings; }
+  Lv: function() { return /* binding */ restartNotes; }
 });
 
 // UNUSED EXPORTS: CHECKS, accountCheck, architectureCheck, clockCheck, maskedUnitCheck, quotaFindings, systemdCheck
@@ -3615,23 +3623,23 @@ var checks_database = __webpack_require__(5792);
 var environment = __webpack_require__(42204);
 // EXTERNAL MODULE: ./src/etcd/settings/environment.ts
 var settings_environment = __webpack_require__(53903);
-;// CONCATENATED MODULE: ./src/plan/checks/needs.ts
+;// CONCATENATED MODULE: ./src/plan/checks/host-requirements.ts
 /*
- * What a host must offer, and for which work. sh/facts/prerequisites.sh reads it with the other facts, and
- * docs/hosts.md states it. A host is asked only for what the planned work needs, so an old one keeps the
- * cluster that it has.
+ * The requirements that a host must meet for each task. sh/facts/prerequisites.sh reads them with the other
+ * facts, and docs/hosts.md lists them. Only the requirements of the planned tasks are checked, so an old host
+ * can keep running its cluster.
  */
 
 
 
 
-const CHANGES = ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct'];
+const CHANGING_TASKS = ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct'];
 const hasServiceUser = ({ desired }) => desired.layout.serviceUser !== 'root';
-const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, works }) => {
-	if (works.has('restore') || works.has('cancel-restore') || works.has('rework'))
+const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, tasks }) => {
+	if (tasks.has('restore') || tasks.has('cancel-restore') || tasks.has('rework'))
 		return true;
 	// sh/inspect/sync-times.sh. Without a limit, the measurement is optional.
-	if (works.has('bootstrap') && maxFsyncMs !== undefined)
+	if (tasks.has('bootstrap') && maxFsyncMs !== undefined)
 		return true;
 	if (layout.adopted)
 		return false;
@@ -3639,62 +3647,67 @@ const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, works }) => 
 	const { exposed = [] } = host;
 	return layout.inheritsDirectories === true && exposed.some(({ of }) => of === 'data' || of === 'wal');
 };
-const PROGRAM_NEEDS = [
+const REQUIRED_BINARIES = [
 	{
-		programs: ['stat'],
-		named: 'stat with --printf',
+		binaries: ['stat'],
+		label: 'stat with --printf',
 		inPackage: 'coreutils',
 		purpose: 'check files',
-		works: CHANGES,
+		tasks: CHANGING_TASKS,
 	},
-	{ programs: ['awk'], inPackage: 'gawk', purpose: "read etcd's settings", works: CHANGES },
-	{ programs: ['flock'], inPackage: 'util-linux', purpose: 'lock the host', works: [...CHANGES, 'backup'] },
+	{ binaries: ['awk'], inPackage: 'gawk', purpose: "read etcd's settings", tasks: CHANGING_TASKS },
 	{
-		programs: ['tar'],
-		named: 'tar with the options of GNU tar',
+		binaries: ['flock'],
+		inPackage: 'util-linux',
+		purpose: 'lock the host',
+		tasks: [...CHANGING_TASKS, 'backup'],
+	},
+	{
+		binaries: ['tar'],
+		label: 'tar with the options of GNU tar',
 		inPackage: 'tar',
 		purpose: 'unpack a release',
-		works: ['install'],
+		tasks: ['install'],
 	},
-	{ programs: ['gzip'], inPackage: 'gzip', purpose: 'unpack a release', works: ['install'] },
+	{ binaries: ['gzip'], inPackage: 'gzip', purpose: 'unpack a release', tasks: ['install'] },
 	{
-		programs: ['systemd-run'],
+		binaries: ['systemd-run'],
 		inPackage: 'systemd',
 		purpose: 'roll back a failed restart',
-		works: ['restart'],
+		tasks: ['restart'],
 	},
 	{
-		programs: ['useradd', 'adduser'],
+		binaries: ['useradd', 'adduser'],
 		inPackage: 'shadow-utils (passwd on Debian)',
 		purpose: 'create the service user',
-		works: ['bootstrap'],
-		only: (planned) => hasServiceUser(planned) && !planned.host.userExists,
+		tasks: ['bootstrap'],
+		onlyIf: (planned) => hasServiceUser(planned) && !planned.host.userExists,
 	},
 	{
-		programs: ['setpriv', 'runuser'],
+		binaries: ['setpriv', 'runuser'],
 		inPackage: 'util-linux',
 		purpose: 'work as the service user',
-		works: ['bootstrap', 'restart', 'correct', 'restore', 'cancel-restore', 'rework'],
-		only: (planned) => hasServiceUser(planned) && runsAsServiceUser(planned),
+		tasks: ['bootstrap', 'restart', 'correct', 'restore', 'cancel-restore', 'rework'],
+		onlyIf: (planned) => hasServiceUser(planned) && runsAsServiceUser(planned),
 	},
-	{ programs: ['setsid'], inPackage: 'util-linux', purpose: 'test the restored data', works: ['restore'] },
-	{ programs: ['mountpoint'], inPackage: 'util-linux', purpose: 'rename old data', works: ['restore'] },
+	{ binaries: ['setsid'], inPackage: 'util-linux', purpose: 'test the restored data', tasks: ['restore'] },
+	{ binaries: ['mountpoint'], inPackage: 'util-linux', purpose: 'rename old data', tasks: ['restore'] },
 ];
-const programsCheck = {
+const binariesCheck = {
 	name: 'programs',
-	stops: [...CHANGES, 'backup', 'restore', 'cancel-restore', 'rework'],
-	find: (planned) => PROGRAM_NEEDS.filter(({ programs, works, only }) => programs.every((program) => planned.host.offers?.lacks.includes(program)) &&
-		works.some((work) => planned.works.has(work)) &&
-		(only?.(planned) ?? true)).map(({ programs, named = programs.join(' or '), inPackage, purpose }) => ({
+	blocks: [...CHANGING_TASKS, 'backup', 'restore', 'cancel-restore', 'rework'],
+	find: (planned) => REQUIRED_BINARIES.filter(({ binaries, tasks, onlyIf }) => binaries.every((binary) => planned.host.offers?.lacks.includes(binary)) &&
+		tasks.some((task) => planned.tasks.has(task)) &&
+		(onlyIf?.(planned) ?? true)).map(({ binaries, label = binaries.join(' or '), inPackage, purpose }) => ({
 		kind: 'program-missing',
-		problem: `it has no ${named}, which is needed to ${purpose}`,
+		problem: `it has no ${label}, which is needed to ${purpose}`,
 		next: `install the package ${inPackage} there`,
 	})),
 };
 const etcdctlCheck = {
 	name: 'etcdctl for an adopted member',
-	stops: ['restart', 'restore'],
-	find: ({ host: { adopted, process, binaries }, works }) => adopted && !binaries.etcdctl && (works.has('restore') || process)
+	blocks: ['restart', 'restore'],
+	find: ({ host: { adopted, process, binaries }, tasks }) => adopted && !binaries.etcdctl && (tasks.has('restore') || process)
 		? [
 			{
 				kind: 'program-missing',
@@ -3705,14 +3718,14 @@ const etcdctlCheck = {
 		: [],
 };
 const SYSTEMD_NEEDS = {
-	// Before, the start times out at once.
+	// With an older systemd, the start times out at once.
 	unit: { line: 'TimeoutStartSec=infinity', since: 229 },
-	// Before, the unknown group is skipped, so nearly every system call is forbidden.
+	// An older systemd skips the unknown group, so nearly every system call is forbidden.
 	hardening: { line: 'SystemCallFilter=@system-service', since: 239 },
 };
 const systemdVersionCheck = {
 	name: "systemd's version",
-	stops: ['bootstrap', 'restart'],
+	blocks: ['bootstrap', 'restart'],
 	find: ({ desired: { layout, etcd }, host: { offers, service, hasMemberData } }) => {
 		const version = offers?.systemd;
 		if (layout.adopted || version === undefined)
@@ -3737,7 +3750,7 @@ const systemdVersionCheck = {
 const UNSET_SINCE = 235;
 const unsetCheck = {
 	name: 'systemd can unset a variable',
-	stops: ['restart'],
+	blocks: ['restart'],
 	find: ({ desired: { layout, etcd }, host: { offers, environment } }) => {
 		const version = offers?.systemd ?? UNSET_SINCE;
 		if (!layout.adopted || environment === undefined || version >= UNSET_SINCE)
@@ -3752,7 +3765,7 @@ const unsetCheck = {
 };
 const arm64Check = {
 	name: 'etcd 3.4 on arm64',
-	stops: ['bootstrap'],
+	blocks: ['bootstrap'],
 	find: ({ desired: { layout, release }, host: { machine, environment } }) => (0,findings/* when */.z)(!layout.adopted &&
 		['aarch64', 'arm64'].includes(machine) &&
 		release.version.startsWith('3.4.') &&
@@ -3762,14 +3775,14 @@ const arm64Check = {
 		next: 'set version to a release of 3.5 or later, or use an amd64 host',
 	}),
 };
-const closedFoldersCheck = {
+const directoryAccessCheck = {
 	name: 'the service user reaches its files',
-	stops: ['bootstrap', 'restart', 'install'],
-	find: ({ desired: { layout }, host: { offers }, works }) => {
+	blocks: ['bootstrap', 'restart', 'install'],
+	find: ({ desired: { layout }, host: { offers }, tasks }) => {
 		// An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
 		// service user.
-		const handedOver = layout.isLogInWalDir ? (0,paths/* parentOf */.gN)(layout.walDir) : '';
-		const closed = (offers?.closed ?? []).filter(({ of, path }) => layout.adopted ? of === 'bin' && works.has('install') : path !== handedOver);
+		const walParent = layout.isLogInWalDir ? (0,paths/* parentOf */.gN)(layout.walDir) : '';
+		const closed = (offers?.closed ?? []).filter(({ of, path }) => layout.adopted ? of === 'bin' && tasks.has('install') : path !== walParent);
 		return [...new Map(closed.map(({ path, how }) => [path, how]))]
 			.sort(([a], [b]) => a.length - b.length)
 			.map(([path, how]) => ({
@@ -3780,7 +3793,7 @@ const closedFoldersCheck = {
 	},
 };
 const runsFromBinDir = ({ layout }, { process, binaries }) => !layout.adopted && process !== undefined && process.exeSha256 === binaries.etcd?.sha256;
-const NOT_FOR_PROGRAMS = new Set([
+const NON_EXECUTABLE_TYPES = new Set([
 	'admin_home_t',
 	'default_t',
 	'home_root_t',
@@ -3794,11 +3807,11 @@ const NOT_FOR_PROGRAMS = new Set([
 ]);
 const selinuxCheck = {
 	name: 'SELinux',
-	stops: ['bootstrap', 'install'],
+	blocks: ['bootstrap', 'install'],
 	find: ({ desired, host }) => {
 		const [type = '', { binDir }] = [host.offers?.selinuxType, desired.layout];
 		const relabel = (0,advised_command/* shell */.vf) `install -d ${binDir} && semanage fcontext -a -t bin_t ${`${binDir}(/.*)?`} && restorecon -R ${binDir}`;
-		return (0,findings/* when */.z)(NOT_FOR_PROGRAMS.has(type) && !runsFromBinDir(desired, host), {
+		return (0,findings/* when */.z)(NON_EXECUTABLE_TYPES.has(type) && !runsFromBinDir(desired, host), {
 			kind: 'selinux-type',
 			problem: `SELinux is enforcing, and systemd may not start binaries in ${binDir}, whose path has the type ${type}`,
 			next: `choose a bin-dir below /opt or /usr/local, or run there: ${relabel}`,
@@ -3807,21 +3820,21 @@ const selinuxCheck = {
 };
 const fapolicydCheck = {
 	name: 'fapolicyd',
-	stops: ['install', 'restore'],
-	find: ({ desired, host, works }) => {
+	blocks: ['install', 'restore'],
+	find: ({ desired, host, tasks }) => {
 		if (host.offers?.fapolicyd === undefined)
 			return [];
 		const { binDir, nearest, allowed } = host.offers.fapolicyd;
-		const allows = (folder) => allowed.some((start) => `${folder}/`.startsWith(start));
+		const allows = (directory) => allowed.some((start) => `${directory}/`.startsWith(start));
 		const create = (0,advised_command/* shell */.vf) `install -d ${binDir}`;
 		const rule = `allow perm=any all : dir=${binDir}/`;
 		return [
-			...(0,findings/* when */.z)(works.has('install') && !allows(binDir), {
+			...(0,findings/* when */.z)(tasks.has('install') && !allows(binDir), {
 				kind: 'fapolicyd-denies',
 				problem: `fapolicyd is running, and has no rule that allows binaries in ${binDir}`,
 				next: `run there: ${(0,advised_command/* inSequence */.dp)(create, (0,advised_command/* shell */.vf) `echo ${rule} >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`)}`,
 			}),
-			...(0,findings/* when */.z)(works.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
+			...(0,findings/* when */.z)(tasks.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
 				kind: 'fapolicyd-denies',
 				problem: `${binDir} does not exist, so the snapshot would be tested in ${nearest}, where fapolicyd allows no binaries`,
 				next: `run there: ${create}`,
@@ -3829,13 +3842,13 @@ const fapolicydCheck = {
 		];
 	},
 };
-const NEEDS = [
-	programsCheck,
+const REQUIREMENT_CHECKS = [
+	binariesCheck,
 	etcdctlCheck,
 	systemdVersionCheck,
 	unsetCheck,
 	arm64Check,
-	closedFoldersCheck,
+	directoryAccessCheck,
 	selinuxCheck,
 	fapolicydCheck,
 ];
@@ -3845,7 +3858,7 @@ var space = __webpack_require__(51075);
 ;// CONCATENATED MODULE: ./src/plan/checks/checks.ts
 /*
  * The checks before a bootstrap and before every change. There is one list, so that `plan` fails whenever
- * `deploy` would. Each check names the work that it blocks: a member is never stopped if it could not start
+ * `deploy` would. Each check lists the tasks that it blocks: a member is never stopped if it could not start
  * again.
  */
 
@@ -3869,19 +3882,19 @@ var space = __webpack_require__(51075);
 
 const accountCheck = {
 	name: 'service user and group',
-	stops: ['bootstrap', 'restart', 'start', 'renew', 'correct'],
-	find: ({ desired: { layout }, host, works }) => {
+	blocks: ['bootstrap', 'restart', 'start', 'renew', 'correct'],
+	find: ({ desired: { layout }, host, tasks }) => {
 		const { serviceUser: user, dataDir } = layout;
 		if (user === 'root')
 			return [];
 		// A bootstrap creates the user.
 		if (!host.userExists)
-			return (0,findings/* when */.z)(!works.has('bootstrap'), missingUserFinding(user, dataDir));
+			return (0,findings/* when */.z)(!tasks.has('bootstrap'), missingUserFinding(user, dataDir));
 		if (host.account === undefined || layout.adopted)
 			return [];
 		const { uid, nameOfUid, groupExists, isUnfinished } = host.account;
 		return [
-			...(0,findings/* when */.z)(!groupExists && !(isUnfinished && works.has('bootstrap')), {
+			...(0,findings/* when */.z)(!groupExists && !(isUnfinished && tasks.has('bootstrap')), {
 				kind: 'group-missing',
 				problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
 				next: `run ${(0,advised_command/* shell */.vf) `groupadd --system ${user}`} there, or choose another service-user`,
@@ -3889,7 +3902,7 @@ const accountCheck = {
 			...(0,findings/* when */.z)(nameOfUid !== '' && nameOfUid !== user, {
 				kind: 'uid-shared',
 				problem: `the users ${user} and ${nameOfUid} have the same UID (${uid}), so each can read and change the other's files`,
-				next: works.has('bootstrap')
+				next: tasks.has('bootstrap')
 					? 'choose another service-user'
 					: uid === '0'
 						? `during maintenance, one host at a time, give ${user} another UID (usermod --uid) and chown the member's data, log and key to it`
@@ -3915,16 +3928,16 @@ const quotaFindings = (desired, cluster) => (cluster?.statuses ?? []).flatMap(({
 const CLOCK_ADVICE = 'synchronise both clocks (NTP)';
 const clockCheck = {
 	name: 'clock',
-	stops: ['bootstrap', 'restart', 'install', 'renew'],
+	blocks: ['bootstrap', 'restart', 'install', 'renew'],
 	find: ({ host, observed: { hosts } }) => {
 		if (!clockDiffersFromRunner(host))
 			return hostSkewFindings(host, hosts);
-		const all = hosts.length > 1 &&
+		const isRunnerWrong = hosts.length > 1 &&
 			hosts.every(clockDiffersFromRunner) &&
 			hosts.every((other) => (0,clock/* clocksAgree */.G$)(host, other));
 		const problem = `its clock is ${(0,clock/* describeSkew */.mp)(host.clockSkewMs)} this machine's`;
 		return [
-			all
+			isRunnerWrong
 				? {
 					kind: 'runner-clock-skew',
 					problem: `${problem}, and so are those of all hosts: that of this machine may be wrong`,
@@ -3949,7 +3962,7 @@ const hostSkewFindings = (host, hosts) => {
 };
 const systemdCheck = {
 	name: 'init',
-	stops: ['bootstrap', 'restart', 'start', 'correct'],
+	blocks: ['bootstrap', 'restart', 'start', 'correct'],
 	find: ({ host }) => (0,findings/* when */.z)(host.init !== 'systemd', {
 		kind: 'no-systemd',
 		problem: `its init is ${host.init || 'unknown'}, not systemd`,
@@ -3958,7 +3971,7 @@ const systemdCheck = {
 };
 const architectureCheck = {
 	name: 'machine',
-	stops: ['bootstrap', 'install'],
+	blocks: ['bootstrap', 'install'],
 	find: ({ host }) => (0,findings/* when */.z)(!isSupportedArchitecture(host.machine), {
 		kind: 'unsupported-architecture',
 		problem: `its architecture is ${host.machine || 'unknown'}, which etcd has no release for`,
@@ -3967,11 +3980,11 @@ const architectureCheck = {
 };
 const maskedUnitCheck = {
 	name: 'masked unit',
-	stops: ['bootstrap', 'restart', 'start', 'correct'],
-	find: ({ desired: { layout }, host: { service }, works }) => (0,findings/* when */.z)(service.loadState === 'masked', {
+	blocks: ['bootstrap', 'restart', 'start', 'correct'],
+	find: ({ desired: { layout }, host: { service }, tasks }) => (0,findings/* when */.z)(service.loadState === 'masked', {
 		kind: 'unit-masked',
 		problem: `${layout.serviceName}.service is masked`,
-		next: `run ${(0,advised_command/* shell */.vf) `systemctl unmask ${layout.serviceName}`} there${works.has('bootstrap') ? ', or choose another service-name' : ''}`,
+		next: `run ${(0,advised_command/* shell */.vf) `systemctl unmask ${layout.serviceName}`} there${tasks.has('bootstrap') ? ', or choose another service-name' : ''}`,
 	}),
 };
 const isSupportedArchitecture = (name) => {
@@ -3985,13 +3998,13 @@ const isSupportedArchitecture = (name) => {
 };
 const privatePathsCheck = {
 	name: 'only root can write to parent directories',
-	stops: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
-	find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
+	blocks: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
+	find: ({ desired, host: { exposed = [] }, tasks, snapshotOf }) => {
 		// Root follows no link in the data directories of an adopted member (sh/lib/user-owned-paths.sh).
-		const leavesData = (0,paths/* hasForeignDirectories */.Kw)(desired.layout);
+		const skipsDataDirectories = (0,paths/* hasForeignDirectories */.Kw)(desired.layout);
 		const relevant = exposed
-			.filter(({ of }) => !(leavesData && (of === 'data' || of === 'wal')))
-			.filter(({ of }) => works.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined);
+			.filter(({ of }) => !(skipsDataDirectories && (of === 'data' || of === 'wal')))
+			.filter(({ of }) => tasks.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined);
 		// One directory may be a parent of several.
 		return [...new Map(relevant.map((fact) => [fact.path, fact])).values()].map((fact) => unsafeDirectoryFinding(desired, fact));
 	},
@@ -3999,11 +4012,13 @@ const privatePathsCheck = {
 const BACKUP_DIRECTORIES = new Set(['bin', 'snapshot']);
 const unsafeDirectoryFinding = (desired, fact) => {
 	const { of, path, how } = fact;
-	const [input, asked] = DIRECTORY_NAMES[of](desired);
-	const ours = asked === path ? `${input} ${path}` : `${path}, on the path to ${input}${asked && ` ${asked}`},`;
+	const [input, configured] = DIRECTORY_NAMES[of](desired);
+	const subject = configured === path
+		? `${input} ${path}`
+		: `${path}, on the path to ${input}${configured && ` ${configured}`},`;
 	return {
 		kind: 'unsafe-directory',
-		problem: `${ours} is ${how}: users other than root can write there, and could redirect root's changes with a symbolic link`,
+		problem: `${subject} is ${how}: users other than root can write there, and could redirect root's changes with a symbolic link`,
 		next: unsafeDirectoryAdvice(fact, input),
 	};
 };
@@ -4027,15 +4042,15 @@ const DIRECTORY_NAMES = {
 };
 const sharedCaFileCheck = {
 	name: 'CA file of Kubernetes',
-	stops: ['bootstrap', 'restart'],
+	blocks: ['bootstrap', 'restart'],
 	find: ({ desired: { layout, certificates }, host: { files, kubernetesCertificates = [] } }) => {
-		const theirs = kubernetesCertificates.find((path) => (0,paths/* parentOf */.gN)(path) === layout.caDir);
-		if (theirs === undefined || layout.adopted || !files.ca || certificates.caPem === '')
+		const kubernetesFile = kubernetesCertificates.find((path) => (0,paths/* parentOf */.gN)(path) === layout.caDir);
+		if (kubernetesFile === undefined || layout.adopted || !files.ca || certificates.caPem === '')
 			return [];
 		const [present, wanted] = [files.ca.text, certificates.caPem];
 		return (0,findings/* when */.z)((0,trust/* casMissingFrom */.A0)(present, wanted).length + (0,trust/* casMissingFrom */.A0)(wanted, present).length > 0, {
 			kind: 'ca-file-shared',
-			problem: `${files.ca.path} would get other CAs from ca-cert, but it is next to ${theirs}: Kubernetes reads it too, and would fail`,
+			problem: `${files.ca.path} would get other CAs from ca-cert, but it is next to ${kubernetesFile}: Kubernetes reads it too, and would fail`,
 			next: `set ca-dir to a directory that only etcd uses, such as ${(0,neighbours/* separateCaDir */.P6)(layout.serviceName)}; for a running cluster, deploy that before you change ca-cert`,
 		});
 	},
@@ -4043,7 +4058,7 @@ const sharedCaFileCheck = {
 const CHECKS = [
 	systemdCheck,
 	architectureCheck,
-	...NEEDS,
+	...REQUIREMENT_CHECKS,
 	maskedUnitCheck,
 	clockCheck,
 	space/* noexecCheck */.No,
@@ -4056,24 +4071,24 @@ const CHECKS = [
 	space/* spaceCheck */.zk,
 	environment/* settingsCheck */.O0,
 ];
-const checkHost = (planned) => CHECKS.filter(({ stops }) => stops.some((work) => planned.works.has(work))).flatMap(({ find }) => find(planned));
-const reworkFindings = (desired, observed, member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkHost({
+const checkHost = (planned) => CHECKS.filter(({ blocks }) => blocks.some((task) => planned.tasks.has(task))).flatMap(({ find }) => find(planned));
+const dataChangeFindings = (desired, observed, member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkHost({
 	desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
 	observed,
 	host: (0,hosts/* hostOf */.w4)(observed, member),
-	works: new Set(['rework']),
+	tasks: new Set(['rework']),
 }));
 const restartFindings = (desired, observed) => [
 	...(0,authentication/* authenticationFindings */.NJ)(observed),
 	...(0,alarms/* alarmFindings */.u)(observed.cluster),
-	// Under the alarm, only its own advice can be followed.
-	...((0,database/* isFull */.uq)(observed) ? [] : quotaFindings(desired, observed.cluster)),
+	// Under the NOSPACE alarm, only the alarm's own advice can be followed.
+	...((0,database/* hasNoSpaceAlarm */.PG)(observed) ? [] : quotaFindings(desired, observed.cluster)),
 ];
 const restartNotes = (planned) => {
-	const stopping = checkHost(planned).map(({ problem }) => problem);
-	return checkHost({ ...planned, works: new Set(['restart']) })
+	const blocking = checkHost(planned).map(({ problem }) => problem);
+	return checkHost({ ...planned, tasks: new Set(['restart']) })
 		.map(({ problem }) => problem)
-		.filter((problem) => !stopping.includes(problem));
+		.filter((problem) => !blocking.includes(problem));
 };
 
 
@@ -4151,9 +4166,9 @@ const describeMembershipEffect = (stages) => {
 
 
 
-const memberIdentityFindings = (desired, member, host, listed) => [
+const memberIdentityFindings = (desired, member, host, isListKnown) => [
 	...lostDataFindings(desired, member, host),
-	...identityFlagFindings(desired, member, host, listed),
+	...identityFlagFindings(desired, member, host, isListKnown),
 	...serviceUserFindings(desired, host),
 	...conflictingEtcds(desired, member, host).map(({ clause, next, advice }) => ({
 		kind: 'other-etcd',
@@ -4181,7 +4196,7 @@ const lostDataFindings = (desired, member, host) => {
 		next: lost,
 	});
 };
-const identityFlagFindings = (desired, member, host, listed) => {
+const identityFlagFindings = (desired, member, host, isListKnown) => {
 	const file = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .serviceSettings */ .xw)(host)?.configFile;
 	// The name and directories are unknown then, so any advice on them could be wrong.
 	if (file !== undefined) {
@@ -4194,7 +4209,7 @@ const identityFlagFindings = (desired, member, host, listed) => {
 		];
 	}
 	return changedIdentityFlags(desired, member, host)
-		.filter(({ flag }) => flag !== PEER_URL || !(listed || listensAtPeerUrl(member, host)))
+		.filter(({ flag }) => flag !== PEER_URL || !(isListKnown || listensAtPeerUrl(member, host)))
 		.map(({ flag, from, to }) => ({
 		kind: 'identity-flag-differs',
 		problem: `runs with --${flag}=${from}, expected ${to || 'none'} (${IDENTITY_FLAGS[flag].input})`,
@@ -4221,13 +4236,13 @@ const changedIdentityFlags = (desired, member, host) => {
 		.filter(({ from, to }) => from !== to);
 };
 const PEER_URL = 'initial-advertise-peer-urls';
-const adviceToMoveOrKeep = (desired, host) => `${(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnMoved */ .Vb)(desired, host)}; or set move-data to true to have it moved`;
+const adviceToMoveOrKeep = (desired, host) => `${(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnMovedData */ .Vv)(desired, host)}; or set move-data to true to have it moved`;
 const IDENTITY_FLAGS = {
 	name: {
 		input: 'name= in hosts',
 		next: () => 'write name=NAME after its address in hosts, with the name that it has now',
 	},
-	// With an empty log an old member takes itself for a new one (etcd server/embed/etcd.go, wal.Exist).
+	// With an empty WAL, an old member starts as a new one (etcd server/embed/etcd.go, wal.Exist).
 	'data-dir': { input: 'data-dir', next: adviceToMoveOrKeep },
 	'wal-dir': { input: 'wal-dir', next: adviceToMoveOrKeep },
 	[PEER_URL]: {
@@ -4250,7 +4265,7 @@ const serviceUserFindings = ({ layout }, { service, dataDir }) => {
 const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
 	if (cluster === undefined || !host.hasMemberData)
 		return [];
-	const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	const stopped = host.service.activeState !== 'active';
 	const report = (kind, why, next) => [
 		{
@@ -4306,12 +4321,12 @@ const isAheadOfCluster = ({ raftSnapshot }, cluster) => {
 };
 const highestRaftPosition = ({ statuses = [] }) => {
 	const seen = statuses.flatMap(({ raft }) => (raft === undefined ? [] : [raft]));
-	const most = (values) => values.reduce((most, value) => (value > most ? value : most));
+	const highest = (values) => values.reduce((max, value) => (value > max ? value : max));
 	return seen.length === 0
 		? undefined
 		: {
-			term: most(seen.map(({ term }) => BigInt(term))),
-			index: most(seen.map(({ index }) => BigInt(index))),
+			term: highest(seen.map(({ term }) => BigInt(term))),
+			index: highest(seen.map(({ index }) => BigInt(index))),
 		};
 };
 const describeRaftPosition = (cluster) => {
@@ -4328,7 +4343,7 @@ const describeRaftPosition = (cluster) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $_: function() { return /* binding */ uncoveredSourceAddresses; },
 /* harmony export */   To: function() { return /* binding */ linkFindings; },
-/* harmony export */   cQ: function() { return /* binding */ linksMendedBy; },
+/* harmony export */   Uu: function() { return /* binding */ linksRepairedByRestart; },
 /* harmony export */   cc: function() { return /* binding */ proxyWarnings; },
 /* harmony export */   di: function() { return /* binding */ rejectedSourceCause; },
 /* harmony export */   o7: function() { return /* binding */ isCutOff; },
@@ -4368,24 +4383,24 @@ const isCutOff = (host, hosts, now) => {
 		return true;
 	const clocks = [now, ...hosts.map((other) => hostTime(other, now))];
 	const [leaf, served] = [certificate, host.files.serverCertificate].map((file) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(file?.text ?? ''));
-	const isUnused = (port) => (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .listensOnlyPlain */ .tD)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .startFlagsOf */ .VP)(host), port);
-	// A separate certificate for clients takes the member out of service too.
-	const shown = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('peer'), leaf), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('client'), served)];
-	if (shown.some((one) => one && clocks.every((clock) => one.notAfter <= clock)))
+	const isUnused = (port) => (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .listensOnlyPlain */ .tD)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .nextStartFlags */ .VP)(host), port);
+	// An expired server certificate also takes the member out of service.
+	const inUse = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('peer'), leaf), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('client'), served)];
+	if (inUse.some((one) => one && clocks.every((clock) => one.notAfter <= clock)))
 		return true;
-	// Another tool's peers with plain HTTP, or with certificates of their own making, need no pair.
+	// Adopted members that use plain HTTP or auto-TLS for peers need no key pair.
 	if (host.adopted?.layout.adopted?.files.peerCertificate.path === '')
 		return false;
-	// etcd does not start without a pair that its settings name, even if no port uses it.
+	// etcd does not start if a configured key pair is missing, even if no port uses it.
 	if (leaf === undefined || key === undefined)
 		return true;
 	if (isUnused('peer'))
 		return false;
-	if ((0,_certificates_common_name_js__WEBPACK_IMPORTED_MODULE_6__/* .isNameTurnedAway */ .mH)(host, hosts) || clocks.every((clock) => leaf.notBefore > clock))
+	if ((0,_certificates_common_name_js__WEBPACK_IMPORTED_MODULE_6__/* .isNameRejected */ .yA)(host, hosts) || clocks.every((clock) => leaf.notBefore > clock))
 		return true;
 	// The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start.
-	const known = hosts.every(({ files, process, adopted }) => files.ca !== undefined && adopted?.peerCaPem !== '' && process?.caChangedSince !== true);
-	return known && !hosts.some((other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .peerCaOn */ .U$)(other)));
+	const areCasKnown = hosts.every(({ files, process, adopted }) => files.ca !== undefined && adopted?.peerCaPem !== '' && process?.caChangedSince !== true);
+	return areCasKnown && !hosts.some((other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .peerCaOn */ .U$)(other)));
 };
 const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }) => {
 	const { ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(files.peerCertificate?.text ?? '')?.sans ?? {};
@@ -4415,13 +4430,13 @@ const peerProxyVariable = (observed, member, others) => {
 const proxyReasons = (desired, observed, member) => {
 	if (desired.etcd.keepProxy)
 		return [];
-	const cut = unreachedPeers(desired, observed, member);
-	const proxy = peerProxyVariable(observed, member, cut);
+	const unreached = unreachedPeers(desired, observed, member);
+	const proxy = peerProxyVariable(observed, member, unreached);
 	return proxy === undefined
 		? []
-		: [`runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}, and has no outgoing connection to ${namesWithCommas(cut)}`];
+		: [`runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}, and has no outgoing connection to ${namesWithCommas(unreached)}`];
 };
-const linksMendedBy = (desired, observed, member) => {
+const linksRepairedByRestart = (desired, observed, member) => {
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, member));
 	if (settings !== undefined && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensForPeersOf */ .OJ)(settings, member))
 		return 'all';
@@ -4433,28 +4448,28 @@ const proxyWarnings = (desired, observed, member) => {
 	const proxy = peerProxyVariable(observed, member, desired.members.filter(({ name }) => name !== member.name));
 	if (proxy === undefined)
 		return [];
-	const then = desired.etcd.keepProxy
+	const outlook = desired.etcd.keepProxy
 		? 'it stays because keep-proxy is set'
 		: 'its next restart removes the variable';
 	return [
-		`${member.name} runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}: connections to its peers are made through that proxy; ${then}`,
+		`${member.name} runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}: connections to its peers are made through that proxy; ${outlook}`,
 	];
 };
-const linkFindings = (desired, observed, mended, refused = []) => {
+const linkFindings = (desired, observed, repaired, rejected = []) => {
 	const uncovered = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, { name })).length > 0, name));
-	const cut = new Map(desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]));
-	const isCut = (from, to) => cut.get(from)?.some(({ name }) => name === to) ?? false;
+	const unreached = new Map(desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]));
+	const isUnreached = (from, to) => unreached.get(from)?.some(({ name }) => name === to) ?? false;
 	return desired.members.flatMap(({ name }) => {
-		const others = (cut.get(name) ?? []).filter((other) => {
-			if (refused.includes(name) || refused.includes(other.name))
+		const others = (unreached.get(name) ?? []).filter((other) => {
+			if (rejected.includes(name) || rejected.includes(other.name))
 				return false;
 			// The peer whose address is rejected gets the finding.
-			if (uncovered.includes(other.name) && !uncovered.includes(name) && cut.get(other.name)?.length)
+			if (uncovered.includes(other.name) && !uncovered.includes(name) && unreached.get(other.name)?.length)
 				return false;
-			const [isMended, isOtherMended] = [mended.has(name), mended.has(other.name)];
-			if (isMended && isOtherMended)
+			const [isRepaired, isOtherRepaired] = [repaired.has(name), repaired.has(other.name)];
+			if (isRepaired && isOtherRepaired)
 				return false;
-			return isCut(other.name, name) || !(isMended || mended.get(other.name) === 'all');
+			return isUnreached(other.name, name) || !(isRepaired || repaired.get(other.name) === 'all');
 		});
 		if (others.length === 0)
 			return [];
@@ -4533,42 +4548,46 @@ const NEW_LOG_BYTES = 320 * MIB;
 const LOG_AT_START = 128 * MIB;
 const DATA_AT_START = 64 * MIB;
 const SMALL_FILES_BYTES = MIB;
-const PAIR_BYTES = 64 * 1024;
+const KEY_PAIR_BYTES = 64 * 1024;
 const FEW_FILES = 16;
 const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves';
 const spaceNeeds = (planned) => {
-	const { desired, host, works, snapshotOf, rolls = 1 } = planned;
+	const { desired, host, tasks, snapshotOf, rolls = 1 } = planned;
 	const { layout, snapshot } = desired;
-	const does = (...any) => any.some((work) => works.has(work));
-	const small = does('bootstrap', 'restart') ? SMALL_FILES_BYTES : does('renew', 'install') ? PAIR_BYTES : 0;
-	const files = does('bootstrap', 'restart', 'renew', 'install') ? FEW_FILES : 0;
+	const hasTask = (...any) => any.some((task) => tasks.has(task));
+	const smallBytes = hasTask('bootstrap', 'restart')
+		? SMALL_FILES_BYTES
+		: hasTask('renew', 'install')
+			? KEY_PAIR_BYTES
+			: 0;
+	const files = hasTask('bootstrap', 'restart', 'renew', 'install') ? FEW_FILES : 0;
 	// Every start creates a WAL segment.
-	const dataFiles = does('start', 'rework') ? FEW_FILES : files;
-	const usesData = does('bootstrap', 'restart', 'start', 'correct', 'rework');
-	const place = (path, fact, isUsed, bytes, inodes = files, why = '') => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }]);
+	const dataFiles = hasTask('start', 'rework') ? FEW_FILES : files;
+	const usesData = hasTask('bootstrap', 'restart', 'start', 'correct', 'rework');
+	const need = (path, fact, isUsed, bytes, inodes = files, why = '') => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }]);
 	const { data, log } = dataAndLogBytes(planned);
-	const why = does('restart', 'start') ? START_REASON : '';
+	const why = hasTask('restart', 'start') ? START_REASON : '';
 	const logIsInDataDir = host.walDir === undefined;
 	return [
-		...place(layout.binDir, host.binDir, does('bootstrap', 'install'), does('install') ? RELEASE_BYTES * Math.min(rolls, MAX_RELEASES) : 0),
-		...place(layout.caDir, host.caDir, does('bootstrap', 'restart', 'renew', 'correct'), small),
-		...place('the directory of systemd units', host.unitDir, does('bootstrap', 'restart', 'start', 'correct'), small),
-		...place('the directory for temporary files', host.tempDir, does('bootstrap', 'restart', 'renew', 'install'), small),
-		...place("the action's state directory", host.stateDir, does('bootstrap', 'restart'), small),
-		...place(layout.dataDir, host.dataDir, usesData, logIsInDataDir ? data + log : data, dataFiles, logIsInDataDir ? why : ''),
-		...place(layout.walDir, host.walDir, usesData, log, dataFiles, why),
-		...place(snapshot.dir, host.snapshotDir, snapshotOf !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .spaceForSnapshot */ .QR)(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1), 2, whySnapshotNeedsSpace(planned)),
+		...need(layout.binDir, host.binDir, hasTask('bootstrap', 'install'), hasTask('install') ? RELEASE_BYTES * Math.min(rolls, MAX_RELEASES) : 0),
+		...need(layout.caDir, host.caDir, hasTask('bootstrap', 'restart', 'renew', 'correct'), smallBytes),
+		...need('the directory of systemd units', host.unitDir, hasTask('bootstrap', 'restart', 'start', 'correct'), smallBytes),
+		...need('the directory for temporary files', host.tempDir, hasTask('bootstrap', 'restart', 'renew', 'install'), smallBytes),
+		...need("the action's state directory", host.stateDir, hasTask('bootstrap', 'restart'), smallBytes),
+		...need(layout.dataDir, host.dataDir, usesData, logIsInDataDir ? data + log : data, dataFiles, logIsInDataDir ? why : ''),
+		...need(layout.walDir, host.walDir, usesData, log, dataFiles, why),
+		...need(snapshot.dir, host.snapshotDir, snapshotOf !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .spaceForSnapshot */ .QR)(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1), 2, whySnapshotNeedsSpace(planned)),
 	];
 };
-const whySnapshotNeedsSpace = ({ works, desired: { snapshot }, rolls = 1 }) => {
+const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rolls = 1 }) => {
 	const taken = rolls > 1 ? 'before each minor' : 'before the first restart';
-	const reason = works.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`;
+	const reason = tasks.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`;
 	return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason;
 };
-const dataAndLogBytes = ({ host, works }) => {
-	if (works.has('restart') || works.has('start'))
+const dataAndLogBytes = ({ host, tasks }) => {
+	if (tasks.has('restart') || tasks.has('start'))
 		return { data: DATA_AT_START, log: LOG_AT_START };
-	if (!works.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
+	if (!tasks.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
 		return { data: 0, log: 0 };
 	if (host.hasMemberData)
 		return { data: DATA_AT_START, log: LOG_AT_START };
@@ -4577,15 +4596,15 @@ const dataAndLogBytes = ({ host, works }) => {
 };
 const spaceCheck = {
 	name: 'space',
-	stops: ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup', 'rework'],
+	blocks: ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup', 'rework'],
 	find: (planned) => {
-		const places = spaceNeeds(planned);
-		const down = planned.host.service.activeState !== 'active' && planned.works.has('restart') ? { down: true } : {};
+		const needs = spaceNeeds(planned);
+		const down = planned.host.service.activeState !== 'active' && planned.tasks.has('restart') ? { down: true } : {};
 		return [
-			...places.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
-			...byFileSystem(places.filter(({ fact }) => fact.writable)).flatMap((needs) => {
-				const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, needs[0].fact);
-				return shortageFindings(needs).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }));
+			...needs.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
+			...byFileSystem(needs.filter(({ fact }) => fact.writable)).flatMap((group) => {
+				const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, group[0].fact);
+				return shortageFindings(group).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }));
 			}),
 		].map((finding) => ({ ...finding, ...down }));
 	},
@@ -4606,32 +4625,32 @@ const unwritableFinding = ({ layout, snapshot }, { path }) => {
 		next: `mount its file system read-write${input ? `, or choose another ${input}` : ''}`,
 	};
 };
-const byFileSystem = (places) => {
+const byFileSystem = (needs) => {
 	const groups = new Map();
-	for (const place of places) {
-		if (place.bytes === 0 && place.inodes === 0)
+	for (const need of needs) {
+		if (need.bytes === 0 && need.inodes === 0)
 			continue;
-		const id = place.fact.mount?.device ?? place.path;
-		groups.set(id, [...(groups.get(id) ?? []), place]);
+		const id = need.fact.mount?.device ?? need.path;
+		groups.set(id, [...(groups.get(id) ?? []), need]);
 	}
 	return [...groups.values()];
 };
-const shortageFindings = (places) => {
-	const all = totalNeed(places);
+const shortageFindings = (needs) => {
+	const all = totalNeed(needs);
 	// Directories are reported together only if each would fit by itself.
-	const alone = places.filter((place) => isShort(totalNeed([place])));
+	const alone = needs.filter((need) => isShort(totalNeed([need])));
 	return alone.length > 0
-		? alone.flatMap((place) => bytesOrInodesFindings(totalNeed([place])))
+		? alone.flatMap((need) => bytesOrInodesFindings(totalNeed([need])))
 		: isShort(all)
 			? bytesOrInodesFindings(all)
 			: [];
 };
-const totalNeed = (places) => {
-	const bytes = places.reduce((sum, place) => sum + place.bytes, 0);
-	const inodes = places.reduce((sum, place) => sum + place.inodes, 0);
-	const why = [...new Set(places.map((place) => place.why).filter((reason) => reason !== ''))].join('; ');
-	const free = places.reduce((least, { fact }) => (fact.availableBytes < least.availableBytes ? fact : least), places[0].fact);
-	return { paths: places.map(({ path }) => path), bytes, inodes, why, free };
+const totalNeed = (needs) => {
+	const bytes = needs.reduce((sum, need) => sum + need.bytes, 0);
+	const inodes = needs.reduce((sum, need) => sum + need.inodes, 0);
+	const why = [...new Set(needs.map((need) => need.why).filter((reason) => reason !== ''))].join('; ');
+	const free = needs.reduce((least, { fact }) => (fact.availableBytes < least.availableBytes ? fact : least), needs[0].fact);
+	return { paths: needs.map(({ path }) => path), bytes, inodes, why, free };
 };
 const isShort = ({ bytes, inodes, free }) => free.availableBytes < bytes || (free.availableInodes ?? Infinity) < inodes;
 const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }) => {
@@ -4661,7 +4680,7 @@ const formatAmounts = (left, needed) => needed < MIB
 const joinWithAnd = (paths) => `${paths.slice(0, -1).join(', ')} and ${paths.at(-1) ?? ''}`;
 const noexecCheck = {
 	name: 'bin-dir can be executed from',
-	stops: ['bootstrap', 'restart', 'start', 'install'],
+	blocks: ['bootstrap', 'restart', 'start', 'install'],
 	find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(binDir.mount?.noexec, {
 		kind: 'noexec',
 		problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
@@ -4670,13 +4689,13 @@ const noexecCheck = {
 };
 const mountCheck = {
 	name: 'disks are mounted',
-	stops: ['bootstrap', 'start'],
-	find: ({ host: { unmounted = [] } }) => unmounted.map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDataDisk */ .r)(point, "the member's data")),
+	blocks: ['bootstrap', 'start'],
+	find: ({ host: { unmounted = [] } }) => unmounted.map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDataDiskFinding */ .k)(point, "the member's data")),
 };
 const snapshotMountCheck = {
 	name: 'the disk for snapshots is mounted',
-	stops: spaceCheck.stops,
-	find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(point !== '' && snapshotOf !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDisk */ .v)(point, ', or choose another snapshot-dir')),
+	blocks: spaceCheck.blocks,
+	find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(point !== '' && snapshotOf !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDiskFinding */ .Q)(point, ', or choose another snapshot-dir')),
 };
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
 const OVER_NETWORK = /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/;
@@ -4704,22 +4723,22 @@ const storageNotes = (host, { dataDir, walDir }) => [
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LE: function() { return /* binding */ remedyWithoutData; },
+/* harmony export */   FV: function() { return /* binding */ pruneAdvice; },
 /* harmony export */   ie: function() { return /* binding */ isUp; },
-/* harmony export */   mP: function() { return /* binding */ surplusFinding; }
+/* harmony export */   wJ: function() { return /* binding */ surplusMemberFinding; }
 /* harmony export */ });
 /* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(68763);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98872);
 
 
-const surplusFinding = (desired, observed, row) => ({
+const surplusMemberFinding = (desired, observed, row) => ({
 	kind: 'not-in-hosts',
 	about: { kind: 'listed', row },
 	problem: 'is in the member list but not in hosts',
 	next: 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
-	...((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyAtOldPort */ .Wd)(desired, row) ?? remedyWithoutData(observed, row)),
+	...((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_1__/* .oldPortAdvice */ .Nu)(desired, row) ?? pruneAdvice(observed, row)),
 });
-const remedyWithoutData = (observed, row) => {
+const pruneAdvice = (observed, row) => {
 	const advice = { set: { prune: 'true' } };
 	if (row.name === '') {
 		return {
@@ -4728,7 +4747,7 @@ const remedyWithoutData = (observed, row) => {
 		};
 	}
 	const host = observed.hosts.find(({ member }) => member === row.name);
-	if (!host || host.hasMemberData || (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_0__/* .holdsDataOfUnit */ .g8)(host) || isUp(observed, row))
+	if (!host || host.hasMemberData || (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_0__/* .ourMemberHoldsData */ .fm)(host) || isUp(observed, row))
 		return undefined;
 	return {
 		next: 'it is down, and its name is in hosts with another address and no data: set prune to true to remove it, or write the listed address',
@@ -4746,17 +4765,17 @@ const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ me
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   r: function() { return /* binding */ unmountedDataDisk; },
-/* harmony export */   v: function() { return /* binding */ unmountedDisk; }
+/* harmony export */   Q: function() { return /* binding */ unmountedDiskFinding; },
+/* harmony export */   k: function() { return /* binding */ unmountedDataDiskFinding; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 
-const unmountedDisk = (point, more) => ({
+const unmountedDiskFinding = (point, more) => ({
 	kind: 'disk-not-mounted',
 	problem: `${point} is listed in /etc/fstab, but is not mounted`,
 	next: `mount it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `mount ${point}`}) and run again${more}`,
 });
-const unmountedDataDisk = (point, data) => unmountedDisk(point, `: ${data} may be on it; if that disk is gone, correct /etc/fstab`);
+const unmountedDataDiskFinding = (point, data) => unmountedDiskFinding(point, `: ${data} may be on it; if that disk is gone, correct /etc/fstab`);
 
 
 /***/ }),
@@ -4783,7 +4802,7 @@ const unmountedDataDisk = (point, data) => unmountedDisk(point, `: ${data} may b
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
 /* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(86439);
 /* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16905);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(24869);
 /* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5792);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(77913);
 /* harmony import */ var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(45612);
@@ -4791,7 +4810,7 @@ const unmountedDataDisk = (point, data) => unmountedDisk(point, `: ${data} may b
 /* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77449);
 /* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(58699);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(87452);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(27191);
 /* harmony import */ var _stages_retention_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(51789);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
 /* harmony import */ var _old_data_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(7886);
@@ -4830,7 +4849,7 @@ const planBackup = (desired, observed) => {
 	const sources = (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_9__/* .preferringIntactData */ .EM)(healthy);
 	// A member whose raft uses an outdated member list may have missed writes.
 	const upToDate = sources.filter(({ member }) => !outdated.some((entry) => entry.member === member.name));
-	const source = (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .followerFirst */ .dj)(upToDate) ?? (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .followerFirst */ .dj)(sources);
+	const source = (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .preferFollower */ .nN)(upToDate) ?? (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .preferFollower */ .nN)(sources);
 	if (cluster === undefined || source === undefined) {
 		const ifDown = 'there is no healthy member to take a snapshot from';
 		return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown });
@@ -4866,7 +4885,7 @@ const planBackup = (desired, observed) => {
 	];
 	return {
 		kind: 'ready',
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, snapshotOn, removals, skipsVerdict: false }),
+		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, snapshotOn, removals, skipsVerdict: false }),
 		summary: `take a snapshot of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(cluster.clusterId)} on ${name}, without a restart`,
 		units: [],
 		clusterId: cluster.clusterId,
@@ -4902,7 +4921,7 @@ const snapshotSources = ({ members }, { hosts }, cluster) => members.flatMap((me
 	const host = hosts.find((one) => one.member === member.name);
 	const status = cluster.statuses?.find((one) => one.member === member.name);
 	const isElsewhere = cluster.elsewhere?.some((one) => one.member === member.name) === true;
-	const isLearner = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, member.peerUrl)?.isLearner === true;
+	const isLearner = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .findListedMember */ .TB)(cluster, member.peerUrl)?.isLearner === true;
 	return host === undefined || status?.raft === undefined || isElsewhere || isLearner
 		? []
 		: [{ member, host, status, leads: status.isLeader }];
@@ -4940,7 +4959,7 @@ const snapshotClusterFindings = (observed, cluster, purpose = PURPOSE) => [
 ];
 const sendsDeletedDatabase = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .isDowngrade */ .qk)([(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .minorOf */ .Hs)(version) === '3.6' ? '3.6.15' : '3.5.30'], version);
 const snapshotHostFindings = (desired, observed, { member, host, status: { dbSize = 0, version } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_11__/* .aboutMembers */ .zp)(member.name), [
-	...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
+	...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)({ desired, observed, host, tasks: new Set(['backup']), snapshotOf: dbSize }),
 	...(host.deleted?.isRewritable && !sendsDeletedDatabase(version)
 		? (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_9__/* .deletedDataFindings */ .EZ)(desired, observed, host)
 		: []),
@@ -5048,7 +5067,7 @@ const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
 /* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
 /* harmony import */ var _pki_review_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57054);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60121);
+/* harmony import */ var _certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(27117);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
 /* harmony import */ var _unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
 
@@ -5070,7 +5089,7 @@ const caDifferences = ({ certificates, layout }, file) => {
 	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca;
 	if (file === undefined)
 		return [{ aspect: 'ca', detail: `there is no ${path}` }];
-	// Without `ca-cert` nothing is asked of the CA.
+	// Without `ca-cert`, any CA is accepted.
 	if (certificates.caPem === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .sameCaBundle */ .L6)(file.text, certificates.caPem))
 		return [];
 	return [{ aspect: 'ca', detail: `${path} ${describeCaMismatch(file.text, certificates)}` }];
@@ -5089,9 +5108,9 @@ const leafDifferences = ({ members, certificates, layout }, member, { files: { c
 	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate;
 	if (certificate === undefined)
 		return [{ aspect: 'certificate', detail: `there is no ${path}` }];
-	const foreseen = (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .whyReplaceForeseenCertificate */ .JY)(certificate, { members, certificates }, member);
-	if (foreseen)
-		return foreseen.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }));
+	const forecastReasons = (0,_certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .whyReplaceForecastCertificate */ .v5)(certificate, { members, certificates }, member);
+	if (forecastReasons)
+		return forecastReasons.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }));
 	const trustedPem = certificates.caPem || (ca?.text ?? '');
 	return (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_3__/* .reviewCertificate */ ._)({
 		pem: certificate.text,
@@ -5156,10 +5175,10 @@ const privateDirectoryDifferences = (path, directory, owner) => {
 		}),
 	];
 };
-const processDifferences = (desired, host, asked) => {
+const processDifferences = (desired, host, options) => {
 	const { process, service } = host;
 	const { release, layout } = desired;
-	const isBootstrap = asked.phase !== 'cluster';
+	const isBootstrap = options.phase !== 'cluster';
 	const etcd = host.binaries.etcd;
 	const name = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout);
 	const differs = (detail, aspect = 'process') => ({ aspect, detail });
@@ -5169,16 +5188,16 @@ const processDifferences = (desired, host, asked) => {
 		return [differs(`${name} is ${service.activeState} (${service.subState})`)];
 	}
 	const otherBinary = process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256;
-	const otherVersion = asked.served !== undefined && asked.served !== release.version;
+	const otherVersion = options.served !== undefined && options.served !== release.version;
 	// If the unit is rewritten anyway, the next start brings the right flags.
-	const flags = process === undefined || unitNeedsRestart(asked)
+	const flags = process === undefined || unitNeedsRestart(options)
 		? []
-		: (0,_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .flagChanges */ .Ut)(process.argv, asked.wanted, { isBootstrap });
+		: (0,_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .flagChanges */ .Ut)(process.argv, options.wanted, { isBootstrap });
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(etcd?.version === release.version && (otherBinary || otherVersion), differs(`runs a different binary than the one at ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd')}`)),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(flags.length > 0, differs(`its flags differ from those in its unit: ${flags.join(', ')}`, 'flags')),
 		// A bootstrap rewrites and reloads the unit once the member is active.
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(service.needsReload && asked.phase !== 'formed' && !unitNeedsRestart(asked), differs(`systemd has not read the latest ${name}, and it may run with an older one`)),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(service.needsReload && options.phase !== 'formed' && !unitNeedsRestart(options), differs(`systemd has not read the latest ${name}, and it may run with an older one`)),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(!isBootstrap && process?.caChangedSince === true, differs('runs with the CA it read before ca.pem was last changed')),
 	];
 };
@@ -5196,7 +5215,7 @@ const releaseDifferences = ({ release, layout }, host) => {
 		const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, name);
 		if (binary === undefined)
 			return [{ aspect, detail: `there is no ${path}` }];
-		// A tool's version may be unknown, to save starting it. etcd itself is always asked.
+		// A tool's version may be unknown, to avoid running it. The version of etcd itself is always read.
 		if (binary.version === '' && name !== 'etcd')
 			return [];
 		if (binary.version === '')
@@ -5207,7 +5226,7 @@ const releaseDifferences = ({ release, layout }, host) => {
 		});
 	});
 };
-const REMEDIES = {
+const REMOVED_BY = {
 	starting: {
 		user: 'start',
 		release: 'start',
@@ -5255,12 +5274,12 @@ const differencesOf = (desired, member, host, { phase, unit: wanted, now, served
 		...certificateDifferences(desired, member, host, now),
 		...directoryDifferences(desired, host),
 		...bootDifferences(desired, host),
-		// A bootstrap restarts no process for these, and writes them once the member is active.
+		// A bootstrap does not restart a process for these. It writes them once the member is active.
 		...unit.filter(({ needsNoRestart }) => !(isBootstrap && needsNoRestart !== undefined && host.process !== undefined)),
 		...processDifferences(desired, host, { wanted, unit, phase, served }),
 	];
 	return all.flatMap(({ aspect, detail, needsNoRestart }) => {
-		const removedBy = REMEDIES[phase][aspect];
+		const removedBy = REMOVED_BY[phase][aspect];
 		if (removedBy === undefined)
 			return [];
 		return [
@@ -5296,7 +5315,7 @@ const bootDifferences = ({ layout }, { service: { unitFileState } }) => (0,_find
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79277);
 
 
 
@@ -5314,11 +5333,11 @@ const diffLines = (before, after) => {
 	if (before === after)
 		return [];
 	const marked = markLines(splitAndRedactUnit(before), splitAndRedactUnit(after));
-	const near = (index) => marked.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some((line) => !line.startsWith(' '));
+	const isNearChange = (index) => marked.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some((line) => !line.startsWith(' '));
 	const shown = marked.flatMap((line, index) => {
-		if (near(index))
+		if (isNearChange(index))
 			return [line];
-		return index === 0 || near(index - 1) ? ['...'] : [];
+		return index === 0 || isNearChange(index - 1) ? ['...'] : [];
 	});
 	return shown.length > MAX_LINES
 		? [...shown.slice(0, MAX_LINES), `... ${shown.length - MAX_LINES} more lines`]
@@ -5327,33 +5346,36 @@ const diffLines = (before, after) => {
 const splitLines = (text) => text === '' ? [] : text.replace(/\n$/, '').split('\n');
 const splitAndRedactUnit = (text) => {
 	const lines = splitLines(text);
-	return { lines, shown: (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__/* .redactUnitLines */ .x)(lines) };
+	return { lines, shown: (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__/* .redactUnitLines */ .x)(lines) };
 };
-const markLines = ({ lines: old, shown: oldShown }, { lines: young, shown: youngShown }) => {
-	if (old.length * young.length > MAX_PAIRS) {
-		return [...oldShown.map((line) => `-${line}`), ...youngShown.map((line) => `+${line}`)];
+const markLines = ({ lines: old, shown: oldShown }, { lines: fresh, shown: freshShown }) => {
+	if (old.length * fresh.length > MAX_PAIRS) {
+		return [...oldShown.map((line) => `-${line}`), ...freshShown.map((line) => `+${line}`)];
 	}
-	const width = young.length + 1;
+	// A table of the longest common subsequence of each pair of suffixes.
+	const width = fresh.length + 1;
 	const lengths = new Uint32Array((old.length + 1) * width);
-	const at = (i, j) => lengths[i * width + j] ?? 0;
+	const commonLength = (i, j) => lengths[i * width + j] ?? 0;
 	for (let i = old.length - 1; i >= 0; i--) {
-		for (let j = young.length - 1; j >= 0; j--) {
+		for (let j = fresh.length - 1; j >= 0; j--) {
 			lengths[i * width + j] =
-				old[i] === young[j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
+				old[i] === fresh[j]
+					? commonLength(i + 1, j + 1) + 1
+					: Math.max(commonLength(i + 1, j), commonLength(i, j + 1));
 		}
 	}
 	const marks = [];
 	let [i, j] = [0, 0];
-	while (i < old.length || j < young.length) {
-		if (i < old.length && j < young.length && old[i] === young[j]) {
+	while (i < old.length || j < fresh.length) {
+		if (i < old.length && j < fresh.length && old[i] === fresh[j]) {
 			marks.push(` ${oldShown[i]}`);
 			i++;
 			j++;
 		}
-		else if (j >= young.length || (i < old.length && at(i + 1, j) >= at(i, j + 1)))
+		else if (j >= fresh.length || (i < old.length && commonLength(i + 1, j) >= commonLength(i, j + 1)))
 			marks.push(`-${oldShown[i++]}`);
 		else
-			marks.push(`+${youngShown[j++]}`);
+			marks.push(`+${freshShown[j++]}`);
 	}
 	return marks;
 };
@@ -5488,7 +5510,7 @@ const GUARDS = {
 	defrag: { identity: 'guard', work: DISRUPTIVE },
 	restart: { identity: 'guard', work: { ...DISRUPTIVE, downgrade: 'finish' } },
 	reboot: { identity: 'guard', work: { ...DISRUPTIVE, downgrade: 'finish' } },
-	// These two end the cluster, and must work on one that no deploy can repair.
+	// Restore and destroy replace or remove the cluster, and must work even if no deploy can repair it.
 	restore: {
 		identity: 'restore',
 		work: { ...DISRUPTIVE, restore: 'finish', 'authentication-switch': 'proceed' },
@@ -5537,7 +5559,7 @@ const refusalByGuards = (desired, state) => {
 
 const refusalOfOtherCluster = (desired, state) => {
 	const expected = desired.health.expectClusterId;
-	const found = clusterIdToActOn(desired, state);
+	const found = observedClusterId(desired, state);
 	if (expected === '' || found === undefined || found === expected)
 		return undefined;
 	// The ID changes in the middle of a restore, so the input may well be correct.
@@ -5553,7 +5575,7 @@ const refusalOfOtherCluster = (desired, state) => {
 		findings: [{ kind: 'unexpected-cluster', about: { kind: 'cluster-id' }, problem, next }],
 	});
 };
-const clusterIdToActOn = ({ force }, { cluster, hosts, offlineData = [] }) => {
+const observedClusterId = ({ force }, { cluster, hosts, offlineData = [] }) => {
 	if (force && offlineData.some(({ of }) => of.clusterId === force.clusterId))
 		return force.clusterId;
 	const onDisks = hosts.flatMap(({ member, unfinishedRestore, dataOf }) => {
@@ -5653,7 +5675,7 @@ const committedHosts = (hosts) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   _: function() { return /* binding */ isTakeOverByInputs; },
-/* harmony export */   f: function() { return /* binding */ placesToSearchFor; }
+/* harmony export */   m: function() { return /* binding */ searchCriteria; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
@@ -5671,23 +5693,27 @@ const hostHasOurUnit = (host) => (0,_state_current_member_js__WEBPACK_IMPORTED_M
 const hasOtherUnit = (host) => host.service.loadState === 'loaded' && !hostHasOurUnit(host);
 const isTakeOverByInputs = (desired, hosts) => {
 	const { layout, ownLayout } = desired;
-	const theirs = hosts.filter(hasOtherUnit);
-	const gives = (...inputs) => inputs.some((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .isGiven */ .qR)(desired, input));
-	const isAtOurPlaces = ({ files, binaries, service: { dropIns = [] } }) => files.serverCertificate !== undefined &&
+	const withOtherUnit = hosts.filter(hasOtherUnit);
+	const isAnyGiven = (...inputs) => inputs.some((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .isGiven */ .qR)(desired, input));
+	const isAtOurPaths = ({ files, binaries, service: { dropIns = [] } }) => files.serverCertificate !== undefined &&
 		binaries.etcd !== undefined &&
 		!dropIns.includes((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn);
-	const hasOurUser = theirs.every(({ dataDir }) => dataDir.owner === layout.serviceUser);
-	const isAsked = hosts.some(hostHasOurUnit) ||
-		gives('service-user') ||
-		(hasOurUser && gives('bin-dir', 'ca-dir', 'hardening'));
-	return (!ownLayout && !layout.inheritsDirectories && isAsked && theirs.length > 0 && theirs.every(isAtOurPlaces));
+	const hasOurUser = withOtherUnit.every(({ dataDir }) => dataDir.owner === layout.serviceUser);
+	const isRequested = hosts.some(hostHasOurUnit) ||
+		isAnyGiven('service-user') ||
+		(hasOurUser && isAnyGiven('bin-dir', 'ca-dir', 'hardening'));
+	return (!ownLayout &&
+		!layout.inheritsDirectories &&
+		isRequested &&
+		withOtherUnit.length > 0 &&
+		withOtherUnit.every(isAtOurPaths));
 };
-const isOtherServiceMeant = (desired, observed, given) => given.serviceName === undefined &&
+const portsMatchOtherService = (desired, observed, given) => given.serviceName === undefined &&
 	(given.peerPort ?? given.clientPort) !== undefined &&
-	(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => [_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .runningOtherEtcds */ .T1, _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .dormantOthers */ .n$].some((others) => others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w4)(observed, member)).some(({ relation }) => relation === 'member')));
-const placesToSearchFor = (desired, observed, given) => {
+	(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => [_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .runningOtherEtcds */ .T1, _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .dormantOtherEtcds */ .VB].some((others) => others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w4)(observed, member)).some(({ relation }) => relation === 'member')));
+const searchCriteria = (desired, observed, given) => {
 	const { hosts } = observed;
-	if (isOtherServiceMeant(desired, observed, given))
+	if (portsMatchOtherService(desired, observed, given))
 		return given;
 	if (!(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(desired.operation) && isTakeOverByInputs(desired, hosts))
 		return undefined;
@@ -5700,7 +5726,7 @@ const placesToSearchFor = (desired, observed, given) => {
 
 /***/ }),
 
-/***/ 79827:
+/***/ 59526:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -5723,8 +5749,8 @@ var peer_names = __webpack_require__(729);
 var hidden_edits = __webpack_require__(6651);
 // EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
 var drop_in_text = __webpack_require__(50163);
-// EXTERNAL MODULE: ./src/etcd/settings/hidden.ts
-var settings_hidden = __webpack_require__(45084);
+// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
+var redact = __webpack_require__(79277);
 // EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
 var foreign_start = __webpack_require__(55640);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
@@ -5734,16 +5760,16 @@ var state_adopted = __webpack_require__(56266);
 
 
 
-const withRecordedArgs = (plan, asked, { hosts }) => {
-	if (asked.etcd.args.length > 0 || asked.ownLayout)
+const withRecordedArgs = (plan, request, { hosts }) => {
+	if (request.etcd.args.length > 0 || request.ownLayout)
 		return plan;
 	const recorded = hosts
 		.filter(state_adopted/* isAdopted */.YP)
-		.flatMap((host) => (0,drop_in_text/* readDropIn */.zO)((0,state_adopted/* startOf */.GH)(host).units.find(foreign_start/* isOurOverrideFile */.bA)?.text ?? '').args ?? []);
+		.flatMap((host) => (0,drop_in_text/* readDropIn */.zO)((0,state_adopted/* startConfigOf */.uk)(host).units.find(foreign_start/* isOurOverrideFile */.bA)?.text ?? '').args ?? []);
 	const complete = (advice, setsFlags) => {
 		const others = recorded
 			.filter(({ name }) => setsFlags?.includes(name) === false)
-			.map(({ name, value }) => `--${name}=${(0,settings_hidden/* redactValue */.FI)(`--${name}`, value)}`);
+			.map(({ name, value }) => `--${name}=${(0,redact/* redactValue */.FI)(`--${name}`, value)}`);
 		if (others.length === 0)
 			return advice;
 		const list = [...new Set(others)].join(' and ');
@@ -5832,7 +5858,7 @@ var settings_settings = __webpack_require__(42445);
 // EXTERNAL MODULE: ./src/etcd/settings/tls.ts
 var tls = __webpack_require__(16887);
 // EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
-var checks = __webpack_require__(80575);
+var checks = __webpack_require__(24869);
 // EXTERNAL MODULE: ./src/plan/checks/environment.ts
 var environment = __webpack_require__(42204);
 // EXTERNAL MODULE: ./src/plan/checks/identity.ts
@@ -5852,7 +5878,7 @@ var plan_findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
-var planners = __webpack_require__(87452);
+var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var state_hosts = __webpack_require__(7234);
 // EXTERNAL MODULE: ./src/plan/state/member-list.ts
@@ -5905,7 +5931,7 @@ const findDataMoves = (desired, observed) => {
 		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 		// A move would replace an adopted member's unit. The refusal for such a member advises `layout: own`.
 		const from = (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted ? undefined : currentDirectories(host);
-		if (from === undefined || (0,member_list/* listedAt */.PL)(cluster, member.peerUrl) === undefined)
+		if (from === undefined || (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl) === undefined)
 			return [];
 		const moves = movesBetween(from, to);
 		const isLeftStopped = host.service.activeState === 'inactive' && hasOwnData(desired, cluster, member, host);
@@ -5921,9 +5947,9 @@ const refusalWithoutMoveData = (desired, observed) => {
 	const elsewhere = findDataMoves({ ...desired, moveData: true }, observed).filter(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member).process !== undefined);
 	if (elsewhere.length === 0 || (0,membership_change/* membershipChange */.pA)(desired, observed))
 		return undefined;
-	const changesMembers = prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !(0,member_list/* listedAt */.PL)(cluster, peerUrl));
+	const changesMembers = prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !(0,member_list/* findListedMember */.TB)(cluster, peerUrl));
 	const dataDirs = members
-		.filter(({ peerUrl }) => (0,member_list/* listedAt */.PL)(cluster, peerUrl))
+		.filter(({ peerUrl }) => (0,member_list/* findListedMember */.TB)(cluster, peerUrl))
 		.flatMap((member) => currentDirectories((0,state_hosts/* hostOf */.w4)(observed, member))?.data ?? []);
 	const isSplit = new Set(dataDirs).size > 1 && elsewhere.some(({ member }) => !(0,state_hosts/* hostOf */.w4)(observed, member).hasMemberData);
 	if (!changesMembers && !isSplit)
@@ -5939,7 +5965,7 @@ const refusalWithoutMoveData = (desired, observed) => {
 const hasOwnData = (desired, cluster, member, host) => host.hasMemberData &&
 	host.damaged === undefined &&
 	host.dataOf?.clusterId === cluster.clusterId &&
-	host.dataOf.memberId === (0,member_list/* listedAt */.PL)(cluster, member.peerUrl)?.id &&
+	host.dataOf.memberId === (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl)?.id &&
 	(0,identity/* foreignDataFindings */.jJ)(desired, member, host, cluster).length === 0;
 const currentDirectories = (host) => {
 	const settings = (0,settings_settings/* serviceSettings */.xw)(host);
@@ -5958,12 +5984,12 @@ const movesBetween = (from, to) => {
 const planDataMoves = (desired, observed, relocated) => {
 	const names = relocated.map(({ member }) => member.name);
 	const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
-	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !names.includes(name) && (0,member_list/* listedAt */.PL)(observed.cluster, peerUrl) !== undefined);
+	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !names.includes(name) && (0,member_list/* findListedMember */.TB)(observed.cluster, peerUrl) !== undefined);
 	const hosts = relocated.map(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	const runningVersion = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
 	const findings = [
 		...hosts.flatMap((host) => missingDataFindings(desired, host)),
-		...relocated.flatMap(({ member, moves }) => moves.length > 0 ? (0,checks/* reworkFindings */.tJ)(desired, observed, member) : []),
+		...relocated.flatMap(({ member, moves }) => moves.length > 0 ? (0,checks/* dataChangeFindings */.l$)(desired, observed, member) : []),
 		...relocated.flatMap((one) => moveTargetExistsFindings(one, (0,state_hosts/* hostOf */.w4)(observed, one.member))),
 		...learnerDuringMoveFindings(observed.cluster),
 		...listedElsewhereFindings(desired, observed),
@@ -6000,14 +6026,14 @@ const planDataMoves = (desired, observed, relocated) => {
 		files: units
 			.map(({ member, settled }) => (0,text_diff/* unitChange */.ZX)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), settled))
 			.filter(({ before, after }) => before !== after),
-		stages: (0,planners/* stagesFor */.vP)({
+		stages: (0,planners/* planStages */.VC)({
 			...planned_work/* NO_WORK */.I,
 			desired,
 			observed,
 			skipsVerdict: true,
 			relocated,
 		}),
-		...(0,plan_plan/* summaryOf */.YG)(clusterId, `move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`),
+		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`),
 		notes: [
 			'each member is stopped while its data is moved; if it then fails to start, its host moves the data back',
 		],
@@ -6019,22 +6045,20 @@ const CHANGE_ADDRESS_FIRST = {
 	advice: DEPLOY_WITH_OLD_DIRECTORIES,
 };
 const notInHostsDuringMoveFindings = (desired, observed, cluster) => cluster.members
-	.filter((row) => !(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,member_list/* listedAt */.PL)(cluster, peerUrl) === row))
+	.filter((row) => !(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,member_list/* findListedMember */.TB)(cluster, peerUrl) === row))
 	.map((row) => ({
 	kind: 'unreached-during-move',
 	about: { kind: 'listed', row },
 	problem: 'is in the member list but not in hosts, and data is moved only while every member can be checked',
 	next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
-	...((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some((member) => (0,member_list/* seemsMeantBy */.u5)(member, row)) &&
+	...((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some((member) => (0,member_list/* matchesNameOrAddress */.uW)(member, row)) &&
 		CHANGE_ADDRESS_FIRST),
-	...(desired.prune === true
-		? { advice: DEPLOY_WITH_OLD_DIRECTORIES }
-		: (0,surplus_members/* remedyWithoutData */.LE)(observed, row)),
-	...(0,member_list/* remedyAtOldPort */.Wd)(desired, row),
+	...(desired.prune === true ? { advice: DEPLOY_WITH_OLD_DIRECTORIES } : (0,surplus_members/* pruneAdvice */.FV)(observed, row)),
+	...(0,member_list/* oldPortAdvice */.Nu)(desired, row),
 }));
 const listedElsewhereFindings = (desired, observed) => desired.members
-	.filter((member) => (0,member_list/* listedAt */.PL)(observed.cluster, member.peerUrl))
-	.filter((member) => (0,links/* linksMendedBy */.cQ)(desired, observed, member) === 'all')
+	.filter((member) => (0,member_list/* findListedMember */.TB)(observed.cluster, member.peerUrl))
+	.filter((member) => (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member) === 'all')
 	.map(({ name, peerUrl }) => ({
 	kind: 'old-address-during-move',
 	about: (0,plan_plan/* aboutMembers */.zp)(name),
@@ -6092,8 +6116,8 @@ const planAddressCorrection = (desired, observed, moved) => {
 		kind: 'ready',
 		clusterId,
 		units: [],
-		stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, unlisted, skipsVerdict: true }),
-		...(0,plan_plan/* summaryOf */.YG)(clusterId, `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, unlisted, skipsVerdict: true }),
+		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`),
 		notes: ['no member is restarted for that'],
 	};
 };
@@ -6116,7 +6140,7 @@ const planUnfinishedMoves = (desired, observed) => {
 	return {
 		kind: 'ready',
 		units: [],
-		stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }),
 		summary: `finish or roll back the move of the data of ${names.join(' and ')}, which an earlier run began`,
 		notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
 	};
@@ -6133,7 +6157,7 @@ const planLearnersAndLostMembers = (requested, actual, now) => {
 		layout: learner ? (0,bootstrap_evidence/* layoutInUnit */.CR)(requested, (0,state_hosts/* hostOf */.w4)(actual, learner)) : requested.layout,
 		members: requested.members.filter((member) => {
 			const memberId = (0,state_hosts/* hostOf */.w4)(actual, member).dataOf?.memberId;
-			return (0,member_list/* listedAt */.PL)(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId);
+			return (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId);
 		}),
 	};
 	const change = (0,membership_change/* membershipChange */.pA)({ ...desired, leaving }, observed);
@@ -6154,7 +6178,7 @@ const planLearnersAndLostMembers = (requested, actual, now) => {
 	return ((learner && hasUntrustedCa(planned) && planWithCasOfLearner(learner, target, observed, step, now)) ||
 		planned);
 };
-const learnerOf = ({ members }, { cluster }) => members.find(({ peerUrl }) => cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl)?.isLearner);
+const learnerOf = ({ members }, { cluster }) => members.find(({ peerUrl }) => cluster && (0,member_list/* findListedMember */.TB)(cluster, peerUrl)?.isLearner);
 const hasUntrustedCa = ({ plan }) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted');
 const planWithCasOfLearner = (learner, ...[desired, observed, change, now]) => {
 	const caPem = (0,state_hosts/* hostOf */.w4)(observed, learner).files.ca?.text;
@@ -6162,11 +6186,13 @@ const planWithCasOfLearner = (learner, ...[desired, observed, change, now]) => {
 		return undefined;
 	const certificates = { ...desired.certificates, caPem, issuerPem: caPem };
 	const planned = (0,plan_members/* planMembers */.v)({ ...desired, certificates }, observed, change, now);
-	return planned.plan.kind === 'ready' && (0,planners/* certifiedIn */.p8)(planned.plan.stages).length === 0 ? planned : undefined;
+	return planned.plan.kind === 'ready' && (0,planners/* membersWithNewCertificate */.pw)(planned.plan.stages).length === 0
+		? planned
+		: undefined;
 };
 const withDataInUnitDirectories = (observed) => ({
 	...observed,
-	hosts: observed.hosts.map((host) => ((0,current_member/* holdsDataOfUnit */.g8)(host) ? { ...host, hasMemberData: true } : host)),
+	hosts: observed.hosts.map((host) => ((0,current_member/* ourMemberHoldsData */.fm)(host) ? { ...host, hasMemberData: true } : host)),
 });
 
 // EXTERNAL MODULE: ./src/pki/der.ts
@@ -6255,13 +6281,13 @@ const REFUSED = 'the layout of the members cannot be changed now';
 const planUnconfirmedChanges = (desired, observed) => ({
 	kind: 'ready',
 	units: [],
-	stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }),
+	stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }),
 	summary: 'confirm or roll back what an earlier run left unconfirmed',
 });
 const planLayoutRestarts = (target, observed, now) => {
 	const layoutChanges = target.members.flatMap((member) => planLayoutChange(target, observed, member, now) ?? []);
 	const changes = layoutChanges.map(({ change }) => change);
-	const voters = (0,change_quorum/* judgeQuorum */.BI)(target, observed, changes, changes);
+	const voters = (0,change_quorum/* checkQuorum */.eh)(target, observed, changes, changes);
 	const evidence = target.members.map((member) => (0,bootstrap_evidence/* classifyHost */.R)(target, observed, member));
 	const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
 		(0,blocked/* blockedIfAny */.mV)(REFUSED, [
@@ -6276,11 +6302,11 @@ const planLayoutRestarts = (target, observed, now) => {
 		return refusal;
 	const { clusterId } = observed.cluster;
 	const destinations = layoutChanges.map(({ destination }) => destination);
-	const snapshotOn = (0,stages_change/* snapshotBeforeRoll */.Pt)((0,stages_change/* snapshotMember */.Bj)(target, changes, false));
+	const snapshotOn = (0,stages_change/* snapshotBeforeRestarts */.cu)((0,stages_change/* snapshotMember */.Bj)(target, changes, false));
 	return {
 		kind: 'ready',
 		clusterId,
-		stages: (0,planners/* stagesFor */.vP)({
+		stages: (0,planners/* planStages */.VC)({
 			...planned_work/* NO_WORK */.I,
 			desired: target,
 			observed,
@@ -6289,7 +6315,7 @@ const planLayoutRestarts = (target, observed, now) => {
 			snapshotOn,
 			skipsVerdict: true,
 		}),
-		...(0,plan_plan/* summaryOf */.YG)(clusterId, `restart ${(0,src_text/* count */.U9)(changes.length, 'member')} in a new layout, one at a time`),
+		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `restart ${(0,src_text/* count */.U9)(changes.length, 'member')} in a new layout, one at a time`),
 		quorum: voters.quorum,
 		units: changes.map(({ member, unit }) => ({ member: member.name, settled: unit })),
 		files: changes.map(({ host, unit }) => (0,text_diff/* unitChange */.ZX)(target, host, unit)),
@@ -6332,7 +6358,7 @@ const planLayoutChange = (target, observed, member, now) => {
 		renew: [],
 		findings: [
 			...(0,obstacles/* memberObstacles */.HK)(target, observed, host, destination),
-			...(0,checks/* checkHost */.RC)({ desired: target, observed, host: withServiceUser(destination), works }),
+			...(0,checks/* checkHost */.RC)({ desired: target, observed, host: withServiceUser(destination), tasks: works }),
 			...(0,environment/* environmentFindings */.c9)(target, member, (0,old_unit/* withoutOldUnit */.oO)(host, target.layout)),
 		],
 		unit,
@@ -6438,7 +6464,7 @@ const withCurrent = (part, request, current) => {
 	const others = Object.entries(request).filter(([field]) => PART_OF_FIELD[field] !== part);
 	return { ...Object.fromEntries(others), ...current };
 };
-const CURRENT = {
+const CURRENT_VALUES = {
 	addresses: (request, observed) => {
 		const moved = (0,moved_members/* findMovedMembers */.Qh)(request, observed);
 		return moved.length === 0 ? {} : (0,members_networks/* withSourceAddressesKept */.gp)((0,new_address/* withOldAddresses */.iT)(request, moved), observed);
@@ -6448,17 +6474,20 @@ const CURRENT = {
 		if (cluster === undefined)
 			return { members };
 		const serves = ({ peerUrl }) => {
-			const row = (0,member_list/* listedAt */.PL)(cluster, peerUrl);
+			const row = (0,member_list/* findListedMember */.TB)(cluster, peerUrl);
 			return row !== undefined && (0,surplus_members/* isUp */.ie)(observed, row);
 		};
 		return {
-			members: [...members.filter(({ peerUrl }) => (0,member_list/* listedAt */.PL)(cluster, peerUrl)), ...leaving.filter(serves)],
+			members: [
+				...members.filter(({ peerUrl }) => (0,member_list/* findListedMember */.TB)(cluster, peerUrl)),
+				...leaving.filter(serves),
+			],
 		};
 	},
 	directories: (request, { hosts }) => {
 		const kept = (leftOut) => (0,kept_inputs/* keptDirectories */.WG)({ ...request, leftOut }, (0,present_members/* presentMembers */.P6)(request, hosts));
 		const found = kept(cluster_desired/* KEPT_INPUTS */.fe);
-		// An inherited unit does not show whether the directory above its log is etcd's. A given `wal-dir` does.
+		// An inherited unit does not show whether the WAL's parent directory is etcd's. A set `wal-dir` does.
 		const directories = (0,paths/* walDirFlag */.iE)(found) === (0,paths/* walDirFlag */.iE)(request.layout) ? kept(['data-dir']) : found;
 		return { layout: { ...request.layout, ...directories } };
 	},
@@ -6470,7 +6499,7 @@ const CURRENT = {
 	},
 };
 const targetFor = (isOwned, request, observed) => {
-	const reset = (target, part) => isOwned(part) ? target : withCurrent(part, target, CURRENT[part](target, observed));
+	const reset = (target, part) => isOwned(part) ? target : withCurrent(part, target, CURRENT_VALUES[part](target, observed));
 	// Addresses come first, because a member is found in the member list by its address.
 	return ['addresses', 'members', 'directories', 'release'].reduce(reset, request);
 };
@@ -6480,7 +6509,7 @@ const inCurrentLayout = (request, { hosts }) => {
 	if (model === undefined || hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy'))
 		return undefined;
 	const { inherited, ...etcd } = request.etcd;
-	const asTheyRun = (members) => members.map((member) => withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? model));
+	const withRunningUrls = (members) => members.map((member) => withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? model));
 	const appliesNow = (input) => (0,cluster_desired/* isGiven */.qR)(request, input) && (input.startsWith('certificate-') || input === 'local-http-listener');
 	return withCurrent('layout', request, {
 		layout: model.adopted.layout,
@@ -6488,21 +6517,21 @@ const inCurrentLayout = (request, { hosts }) => {
 		leftOut: cluster_desired/* KEPT_INPUTS */.fe.filter((input) => !appliesNow(input)),
 		etcd: { ...etcd, args: [] },
 		release: { ...request.release, version: '' },
-		members: asTheyRun(request.members),
-		...(request.leaving && { leaving: asTheyRun(request.leaving) }),
+		members: withRunningUrls(request.members),
+		...(request.leaving && { leaving: withRunningUrls(request.leaving) }),
 	});
 };
 const withCurrentListeners = (member, host) => {
-	const settings = (0,added_tls/* startFlagsOf */.VP)(host);
-	const inUse = (url, flag) => (0,cluster_member/* withScheme */.GV)(url, (0,tls/* urlsInEffect */.bv)(settings, flag).every(cluster_member/* isPlainUrl */.Aj) ? 'http' : 'https');
+	const settings = (0,added_tls/* nextStartFlags */.VP)(host);
+	const withSchemeInUse = (url, flag) => (0,cluster_member/* withScheme */.GV)(url, (0,tls/* urlsInEffect */.bv)(settings, flag).every(cluster_member/* isPlainUrl */.Aj) ? 'http' : 'https');
 	const { listen, ...withoutListen } = member;
 	// Behind NAT, `listen=` says how to reach the member.
 	const isBehindNat = (0,addresses/* substituteAddress */.fm)(member) !== undefined &&
 		!(0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls').some(({ address }) => address === member.address);
 	return {
 		...(isBehindNat ? member : withoutListen),
-		clientUrl: inUse(member.clientUrl, 'advertise-client-urls'),
-		peerUrl: inUse(member.peerUrl, 'initial-advertise-peer-urls'),
+		clientUrl: withSchemeInUse(member.clientUrl, 'advertise-client-urls'),
+		peerUrl: withSchemeInUse(member.peerUrl, 'initial-advertise-peer-urls'),
 	};
 };
 
@@ -6513,8 +6542,8 @@ const withCurrentListeners = (member, host) => {
 
 
 
-const runState = (asked, observed, options) => {
-	const request = (0,release_and_token/* withBegunToken */.LM)(asked, observed);
+const runState = (inputs, observed, options) => {
+	const request = (0,release_and_token/* withResolvedToken */.ww)(inputs, observed);
 	const inLayout = isLayoutPending(request, observed) ? inCurrentLayout(request, observed) : request;
 	const applicable = inLayout ?? request;
 	return {
@@ -6522,7 +6551,7 @@ const runState = (asked, observed, options) => {
 		request,
 		applicable,
 		isReadOnly: inLayout === undefined,
-		givenToken: asked.etcd.clusterToken,
+		givenToken: inputs.etcd.clusterToken,
 		observed,
 		addressChanges: (0,moved_members/* findMovedMembers */.Qh)(applicable, observed),
 	};
@@ -6546,7 +6575,7 @@ const appliesAddresses = (owns, { observed, addressChanges }) => {
 	return addressChanges.some((change) => !(0,new_address/* hasOldAddress */.UT)(observed, change));
 };
 const withFlagsKept = (target, { givenToken, observed }) => (0,release_and_token/* withKeptFlags */.q6)(target, { etcd: { ...target.etcd, clusterToken: givenToken } }, observed);
-const stepFor = (plan, target) => plan && (0,plan_step/* interimStep */.HL)(plan, target);
+const stepIfPlanned = (plan, target) => plan && (0,plan_step/* interimStep */.HL)(plan, target);
 const stepWithOwnTarget = (planned) => planned && (0,plan_step/* interimStep */.HL)(planned.plan, planned.desired);
 
 ;// CONCATENATED MODULE: ./src/plan/phases/changes.ts
@@ -6574,9 +6603,9 @@ const withRequestedRelease = ({ target, request }) => ({
 });
 const settleLearnersAndLostMembers = (input) => {
 	const { target, observed, addressChanges, now } = input;
-	const isInTheWay = (addressChanges.length > 0 && addressChanges.every(({ up }) => up)) ||
+	const needsAllVoters = (addressChanges.length > 0 && addressChanges.every(({ up }) => up)) ||
 		findDataMoves(target, observed).length > 0;
-	return isInTheWay
+	return needsAllVoters
 		? stepWithOwnTarget(planLearnersAndLostMembers(withRequestedRelease(input), observed, now))
 		: undefined;
 };
@@ -6586,7 +6615,7 @@ const moveData = (input) => {
 	if (relocated.length === 0)
 		return undefined;
 	const target = withFlagsKept(input.target, input);
-	return stepFor(planDataMoves(target, observed, relocated), target);
+	return stepIfPlanned(planDataMoves(target, observed, relocated), target);
 };
 const changeMembers = (input) => {
 	const { observed, now } = input;
@@ -6612,8 +6641,8 @@ var unmanaged = __webpack_require__(23351);
 var outdated_ca = __webpack_require__(17247);
 // EXTERNAL MODULE: ./src/plan/checks/authentication.ts
 var authentication = __webpack_require__(16905);
-// EXTERNAL MODULE: ./src/plan/locate/places.ts
-var places = __webpack_require__(75480);
+// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
+var choose_cluster = __webpack_require__(51394);
 // EXTERNAL MODULE: ./src/plan/locate/search.ts
 var search = __webpack_require__(29292);
 // EXTERNAL MODULE: ./src/plan/state/survivors.ts
@@ -6656,7 +6685,7 @@ const describeAddressMismatch = (desired, observed, member) => {
 	// An etcd with plain HTTP on loopback was started by a package, and is not a member.
 	const isElsewhere = urls.every((url) => url.startsWith('https:'))
 		? !getsOurUnit && urls.some(differsFromRequested)
-		: urls.some((url, at) => (0,cluster_member/* isPlainUrl */.Aj)(url) && !(0,places/* isLocalUrl */.Lr)(url) && differsFromRequested(url, at));
+		: urls.some((url, at) => (0,cluster_member/* isPlainUrl */.Aj)(url) && !(0,choose_cluster/* isLocalUrl */.Lr)(url) && differsFromRequested(url, at));
 	return isElsewhere ? `at ${urls.join(' and ')}` : undefined;
 };
 const otherUrlFindings = (desired, observed, member) => {
@@ -6691,7 +6720,7 @@ const refusalOfAdoptedChange = (desired, observed) => {
 	// A single member on loopback is exempt: a drop-in is enough to open it to peers.
 	const moved = (0,moved_members/* findMovedMembers */.Qh)(desired, observed).filter(({ member, row }) => (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted &&
 		!(0,moved_members/* changesOnlyScheme */.NV)({ member, row }) &&
-		!(row.peerUrls.every(places/* isLocalUrl */.Lr) && !(0,places/* isLocalUrl */.Lr)(member.peerUrl)));
+		!(row.peerUrls.every(choose_cluster/* isLocalUrl */.Lr) && !(0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl)));
 	const survivor = observed.offlineData && observed.hosts.find(({ member }) => member === desired.force?.member);
 	const why = survivor && (0,state_survivors/* whyNotForceable */.ZA)(survivor);
 	const findings = [
@@ -6804,48 +6833,48 @@ const missingAddresses = (host) => host.hasMemberData && host.service.activeStat
 
 
 
-const addressesAreUsable = ({ request, observed }) => stepFor((0,blocked/* blockedIfAny */.mV)('the members cannot have these addresses', (0,members_networks/* networkFindings */.n)(request, observed)), request);
+const addressesAreUsable = ({ request, observed }) => stepIfPlanned((0,blocked/* blockedIfAny */.mV)('the members cannot have these addresses', (0,members_networks/* networkFindings */.n)(request, observed)), request);
 const containersStayUnchanged = ({ request, observed }) => {
 	const planned = (0,unmanaged/* planContainers */.s4)(request, observed);
 	return planned && (0,plan_step/* finalStep */.xu)(planned.plan, planned.desired);
 };
-const caIsValid = ({ request, observed, now }) => stepFor((0,outdated_ca/* refusalOfExpiredCa */.nc)(request, observed, now), request);
-const tlsIsPossible = ({ request, observed, now }) => stepFor((0,tls_steps/* refusalOfTls */.NV)(request, observed, now), request);
-const adoptedClusterIsComplete = ({ applicable, isReadOnly, observed }) => isReadOnly ? undefined : stepFor((0,unmanaged/* refusalOfIncompleteAdopted */.T3)(applicable, observed), applicable);
-const membersCanStart = ({ applicable, observed }) => stepFor(refusalIfCannotStart(applicable, observed), applicable);
-const layoutAllowsRequest = ({ request, isReadOnly, observed }) => isReadOnly ? undefined : stepFor(refusalOfAdoptedChange(request, observed), request);
-const dataIsConsistent = ({ applicable, observed }) => stepFor((0,blocked/* refusalOfDivergence */.SM)(observed) ?? (0,new_address/* refusalOfClonedData */.h_)(applicable, observed), applicable);
-const addressesCanChange = ({ applicable, observed, addressChanges }) => stepFor((0,new_address/* refusalOfAddressChange */.W3)(applicable, observed, addressChanges), applicable);
-const dataIsInPlace = ({ applicable, observed, addressChanges }) => stepFor(refusalWithoutMoveData(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges)), applicable);
-const withPeerNamesChecked = (step, asked, observed, stop) => {
-	if (asked.operation !== 'deploy' || step.plan.kind === 'blocked')
+const caIsValid = ({ request, observed, now }) => stepIfPlanned((0,outdated_ca/* refusalOfExpiredCa */.nc)(request, observed, now), request);
+const tlsIsPossible = ({ request, observed, now }) => stepIfPlanned((0,tls_steps/* refusalOfTls */.NV)(request, observed, now), request);
+const adoptedClusterIsComplete = ({ applicable, isReadOnly, observed }) => isReadOnly ? undefined : stepIfPlanned((0,unmanaged/* refusalOfIncompleteAdopted */.T3)(applicable, observed), applicable);
+const membersCanStart = ({ applicable, observed }) => stepIfPlanned(refusalIfCannotStart(applicable, observed), applicable);
+const layoutAllowsRequest = ({ request, isReadOnly, observed }) => isReadOnly ? undefined : stepIfPlanned(refusalOfAdoptedChange(request, observed), request);
+const dataIsConsistent = ({ applicable, observed }) => stepIfPlanned((0,blocked/* refusalOfDivergence */.SM)(observed) ?? (0,new_address/* refusalOfClonedData */.h_)(applicable, observed), applicable);
+const addressesCanChange = ({ applicable, observed, addressChanges }) => stepIfPlanned((0,new_address/* refusalOfAddressChange */.W3)(applicable, observed, addressChanges), applicable);
+const dataIsInPlace = ({ applicable, observed, addressChanges }) => stepIfPlanned(refusalWithoutMoveData(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges)), applicable);
+const withPeerNamesChecked = (step, request, observed, nameStep) => {
+	if (request.operation !== 'deploy' || step.plan.kind === 'blocked')
 		return step;
-	const isBeforeNewLayout = asked.ownLayout && step.target.layouts;
+	const isBeforeNewLayout = request.ownLayout && step.target.layouts;
 	const findings = [
-		...(0,common_name/* peerNameFindings */.W8)(asked, observed),
+		...(0,common_name/* peerNameFindings */.W8)(request, observed),
 		...(isBeforeNewLayout ? (0,common_name/* peerNameFindings */.W8)(step.target, observed) : []),
-		...(0,common_name/* clientNameFindings */.Tm)(asked, observed),
+		...(0,common_name/* clientNameFindings */.Tm)(request, observed),
 	];
-	const refusal = (0,blocked/* blockedIfAny */.mV)(common_name/* NAMES_REFUSED */.E3, findings.length === 0 && (0,plan_step/* hasWork */.OJ)(step) ? (0,common_name/* nameListFindings */.WK)(asked, step.target) : findings);
+	const refusal = (0,blocked/* blockedIfAny */.mV)(common_name/* NAMES_REFUSED */.E3, findings.length === 0 && (0,plan_step/* hasWork */.OJ)(step) ? (0,common_name/* nameListFindings */.WK)(request, step.target) : findings);
 	if (refusal)
-		return (0,plan_step/* finalStep */.xu)(refusal, asked);
-	if (stop === undefined)
+		return (0,plan_step/* finalStep */.xu)(refusal, request);
+	if (nameStep === undefined)
 		return step;
-	const explained = { ...step, plan: (0,common_name/* explainNameStep */.$x)(step.plan, stop, asked) };
+	const explained = { ...step, plan: (0,common_name/* explainNameStep */.$x)(step.plan, nameStep, request) };
 	return (0,plan_step/* hasWork */.OJ)(step) ? (0,plan_step/* asInterim */.N5)(explained) : explained;
 };
-const withLimitChecked = (step, asked, observed, stop) => {
+const withStopAfterChecked = (step, request, observed, nameStep) => {
 	if (step.plan.kind === 'blocked')
 		return step;
-	const work = { stages: step.plan.stages, changesCommonName: stop !== undefined };
-	const refusal = (0,rollout/* refusalOfUnlimitedStep */.lX)(asked, observed, work);
-	return refusal ? (0,plan_step/* finalStep */.xu)(refusal, asked) : step;
+	const work = { stages: step.plan.stages, changesCommonName: nameStep !== undefined };
+	const refusal = (0,rollout/* refusalOfUnlimitedStep */.lX)(request, observed, work);
+	return refusal ? (0,plan_step/* finalStep */.xu)(refusal, request) : step;
 };
 const withLoginChecked = (step, observed) => {
 	const { plan, target } = step;
 	if (plan.kind === 'ready' && !target.isFinal)
 		return step;
-	const refusal = (0,authentication/* refusalOfLockedOut */.yq)(observed, plan.kind === 'ready' && (0,planners/* certifiedIn */.p8)(plan.stages).length > 0);
+	const refusal = (0,authentication/* refusalOfLockedOut */.yq)(observed, plan.kind === 'ready' && (0,planners/* membersWithNewCertificate */.pw)(plan.stages).length > 0);
 	return refusal ? (0,plan_step/* finalStep */.xu)(refusal, target) : step;
 };
 
@@ -6966,7 +6995,7 @@ const defragFindings = (desired, observed, members) => {
 };
 const fullDatabaseFindings = ({ defrag }, observed) => {
 	const { cluster } = observed;
-	if (defrag.recoverSpace || !(0,state_database/* isFull */.uq)(observed))
+	if (defrag.recoverSpace || !(0,state_database/* hasNoSpaceAlarm */.PG)(observed))
 		return [];
 	const raised = (cluster?.alarms ?? []).filter(({ alarm }) => alarm === 'NOSPACE');
 	return raised.map(({ memberId }) => {
@@ -6999,7 +7028,7 @@ const silentFindings = ({ members }, { cluster, silent = [], hosts }, done) => m
 		problem: state === 'active'
 			? `does not answer${why === undefined ? '' : ` (${why})`}`
 			: `its service is ${state}`,
-		next: `check its journal and bring it back first: no member is ${done} while another one is down${(0,state_database/* isFull */.uq)({ cluster }) ? MANUAL_DEFRAG_ADVICE : ''}`,
+		next: `check its journal and bring it back first: no member is ${done} while another one is down${(0,state_database/* hasNoSpaceAlarm */.PG)({ cluster }) ? MANUAL_DEFRAG_ADVICE : ''}`,
 		down: true,
 	};
 });
@@ -7039,7 +7068,7 @@ const defragHostFindings = (desired, observed, { name }, members) => {
 const spaceNeededBy = ({ cluster }, name) => (0,sizes/* spaceForDefragment */.Zn)(cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0);
 const tightDiskWarnings = (desired, observed) => observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) => (0,plan_findings/* when */.z)(free < spaceNeededBy(observed, member), (0,message/* ofMember */.mB)(member, `${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and up to ${(0,sizes/* inMebibytes */.Ko)(spaceNeededBy(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`)));
 const stillFullWarnings = ({ defrag }, observed, members) => {
-	const full = (0,risks/* fullDatabases */.MA)(observed);
+	const full = (0,risks/* membersNearQuota */.oq)(observed);
 	const near = (observed.cluster?.statuses ?? []).filter(({ member }) => full.includes(member));
 	const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }) => !(0,sizes/* isNearQuota */.Bw)(dbSizeInUse, (0,risks/* quotaOfMember */.i)(observed, member));
 	const stillFull = near.filter((status) => !members.includes(status.member) || !wouldShrink(status));
@@ -7063,7 +7092,7 @@ const planDefrag = (desired, observed) => {
 	const refusal = (0,blocked/* refusalOfDivergence */.SM)(observed);
 	if (refusal)
 		return refusal;
-	const stages = (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false });
+	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false });
 	const members = (0,stage/* membersIn */.Jp)(stages, 'defragment');
 	const findings = defragFindings(desired, observed, members);
 	if (findings.length > 0)
@@ -7191,7 +7220,7 @@ const absentServiceFindings = (desired, { hosts }) => hosts
 	next: 'if its member is not set up yet, run deploy; otherwise check hosts and service-name',
 }));
 const plannedRestartStages = (desired, observed, names) => {
-	const stages = (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }).filter(({ kind }) => kind !== 'save-snapshots' || names.length > 0);
+	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }).filter(({ kind }) => kind !== 'save-snapshots' || names.length > 0);
 	return stages.every(({ kind }) => kind === 'verify') ? [] : stages;
 };
 const clusterStateFindings = (desired, observed) => [
@@ -7208,7 +7237,7 @@ const clusterStateFindings = (desired, observed) => [
 const turnFindings = (desired, observed, names, now) => {
 	const { members, roll, reboot, operation } = desired;
 	const neededSnapshots = (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
-	const obstacle = neededSnapshots?.next.some((name) => names.includes(name)) && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
+	const obstacle = neededSnapshots?.atRisk.some((name) => names.includes(name)) && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
 	// A member that is down is reported elsewhere, and has no process to compare its files with.
 	const running = observed.hosts.flatMap(({ member, process }) => process && names.includes(member) ? member : []);
 	return [
@@ -7218,7 +7247,7 @@ const turnFindings = (desired, observed, names, now) => {
 			.filter(({ member }) => names.includes(member) && roll.beforeMember === '')
 			.flatMap((host) => (0,restart_neighbours/* disabledServiceFindings */.c4)(desired, host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member))),
 		...(0,links/* linkFindings */.To)(desired, observed, new Map(), (0,checks_frozen/* frozenHosts */.c6)(observed).map(({ member }) => member)),
-		...(0,risks/* fullDatabases */.MA)(observed).map((name) => ({
+		...(0,risks/* membersNearQuota */.oq)(observed).map((name) => ({
 			kind: 'near-quota',
 			about: (0,plan_plan/* aboutMembers */.zp)(name),
 			problem: 'its database holds 80 % or more of its quota',
@@ -7255,7 +7284,7 @@ const restartRemarks = (desired, observed, turns) => {
 		clientEffects: neighbours.flatMap(({ clientEffects }) => clientEffects),
 		notes: [
 			...skipped.flatMap((facts) => {
-				const [marker, { member, need }] = [(0,restart_turns/* recentNote */.an)(facts), facts];
+				const [marker, { member, need }] = [(0,restart_turns/* recentRestartMarker */.FV)(facts), facts];
 				if (marker?.hadEffect)
 					return (0,message/* ofMember */.mB)(member, `had its ${operation} ${(0,format/* formatAge */.nV)(Math.max(0, marker.ageMs))} ago, in a run that did not finish`);
 				return need?.answer === 'no' ? (0,message/* ofMember */.mB)(member, `needs no reboot: ${need.reason}`) : [];
@@ -7269,7 +7298,7 @@ const restartRemarks = (desired, observed, turns) => {
 		warnings: [
 			// A restart is meant to apply edited files, but the user of a reboot may not know of the edits.
 			...(reboot ? edited : []),
-			...hostsWithUnknownNeed(desired, observed, turns).map(restart_turns/* unknownNeedWarning */.Xu),
+			...hostsWithUnknownNeed(desired, observed, turns).map(restart_turns/* unknownRebootNeedWarning */.QF),
 			...observed.hosts
 				.map(({ member }) => (0,restart_turns/* bootFactsOf */.Js)(observed, member))
 				.flatMap(({ member, stillDown }) => stillDown
@@ -7283,7 +7312,7 @@ const restartRemarks = (desired, observed, turns) => {
 const hostsWithUnknownNeed = ({ reboot, members }, observed, turns) => members
 	.filter(({ name }) => reboot?.when === 'needed' && !turns.some(({ member }) => member === name))
 	.map(({ name }) => (0,restart_turns/* bootFactsOf */.Js)(observed, name))
-	.filter((facts) => facts.need?.answer !== 'no' && !(0,restart_turns/* recentNote */.an)(facts)?.hadEffect);
+	.filter((facts) => facts.need?.answer !== 'no' && !(0,restart_turns/* recentRestartMarker */.FV)(facts)?.hadEffect);
 const summariseRestart = (desired, observed, turns, stages) => {
 	const { operation, members, reboot } = desired;
 	const clusterName = (0,cluster_observed/* clusterNamed */.Q)(observed.cluster?.clusterId);
@@ -7326,9 +7355,9 @@ const OPERATION_PLANNERS = {
 	'restore-keys': undefined,
 	destroy: undefined,
 };
-const planOtherOperation = (asked, observed, now) => {
-	const plan = OPERATION_PLANNERS[asked.operation]?.(asked, observed, now);
-	return plan && (0,plan_step/* finalStep */.xu)((0,stopped/* withAdviceToDeploy */.dF)(plan, asked, observed, now), asked);
+const planOtherOperation = (request, observed, now) => {
+	const plan = OPERATION_PLANNERS[request.operation]?.(request, observed, now);
+	return plan && (0,plan_step/* finalStep */.xu)((0,stopped/* withAdviceToDeploy */.dF)(plan, request, observed, now), request);
 };
 
 // EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
@@ -7374,7 +7403,7 @@ const restartStopsWrites = (observed) => {
 	return up <= quorum;
 };
 const planFirstRollback = (desired, observed, now) => {
-	const trust = (0,certificates_trust/* judgeTrust */.g)(desired, observed.hosts, now);
+	const trust = (0,certificates_trust/* checkTrust */.R)(desired, observed.hosts, now);
 	const all = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now }));
 	const [first, ...others] = all;
 	// Everything else waits until all members are up.
@@ -7384,9 +7413,9 @@ const planFirstRollback = (desired, observed, now) => {
 	const to = desired.release.version;
 	const from = all.map(({ member, version }) => ({ member: member.name, version }));
 	// The member that is about to be removed still counts for etcd.
-	const release = (0,upgrade/* judgeUpgrade */.Md)({ from: [...from, { member: '', version: to }], to, flags: [] });
+	const release = (0,upgrade/* checkUpgrade */.l2)({ from: [...from, { member: '', version: to }], to, flags: [] });
 	const snapshotOn = (0,stages_change/* snapshotMember */.Bj)(desired, [change], true);
-	const readiness = (0,change_quorum/* judgeReadiness */.qs)(desired, observed, [change], { snapshotOn, rolls: 1 });
+	const readiness = (0,change_quorum/* checkReadiness */.Ll)(desired, observed, [change], { snapshotOn, rolls: 1 });
 	const { voters, quorum, up } = votersOf(observed);
 	const stopsWrites = restartStopsWrites(observed);
 	const refusal = (0,blocked/* blockedIfAny */.mV)(`${name} must return to ${to} before any member is removed, and cannot now`, [
@@ -7408,14 +7437,14 @@ const planFirstRollback = (desired, observed, now) => {
 		kind: 'ready',
 		clusterId,
 		...work,
-		...(0,plan_plan/* summaryOf */.YG)(clusterId, `roll ${name} back to ${to}, so that the upgrade stays reversible`),
-		stages: (0,planners/* stagesFor */.vP)({
+		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `roll ${name} back to ${to}, so that the upgrade stays reversible`),
+		stages: (0,planners/* planStages */.VC)({
 			...planned_work/* NO_WORK */.I,
 			...work,
 			desired,
 			observed,
 			changes: [change],
-			snapshotOn: (0,stages_change/* snapshotBeforeRoll */.Pt)(snapshotOn),
+			snapshotOn: (0,stages_change/* snapshotBeforeRestarts */.cu)(snapshotOn),
 			skipsVerdict: true,
 		}),
 		units: [{ member: name, settled: change.unit, ...change.override }],
@@ -7440,25 +7469,25 @@ var point_of_no_return = __webpack_require__(66128);
 
 
 
-const withPointOfNoReturn = (step, asked, observed, now) => {
+const withPointOfNoReturn = (step, request, observed, now) => {
 	const { plan, target } = step;
 	const upgrade = plan.kind === 'ready' && (0,point_of_no_return/* upgradeCompletedBy */.np)({ ...plan, target }, observed);
 	if (!upgrade)
 		return step;
 	const marked = { ...step, plan: { ...plan, completesUpgrade: upgrade } };
-	const { version } = asked.release;
-	if (asked.operation !== 'deploy' || mayBeRolledBackFirst(observed))
+	const { version } = request.release;
+	if (request.operation !== 'deploy' || mayBeRolledBackFirst(observed))
 		return marked;
 	if (version === '')
 		return canRollBack(upgrade, observed)
-			? (0,plan_step/* finalStep */.xu)(refusalWithoutVersion(upgrade, observed), asked)
+			? (0,plan_step/* finalStep */.xu)(refusalWithoutVersion(upgrade, observed), request)
 			: marked;
 	if ((0,cluster_version/* compareMinors */.I2)(version, upgrade.to) >= 0)
 		return marked;
 	const rollback = canRollBack(upgrade, observed) &&
 		(0,cluster_version/* minorOf */.Hs)(version) === upgrade.from &&
-		planPhase({ plan: rollBackFirst, owns: ['release'] }, runState(asked, observed, { now }));
-	return rollback || (0,plan_step/* finalStep */.xu)(refusalOfOldVersion(upgrade, version), asked);
+		planPhase({ plan: rollBackFirst, owns: ['release'] }, runState(request, observed, { now }));
+	return rollback || (0,plan_step/* finalStep */.xu)(refusalOfOldVersion(upgrade, version), request);
 };
 const mayBeRolledBackFirst = ({ hosts }) => hosts.some(({ unconfirmed }) => unconfirmed);
 const canRollBack = ({ removed, isAssumed }, observed) => removed.length > 0 &&
@@ -7477,7 +7506,7 @@ const refusalWithoutVersion = (upgrade, observed) => (0,blocked/* blocked */.Z5)
 		{
 			kind: 'version-ambiguous',
 			about: (0,plan_plan/* aboutMembers */.zp)(...upgrade.removed),
-			problem: `would be removed, which ${(0,point_of_no_return/* describeEffect */.xU)(upgrade)}`,
+			problem: `would be removed, which ${(0,point_of_no_return/* describeCompletionEffect */.Hq)(upgrade)}`,
 			next: `to complete the upgrade, deploy version ${upgrade.to} without stop-after; to undo it, ${undoAdvice(upgrade, observed)}`,
 			advice: { set: { version: upgrade.to, 'stop-after': '' } },
 		},
@@ -7488,30 +7517,30 @@ const refusalOfOldVersion = (upgrade, version) => (0,blocked/* blocked */.Z5)(`t
 		{
 			kind: 'release-unreachable',
 			about: (0,plan_plan/* aboutInput */.qj)('version'),
-			problem: `is ${version}, but this run ${(0,point_of_no_return/* describeEffect */.xU)(upgrade)}`,
+			problem: `is ${version}, but this run ${(0,point_of_no_return/* describeCompletionEffect */.Hq)(upgrade)}`,
 			next: `to continue on ${(0,cluster_version/* minorOf */.Hs)(upgrade.to)}, deploy version ${upgrade.to} without stop-after; to return to ${version}, restore a snapshot with that version (docs/restore.md)`,
 			advice: { set: { version: upgrade.to, 'stop-after': '' } },
 		},
 	],
 });
-const refuseCompletionWithLimit = (plan, asked, observed) => {
+const refuseCompletionWithStopAfter = (plan, request, observed) => {
 	const [upgrade] = (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(plan));
-	if (upgrade === undefined || !(0,point_of_no_return/* isLimited */.lU)(asked, observed) || mayBeRolledBackFirst(observed))
+	if (upgrade === undefined || !(0,point_of_no_return/* holdsMembersBack */.Bt)(request, observed) || mayBeRolledBackFirst(observed))
 		return plan;
 	const undo = canRollBack(upgrade, observed) ? undoAdvice(upgrade, observed) : undefined;
 	return (0,blocked/* blocked */.Z5)('this change cannot be rolled out in stages', {
-		findings: [(0,point_of_no_return/* limitPassedFinding */.zN)(upgrade, asked.release.version, undo)],
+		findings: [(0,point_of_no_return/* stopAfterExceededFinding */.Xf)(upgrade, request.release.version, undo)],
 	});
 };
 
 // EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/plan/certificates/foreseen-certificate.ts
-var foreseen_certificate = __webpack_require__(60121);
+// EXTERNAL MODULE: ./src/plan/certificates/forecast-certificate.ts
+var forecast_certificate = __webpack_require__(27117);
 // EXTERNAL MODULE: ./src/plan/change/summary.ts
 var summary = __webpack_require__(66844);
-// EXTERNAL MODULE: ./src/plan/steps/waypoints.ts
-var steps_waypoints = __webpack_require__(19691);
+// EXTERNAL MODULE: ./src/plan/steps/intermediate-targets.ts
+var intermediate_targets = __webpack_require__(64581);
 ;// CONCATENATED MODULE: ./src/plan/members/certificates-first.ts
 
 
@@ -7545,7 +7574,7 @@ const planRejectedCertificatesFirst = (requested, observed, now) => {
 const isVoterWithData = (observed, member) => {
 	const { hasMemberData, damaged } = (0,state_hosts/* hostOf */.w4)(observed, member);
 	const { cluster } = observed;
-	const votes = cluster === undefined || (0,member_list/* listedAt */.PL)(cluster, member.peerUrl)?.isLearner === false;
+	const votes = cluster === undefined || (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl)?.isLearner === false;
 	return hasMemberData && damaged === undefined && votes;
 };
 const planCertificatesBeforeJoins = (requested, observed, now) => {
@@ -7560,33 +7589,33 @@ const planCertificatesBeforeJoins = (requested, observed, now) => {
 	const hosts = members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	// A stopped member that stays is started first.
 	const mustStartMemberFirst = voters.some((one) => !members.includes(one) && !leaving?.some(({ name }) => name === one.name));
-	if (joining.length === 0 || mustStartMemberFirst || (0,steps_waypoints/* caChangeSteps */.k)(requested, hosts, now) !== undefined)
+	if (joining.length === 0 || mustStartMemberFirst || (0,intermediate_targets/* caChangeSteps */.k)(requested, hosts, now) !== undefined)
 		return undefined;
 	const desired = { ...inputs, members };
 	const plan = planOnlyRenewals(desired, observed, now, ({ member, host, renew }) => {
 		const { ips } = (0,issue/* memberCertificateRequest */.vK)({ ...desired, member }).sans;
-		const routes = (0,members_networks/* uncoveredRoutes */.kE)(observed, member, (0,foreseen_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate), joining);
+		const routes = (0,members_networks/* uncoveredRoutes */.kE)(observed, member, (0,forecast_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate), joining);
 		return renew.length > 0 && routes.some(({ from }) => ips.includes(from));
 	});
 	return plan && { plan, desired };
 };
 const planOnlyRenewals = (desired, observed, now, isUrgent) => {
 	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
-	const trust = (0,certificates_trust/* judgeTrust */.g)(desired, hosts, now);
+	const trust = (0,certificates_trust/* checkTrust */.R)(desired, hosts, now);
 	const changes = desired.members
 		.map((member) => (0,change_member/* memberChange */.f)(desired, { ...observed, hosts }, member, { trust, now }))
 		.filter((change) => isUrgent(change) && change.findings.length === 0)
 		.map((change) => ({ ...change, parts: new Map(), rewritten: false, correct: [], tools: [] }));
 	if (changes.length === 0 || trust.findings.length > 0)
 		return undefined;
-	const { findings, notes } = (0,change_quorum/* judgeReadiness */.qs)(desired, observed, changes, { snapshotOn: undefined, rolls: 1 });
+	const { findings, notes } = (0,change_quorum/* checkReadiness */.Ll)(desired, observed, changes, { snapshotOn: undefined, rolls: 1 });
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)('the hosts are not ready for new certificates', { findings });
 	const clusterId = observed.cluster?.clusterId;
 	return {
 		kind: 'ready',
-		stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, changes, skipsVerdict: true }),
-		...(0,summary/* summariseChange */.N)({ clusterId, changes, rolling: [], upgrade: undefined }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, changes, skipsVerdict: true }),
+		...(0,summary/* summariseChange */.N)({ clusterId, changes, restarting: [], upgrade: undefined }),
 		clusterId,
 		notes,
 		units: [],
@@ -7701,7 +7730,7 @@ const survivorFindings = (desired, { member, clusterId, gone }, survivors, { hos
 const ADVICE = {
 	unlinked: 'take a snapshot of it now (etcdctl snapshot save), because its data is lost when the process exits, and restore that: see docs/restore.md',
 };
-const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, possibleMembers, others, unread, answering }) => [
+const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, possibleMembers, otherClusters, unread, answering }) => [
 	...answering.map((name) => ({
 		kind: 'unlisted-member-answers',
 		about: (0,plan_plan/* aboutMembers */.zp)(name),
@@ -7725,7 +7754,7 @@ const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, 
 		problem: 'is a member, and its host is not listed in hosts: it could come back with its data',
 		next: 'add its host to hosts; if it is permanently lost, list it in gone-members',
 	})),
-	...others.map(({ member, of }) => ({
+	...otherClusters.map(({ member, of }) => ({
 		kind: 'data-of-other-cluster',
 		about: (0,plan_plan/* aboutMembers */.zp)(member),
 		problem: `holds data of a different cluster, ${(0,cluster_observed/* clusterNamed */.Q)(of.clusterId)}`,
@@ -7752,7 +7781,7 @@ const planForceNewCluster = (requested, observed) => {
 		return undefined;
 	const findings = [
 		...survivorFindings(requested, force, survivors, observed),
-		...requested.members.flatMap((member) => member.name === force.member ? (0,checks/* reworkFindings */.tJ)(requested, observed, member) : []),
+		...requested.members.flatMap((member) => member.name === force.member ? (0,checks/* dataChangeFindings */.l$)(requested, observed, member) : []),
 		...otherMemberFindings(requested, observed, force, survivors),
 	];
 	if (findings.length > 0) {
@@ -7771,14 +7800,14 @@ const planForceNewCluster = (requested, observed) => {
 			kind: 'ready',
 			clusterId: survivors.clusterId,
 			units: [],
-			stages: (0,planners/* stagesFor */.vP)({
+			stages: (0,planners/* planStages */.VC)({
 				...planned_work/* NO_WORK */.I,
 				desired,
 				observed,
 				skipsVerdict: true,
 				force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
 			}),
-			...(0,plan_plan/* summaryOf */.YG)(survivors.clusterId, `rebuild it from ${force.member}, and rename and keep the data of the other members`),
+			...(0,plan_plan/* clusterSummary */.rq)(survivors.clusterId, `rebuild it from ${force.member}, and rename and keep the data of the other members`),
 			notes: [(0,lost_quorum/* describeLostWrites */._b)(survivors.missing), 'the other hosts then rejoin with empty data'],
 		},
 	};
@@ -7798,20 +7827,20 @@ var plan_users = __webpack_require__(28112);
 
 
 
-const finishDataMoves = ({ request, observed }) => stepFor(planUnfinishedMoves(request, observed), request);
-const revertAuthenticationSwitch = ({ request, observed }) => stepFor((0,plan_users/* planAuthenticationRollback */.GZ)(observed), request);
+const finishDataMoves = ({ request, observed }) => stepIfPlanned(planUnfinishedMoves(request, observed), request);
+const rollBackAuthenticationSwitch = ({ request, observed }) => stepIfPlanned((0,plan_users/* planAuthenticationRollback */.GZ)(observed), request);
 const forceNewCluster = ({ request, observed }) => isLayoutPending(request, observed) ? undefined : stepWithOwnTarget(planForceNewCluster(request, observed));
 const startAtNewAddress = (input) => {
 	const { applicable, isReadOnly, observed, now } = input;
 	if (isReadOnly)
 		return undefined;
-	return stepFor((0,start_at_new_address/* planStartAtNewAddress */.B)(withFlagsKept(applicable, input), observed, now), applicable);
+	return stepIfPlanned((0,start_at_new_address/* planStartAtNewAddress */.B)(withFlagsKept(applicable, input), observed, now), applicable);
 };
-const startStoppedMembers = ({ applicable, observed, addressChanges, now }) => stepFor((0,stopped/* planStart */.gC)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges), now), applicable);
-const renewRejectedCertificates = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepFor(planRejectedCertificatesFirst(applicable, observed, now), applicable);
+const startStoppedMembers = ({ applicable, observed, addressChanges, now }) => stepIfPlanned((0,stopped/* planStart */.gC)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges), now), applicable);
+const renewRejectedCertificates = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepIfPlanned(planRejectedCertificatesFirst(applicable, observed, now), applicable);
 const renewCertificatesBeforeJoins = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepWithOwnTarget(planCertificatesBeforeJoins(applicable, observed, now));
 const replaceMemberWithStaleRaft = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepWithOwnTarget((0,outdated_list/* planOutdatedListRepair */.T)(applicable, observed, now));
-const correctMemberList = ({ applicable, observed, addressChanges }) => stepFor(planAddressCorrection(applicable, observed, addressChanges), applicable);
+const correctMemberList = ({ applicable, observed, addressChanges }) => stepIfPlanned(planAddressCorrection(applicable, observed, addressChanges), applicable);
 
 // EXTERNAL MODULE: ./src/plan/adopted/lone-member.ts
 var lone_member = __webpack_require__(99422);
@@ -7840,7 +7869,7 @@ const reportLostMembers = (desired, observed, evidence) => {
 	const survivors = cluster === undefined ? (0,state_survivors/* findSurvivors */.jD)(desired, observed) : undefined;
 	const all = evidence.flatMap((entry) => {
 		const member = desired.members.find(({ name }) => name === entry.member);
-		const listed = cluster && member && (0,member_list/* listedAt */.PL)(cluster, member.peerUrl);
+		const listed = cluster && member && (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl);
 		const empty = entry.kind === 'bare' || entry.kind === 'marked';
 		const gone = entry.kind === 'lost' || entry.kind === 'unlinked';
 		if (member === undefined)
@@ -7943,7 +7972,7 @@ const classifySituation = (desired, observed) => {
 	const every = (...kinds) => evidence.every(({ kind }) => kinds.includes(kind));
 	const some = (kind) => evidence.some((entry) => entry.kind === kind);
 	// If no cluster answers, any advice may lead to a bootstrap, so use its stricter search for other etcds.
-	const findOthers = observed.cluster === undefined ? other_etcds/* othersBeforeBootstrap */.b7 : undefined;
+	const findOthers = observed.cluster === undefined ? other_etcds/* otherEtcdsBeforeBootstrap */.bk : undefined;
 	const fullEvidence = withStoppedEtcds(desired, observed, evidence, ['bare', 'marked', 'lost'], findOthers);
 	if (observed.cluster?.elsewhere?.length) {
 		return mixedSituation('the hosts belong to several clusters', withMembership(desired, observed, fullEvidence), SEVERAL_CLUSTERS_ADVICE);
@@ -7958,7 +7987,7 @@ const classifySituation = (desired, observed) => {
 		if (observed.cluster !== undefined)
 			return { kind: 'existing', evidence };
 		// A marked host was checked for other etcds before it got its marker.
-		const withOthers = withStoppedEtcds(desired, observed, evidence, ['bare'], other_etcds/* othersBeforeBootstrap */.b7);
+		const withOthers = withStoppedEtcds(desired, observed, evidence, ['bare'], other_etcds/* otherEtcdsBeforeBootstrap */.bk);
 		return withOthers === evidence
 			? { kind: 'fresh', evidence }
 			: mixedSituation(OTHER_ETCD_SUMMARY, withOthers, OTHER_ETCD_ADVICE);
@@ -7986,14 +8015,14 @@ const checkNewHostsCanJoin = (desired, observed, evidence) => {
 	const { cluster } = observed;
 	if (cluster === undefined)
 		return undefined;
-	const isListed = (entry) => desired.members.some(({ name, peerUrl }) => name === entry.member && (0,member_list/* listedAt */.PL)(cluster, peerUrl));
+	const isListed = (entry) => desired.members.some(({ name, peerUrl }) => name === entry.member && (0,member_list/* findListedMember */.TB)(cluster, peerUrl));
 	const unfit = evidence.filter((entry) => !isListed(entry) && !['bare', 'lost'].includes(entry.kind));
 	if (unfit.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
 		return undefined;
 	const described = unfit.map((entry) => {
 		const host = (0,state_hosts/* hostOf */.w4)(observed, { name: entry.member });
 		const { dataOf, process } = host;
-		if (entry.kind === 'foreign' && (0,current_member/* holdsDataOfUnit */.g8)(host))
+		if (entry.kind === 'foreign' && (0,current_member/* ourMemberHoldsData */.fm)(host))
 			return { ...entry, next: adviceOnFormerMember((0,bootstrap_evidence/* layoutInUnit */.CR)(desired, host)) };
 		if (dataOf === undefined || dataOf.clusterId === cluster.clusterId)
 			return entry;
@@ -8029,7 +8058,7 @@ const lostDataDespiteMarker = (desired, observed, evidence) => {
 	const empty = evidence.filter(({ kind }) => kind === 'marked').map(({ member }) => member);
 	const lost = desired.members.filter(({ name, peerUrl }) => {
 		// A member publishes its client URLs once it is up (etcd server/etcdserver/server.go publishV3).
-		const listed = observed.cluster && (0,member_list/* listedAt */.PL)(observed.cluster, peerUrl);
+		const listed = observed.cluster && (0,member_list/* findListedMember */.TB)(observed.cluster, peerUrl);
 		return empty.includes(name) && listed !== undefined && listed.clientUrls.length > 0;
 	});
 	const withData = desired.members.filter(({ name }) => !empty.includes(name));
@@ -8081,7 +8110,7 @@ const withMembership = ({ members }, { cluster }, evidence) => {
 		return evidence;
 	return evidence.map((entry) => {
 		const member = members.find(({ name }) => name === entry.member);
-		const listed = member && (0,member_list/* listedAt */.PL)(cluster, member.peerUrl);
+		const listed = member && (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl);
 		const other = cluster.elsewhere?.find(({ member }) => member === entry.member);
 		if (other !== undefined)
 			return { ...entry, clause: `${entry.clause}, and is a member of ${(0,cluster_observed/* clusterNamed */.Q)(other.clusterId)}` };
@@ -8094,7 +8123,7 @@ const withMembership = ({ members }, { cluster }, evidence) => {
 
 // EXTERNAL MODULE: ./src/plan/change/change.ts + 2 modules
 var change = __webpack_require__(76903);
-;// CONCATENATED MODULE: ./src/plan/phases/roll.ts
+;// CONCATENATED MODULE: ./src/plan/phases/rolling-restart.ts
 
 
 
@@ -8127,22 +8156,22 @@ const restartBeforeMembersChange = (input) => {
 		return (0,plan_step/* asInterim */.N5)(step);
 	return !(0,plan_step/* isIdle */.xB)(step) && (0,lone_member/* isClosedToPeers */.T)(change.staying, observed) ? step : undefined;
 };
-const certifyNewAddresses = (input) => {
+const issueCertificatesForNewAddresses = (input) => {
 	const uncertified = (0,new_address/* movedWithoutCertificate */.db)(input.observed, input.addressChanges);
 	if (uncertified.length === 0)
 		return undefined;
 	const step = planCluster(input);
 	return (0,plan_step/* isIdle */.xB)(step) ? (0,plan_step/* finalStep */.xu)((0,new_address/* refusalWithoutCertificate */.Al)(uncertified), input.request) : (0,plan_step/* asInterim */.N5)(step);
 };
-const bootstrapOrRoll = (input) => {
+const bootstrapOrRestart = (input) => {
 	const { target, observed, moving } = input;
 	const step = planCluster(input);
 	const needsTls = step.target.isFinal && (0,tls_steps/* pendingTlsSteps */.mK)(target, observed).length > 0;
 	if (needsTls && (0,plan_step/* isIdle */.xB)(step))
 		return undefined;
-	// Once all have moved, certificates may lose the addresses that led to the old ones.
-	const hasSources = moving.length > 0 && target.members.some(({ sources }) => sources);
-	return needsTls || hasSources ? (0,plan_step/* asInterim */.N5)(step) : step;
+	// Once all members have moved, a further step may drop the old source addresses from the certificates.
+	const hasSourceAddresses = moving.length > 0 && target.members.some(({ sources }) => sources);
+	return needsTls || hasSourceAddresses ? (0,plan_step/* asInterim */.N5)(step) : step;
 };
 const enableTls = (input) => {
 	const { target, observed, now } = input;
@@ -8155,7 +8184,7 @@ const enableTls = (input) => {
 	return { ...(0,plan_step/* interimStep */.HL)(plan, desired), logLines };
 };
 const planCluster = (input) => {
-	const { target, moving, now, newToken = release_and_token/* NEW_TOKEN */.ny } = input;
+	const { target, moving, now, newToken = release_and_token/* TOKEN_PLACEHOLDER */.UP } = input;
 	const refuse = (plan) => (0,plan_step/* finalStep */.xu)(plan, target);
 	const observed = withoutLeavingHosts(target, input.observed);
 	const situation = classifySituation(target, observed);
@@ -8177,12 +8206,12 @@ const planCluster = (input) => {
 			return refuse((0,blocked/* blocked */.Z5)(`etcd ${version} would not start with etcd-args`, { findings }));
 	}
 	if (situation.kind === 'existing') {
-		const waypoints = (0,steps_waypoints/* waypointsTo */.T)({ ...withFlagsKept(target, input), release }, observed, now);
-		return { ...planNextWaypoint(waypoints, observed, { now, moved: moving }), logLines };
+		const targets = (0,intermediate_targets/* targetPathTo */._)({ ...withFlagsKept(target, input), release }, observed, now);
+		return { ...planNextTarget(targets, observed, { now, moved: moving }), logLines };
 	}
-	const notFresh = situation.kind === 'fresh' ? (0,membership_change/* refusalOfBootstrap */.A9)(target, input.observed) : undefined;
-	if (notFresh)
-		return refuse(notFresh);
+	const bootstrapRefusal = situation.kind === 'fresh' ? (0,membership_change/* refusalOfBootstrap */.A9)(target, input.observed) : undefined;
+	if (bootstrapRefusal)
+		return refuse(bootstrapRefusal);
 	const withRealToken = (0,release_and_token/* withNewToken */.sM)({ ...target, release }, newToken);
 	const plan = (0,bootstrap/* planBootstrap */.CI)({ ...target, release }, observed, { now, kind: situation.kind, withRealToken });
 	return { ...(0,plan_step/* finalStep */.xu)(plan, withRealToken), logLines };
@@ -8191,22 +8220,22 @@ const withoutLeavingHosts = ({ members }, observed) => ({
 	...observed,
 	hosts: observed.hosts.filter((host) => members.some(({ name }) => name === host.member)),
 });
-const planNextWaypoint = (all, observed, options) => {
+const planNextTarget = (targets, observed, options) => {
 	for (let index = 0;; index++) {
-		const [desired, waypoints] = [all[index], all.slice(index + 1)];
-		const plan = (0,change/* planChange */.A)(desired, observed, options, waypoints);
+		const [desired, laterTargets] = [targets[index], targets.slice(index + 1)];
+		const plan = (0,change/* planChange */.A)(desired, observed, options, laterTargets);
 		if (plan.kind === 'blocked')
 			return (0,plan_step/* finalStep */.xu)(plan, desired);
-		// A waypoint that is reached still fetches the later releases.
+		// The plan for a target that is already reached still fetches the later releases.
 		const stages = plan.stages.filter(({ kind }) => kind !== 'fetch');
-		if ((0,plan_step/* hasNoOwnWork */.ts)({ stages }) && waypoints.length > 0)
+		if ((0,plan_step/* hasNoOwnWork */.ts)({ stages }) && laterTargets.length > 0)
 			continue;
 		if ((0,plan_plan/* bringsMembersBack */.U1)(plan))
 			return (0,plan_step/* interimStep */.HL)(plan, desired);
-		// Replan after the roll: it may unblock pending raft snapshots.
-		const savesNext = (0,stage/* membersIn */.Jp)(plan.stages, 'roll').length > 0 && (0,raft_snapshots/* snapshotsMustWait */.Y0)(desired, observed);
-		const isFinal = waypoints.length === 0 && !savesNext;
-		return { plan, target: { ...desired, waypoints, isFinal }, logLines: [] };
+		// Plan again after the rolling restart, which may unblock pending raft snapshots.
+		const savesSnapshotsNext = (0,stage/* membersIn */.Jp)(plan.stages, 'roll').length > 0 && (0,raft_snapshots/* snapshotsMustWait */.Y0)(desired, observed);
+		const isFinal = laterTargets.length === 0 && !savesSnapshotsNext;
+		return { plan, target: { ...desired, waypoints: laterTargets, isFinal }, logLines: [] };
 	}
 };
 
@@ -8231,7 +8260,7 @@ var v2_keys = __webpack_require__(29126);
 const PHASES = [
 	// Interrupted work comes first, because it makes members look lost, or locks this run out.
 	{ plan: finishDataMoves },
-	{ plan: revertAuthenticationSwitch },
+	{ plan: rollBackAuthenticationSwitch },
 	// Refusals that also block recovery, because members may only look stopped.
 	{ plan: addressesAreUsable },
 	{ plan: containersStayUnchanged },
@@ -8257,31 +8286,31 @@ const PHASES = [
 	{ plan: dataIsInPlace },
 	{ plan: restartBeforeMembersChange, owns: ['addresses', 'release', 'directories'] },
 	{ plan: changeMembers, owns: ['members', 'directories'] },
-	{ plan: certifyNewAddresses, owns: ['members', 'release', 'directories'] },
-	{ plan: bootstrapOrRoll, owns: ['members', 'addresses', 'release', 'directories'] },
+	{ plan: issueCertificatesForNewAddresses, owns: ['members', 'release', 'directories'] },
+	{ plan: bootstrapOrRestart, owns: ['members', 'addresses', 'release', 'directories'] },
 	{ plan: enableTls, owns: ['members', 'addresses', 'release', 'directories'] },
 ];
 const planNextStep = (inputs, observed, options) => {
-	const asked = (0,members_networks/* withSourceAddressesKept */.gp)((0,rollout/* withoutIneffectiveLimit */.ct)(inputs), observed);
-	const marked = (step) => withPointOfNoReturn(step, asked, observed, options.now);
-	const other = planOtherOperation(asked, observed, options.now);
-	const step = other
-		? marked(other)
-		: (0,crashes/* withCrashesChecked */.t)(marked(planDeployStep(asked, observed, options)), asked, observed);
+	const request = (0,members_networks/* withSourceAddressesKept */.gp)((0,rollout/* withoutIneffectiveStopAfter */.zF)(inputs), observed);
+	const markUpgrade = (step) => withPointOfNoReturn(step, request, observed, options.now);
+	const otherOperation = planOtherOperation(request, observed, options.now);
+	const step = otherOperation
+		? markUpgrade(otherOperation)
+		: (0,crashes/* withCrashesChecked */.t)(markUpgrade(planDeployStep(request, observed, options)), request, observed);
 	return (0,plan_users/* withUsersLast */.fK)((0,v2_keys/* withV2KeyChecks */.Vu)(withLoginChecked(step, observed), observed), observed);
 };
-const planDeployStep = (asked, observed, options) => {
-	// While the members' common name changes, every phase heads for the next waypoint of that change.
-	const stop = (0,common_name/* nextNameStep */.zZ)(asked, observed);
-	const state = runState(stop?.desired ?? asked, observed, options);
+const planDeployStep = (request, observed, options) => {
+	// While the members' common name changes, every phase plans for the next step of that change.
+	const nameStep = (0,common_name/* nextNameStep */.zZ)(request, observed);
+	const state = runState(nameStep?.desired ?? request, observed, options);
 	for (const phase of PHASES) {
 		const step = planPhase(phase, state);
 		if (!step)
 			continue;
-		const checked = withPeerNamesChecked(step, asked, observed, stop);
-		return withLimitChecked(checked, asked, observed, stop);
+		const checked = withPeerNamesChecked(step, request, observed, nameStep);
+		return withStopAfterChecked(checked, request, observed, nameStep);
 	}
-	throw new Error('bootstrapOrRoll or enableTls must return a step, even an empty one');
+	throw new Error('bootstrapOrRestart or enableTls must return a step, even an empty one');
 };
 
 ;// CONCATENATED MODULE: ./src/plan/recovery/stuck-members.ts
@@ -8349,13 +8378,13 @@ var differences = __webpack_require__(52851);
 
 
 
-const LIMITS = [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1];
+const RESTRICTING_FLAGS = [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1];
 const openPeerPortWarnings = (desired, observed) => {
 	const hasUsers = observed.hasUsers === true || desired.etcdUser !== undefined || desired.users !== undefined;
-	if (!hasUsers || desired.etcd.args.some(({ name }) => LIMITS.includes(name)))
+	if (!hasUsers || desired.etcd.args.some(({ name }) => RESTRICTING_FLAGS.includes(name)))
 		return [];
 	const name = nameToAllow(desired, observed);
-	// `etcd-args` takes no blanks.
+	// `etcd-args` accepts no whitespace in a value.
 	return (0,plan_findings/* when */.z)((0,peer_names/* canBeAllowed */.SU)(name) && !/\s/.test(name), {
 		text: `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${peer_names/* ALLOWED_CN */.Dz}=${name} to etcd-args, which restarts the members one at a time`,
 		setsFlags: [peer_names/* ALLOWED_CN */.Dz],
@@ -8372,14 +8401,14 @@ const nameToAllow = (desired, { hosts }) => {
 		const flags = (0,flags_flags/* memberFlags */.mR)((0,cluster_desired/* desiredFor */.ER)(desired, first), first);
 		const isLimited = (limit) => (0,cluster_desired/* lastFlag */.p3)(flags, limit) !== undefined ||
 			members.some((host) => (0,settings_settings/* serviceSettings */.xw)(host)?.get(limit).from === 'variable');
-		return LIMITS.some(isLimited) ? '' : (0,peer_names/* commonNameIn */.cp)(desired.certificates.subject);
+		return RESTRICTING_FLAGS.some(isLimited) ? '' : (0,peer_names/* commonNameIn */.cp)(desired.certificates.subject);
 	}
 	const fitsConfigFile = (0,peer_names/* takesNameList */.wP)(desired.release.version);
-	// A second pair may have another name.
+	// A separate peer client certificate may have another common name.
 	const canBeLimited = members.every((host) => {
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
-		const isPlain = [...LIMITS, 'peer-client-cert-file'].every((flag) => settings?.value(flag) === '');
-		return isPlain && (fitsConfigFile || settings?.configFile === undefined) && (0,state_adopted/* fitsOwnLayout */.N)(host);
+		const hasNoSuchFlags = [...RESTRICTING_FLAGS, 'peer-client-cert-file'].every((flag) => settings?.value(flag) === '');
+		return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && (0,state_adopted/* fitsOwnLayout */.N)(host);
 	});
 	const [name = '', ...others] = new Set(members.map(common_name/* peerNameOn */.t9));
 	return canBeLimited && others.length === 0 ? name : '';
@@ -8418,10 +8447,10 @@ const weaknessesOfMember = (desired, observed, member) => {
 	const running = (0,settings_settings/* runningSettings */.t)(host);
 	if (observed.hosts.some(({ runBy }) => runBy !== undefined))
 		return running ? (0,weak_settings/* settingWarnings */.YI)(running.known, true) : [];
-	// A new member in another tool's layout becomes like the others, which are warned of.
+	// A new member in another tool's layout copies the other members, which already get the warnings.
 	return desired.layout.adopted ? [] : ownLayoutWarnings(desired, observed, member);
 };
-const withWeaknesses = (plan, desired, observed) => {
+const withWeaknessWarnings = (plan, desired, observed) => {
 	if (desired.operation !== 'deploy')
 		return plan;
 	const ofMembers = desired.members.flatMap((member) => weaknessesOfMember((0,cluster_desired/* desiredFor */.ER)(desired, member), observed, member).map((text) => (0,message/* ofMember */.mB)(member.name, text)));
@@ -8436,7 +8465,7 @@ const withWeaknesses = (plan, desired, observed) => {
 ;// CONCATENATED MODULE: ./src/plan/make-plan.ts
 /*
  * Plans a whole run: plan a step (phases.ts), forecast the observed state after it (steps/forecast.ts),
- * and plan again until nothing is left. A forecast never blocks a repair.
+ * and plan again until nothing is left. A refusal that is only forecast never blocks a repair.
  */
 
 
@@ -8464,79 +8493,79 @@ const withWeaknesses = (plan, desired, observed) => {
 
 
 
-const makePlan = (asked, observed, options) => planRun(asked, observed, options).plan;
-const planRun = (asked, seen, options) => {
-	const observed = (0,downgrade/* withoutOurDowngrade */.u$)(sortObserved(asked, seen));
-	const early = (0,guards/* refusalByGuards */._)(asked, observed) ??
-		(asked.operation === 'deploy' &&
-			(refusalOfUnknownSurvivor(asked) ?? (0,cancel/* planUnfinishedRestore */.p)(asked, observed)));
-	if (early)
-		return { plan: early, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] };
-	const first = planNextStep(asked, observed, options);
+const makePlan = (request, observed, options) => planRun(request, observed, options).plan;
+const planRun = (request, unsorted, options) => {
+	const observed = (0,downgrade/* withoutOurDowngrade */.u$)(sortObserved(request, unsorted));
+	const earlyPlan = (0,guards/* refusalByGuards */._)(request, observed) ??
+		(request.operation === 'deploy' &&
+			(refusalOfUnknownSurvivor(request) ?? (0,cancel/* planUnfinishedRestore */.p)(request, observed)));
+	if (earlyPlan)
+		return { plan: earlyPlan, target: { ...request, waypoints: [], isFinal: false }, logLines: [] };
+	const first = planNextStep(request, observed, options);
 	const context = { target: first.target, options };
-	return { ...first, plan: PASSES.reduce((plan, pass) => pass(plan, asked, observed, context), first.plan) };
+	return { ...first, plan: PASSES.reduce((plan, pass) => pass(plan, request, observed, context), first.plan) };
 };
 const ifReady = (pass) => (plan, ...rest) => plan.kind === 'ready' ? pass(plan, ...rest) : plan;
-const withClientNotes = (plan, asked, observed) => {
-	const { clients = [] } = asked.certificates;
+const withClientNotes = (plan, request, observed) => {
+	const { clients = [] } = request.certificates;
 	const notes = [
 		...clients.map(({ name, folder }) => `${name} gets a client certificate at the end, in ${folder}`),
-		...(0,tls_steps/* tlsNotes */.lR)(asked, observed),
+		...(0,tls_steps/* tlsNotes */.lR)(request, observed),
 	];
 	return notes.length === 0 ? plan : { ...plan, notes: [...(plan.notes ?? []), ...notes] };
 };
 const PASSES = [
-	// Refusals of the first step. They judge the hosts as they are, so they never see a forecast. The first
+	// Refusals of the first step. They check the hosts as they are, so they never see a forecast. The first
 	// refusal provides the summary, and a lost quorum matters more than a flag.
 	lost_quorum/* withRecoveryOptions */.O_,
-	release_and_token/* blockNewRisks */.G6,
+	release_and_token/* blockNewUnsafeFlags */.BU,
 	// These explain or replace the findings above. A restore is last, because it also explains stuck members.
 	withStuckMembers,
 	(plan, _, observed) => (0,unfinished_restore/* withUnfinishedRestore */.kQ)(plan, observed),
 	// Warnings and notes, in the order in which they are printed. They must be on the first step before it is
 	// copied into `steps`.
-	ifReady(dropped_flags/* withDroppedFlags */.u),
-	ifReady(withWeaknesses),
+	ifReady(dropped_flags/* withDroppedFlagWarnings */.W),
+	ifReady(withWeaknessWarnings),
 	ifReady(withClientNotes),
-	ifReady((plan, asked, observed, { target, options }) => planToTheEnd(asked, { plan, target, observed }, options)),
-	// Any step may complete an upgrade, create a cluster or remove a member, so these need all of them.
-	ifReady(refuseCompletionWithLimit),
+	ifReady((plan, request, observed, { target, options }) => planRemainingSteps(request, { plan, target, observed }, options)),
+	// Any step may complete an upgrade, create a cluster or remove a member, so these passes need all steps.
+	ifReady(refuseCompletionWithStopAfter),
 	empty_hosts/* blockEmptyHosts */.k,
 	// Advice for adopted members comes last, because it completes the findings and warnings of every step.
-	(plan, _, observed) => (0,hidden_edits/* withHiddenEdits */.s)(plan, observed),
+	(plan, _, observed) => (0,hidden_edits/* withHiddenEditFindings */.X)(plan, observed),
 	withRecordedArgs,
 ];
-const planToTheEnd = (inputs, first, options) => {
+const planRemainingSteps = (inputs, first, options) => {
 	const steps = [first];
-	const endOpen = (openEnd) => ({ ...joinSteps(steps), openEnd });
-	for (let asked = inputs;;) {
+	const withOpenEnd = (openEnd) => ({ ...joinSteps(steps), openEnd });
+	for (let request = inputs;;) {
 		const { plan, target, observed } = steps.at(-1);
 		const { cluster } = observed;
 		if (target.isFinal)
-			return withRemaining(joinSteps(steps), plan);
+			return withHeldBackMembers(joinSteps(steps), plan);
 		if (cluster === undefined || (0,plan_plan/* bringsMembersBack */.U1)(plan) || (0,stage/* membersIn */.Jp)(plan.stages, 'force').length > 0)
-			return endOpen('the state of the members is known only once they serve again');
+			return withOpenEnd('the state of the members is known only once they serve again');
 		if (observed.hosts.some(({ moving }) => moving))
-			return endOpen('the data of a member is being moved');
+			return withOpenEnd('the data of a member is being moved');
 		if ((0,outdated_list/* membersWithOutdatedList */.Y)(observed).length > 0)
-			return endOpen('the members must agree on the member list first');
-		const forecast = sortObserved(asked, (0,steps_forecast/* observedAfter */.r)({ ...observed, cluster }, { ...plan, target }));
-		asked = (0,tls_steps/* inputsAfterTlsStep */.lG)(asked, target, forecast);
-		const next = planNextStep(asked, forecast, options);
+			return withOpenEnd('the members must agree on the member list first');
+		const forecast = sortObserved(request, (0,steps_forecast/* observedAfter */.r)({ ...observed, cluster }, { ...plan, target }));
+		request = (0,tls_steps/* inputsAfterTlsStep */.lG)(request, target, forecast);
+		const next = planNextStep(request, forecast, options);
 		if (next.plan.kind === 'blocked') {
 			return steps.some(isRepair) && !steps.some(({ plan }) => plan.completesUpgrade)
 				? withExpectedRefusal(joinSteps(steps), next.plan)
 				: refusalOfLaterStep(next.plan, steps);
 		}
 		if (next.plan.stages.length === 0)
-			return withRemaining(joinSteps(steps), next.plan);
+			return withHeldBackMembers(joinSteps(steps), next.plan);
 		const step = { plan: next.plan, target: next.target, observed: forecast };
 		if (steps.some((earlier) => isSameWork(earlier, step)))
-			return endOpen('only the hosts can show whether these changes are enough');
+			return withOpenEnd('only the hosts can show whether these changes are enough');
 		steps.push(step);
 	}
 };
-const withRemaining = (plan, { rollout }) => rollout === undefined
+const withHeldBackMembers = (plan, { rollout }) => rollout === undefined
 	? plan
 	: {
 		...plan,
@@ -8544,7 +8573,7 @@ const withRemaining = (plan, { rollout }) => rollout === undefined
 		summary: `${plan.summary}; ${(0,plan_plan/* describeRemaining */.AZ)(rollout.remaining)}`,
 	};
 const isSameWork = (a, b) => (0,digest/* workFingerprint */.Y3)(a.plan.stages) === (0,digest/* workFingerprint */.Y3)(b.plan.stages) &&
-	isSameWaypoint(a.target, b.target) &&
+	isSameTarget(a.target, b.target) &&
 	[peer_names/* ALLOWED_CN */.Dz, upgrade_flags/* SNAPSHOT_COUNT */.DR.name].every((flag) => (0,cluster_desired/* lastFlag */.p3)(a.target.etcd.args, flag) === (0,cluster_desired/* lastFlag */.p3)(b.target.etcd.args, flag));
 const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }) => (0,stage/* membersIn */.Jp)(stages, 'revert-leftovers', 'revert-authentication', 'cancel-downgrade', 'take-out', 'readdress')
 	.length > 0 ||
@@ -8570,16 +8599,18 @@ const refusalOfLaterStep = (refusal, before) => ({
 });
 const joinSteps = ([first, ...following]) => {
 	const { brief, followedBy = [], ...plan } = first.plan;
-	// The summary of a step names the waypoints that follow it, as if all members reached them.
+	// A step's summary already describes the targets that follow it, as if all members reached them.
 	const isStaged = following.some((step) => step.plan.rollout);
 	const summaries = [plan.summary, ...(isStaged ? [] : followedBy)];
 	const steps = following.map(({ plan, target }, index) => {
 		const previous = (following[index - 1] ?? first).target;
-		const isNamed = previous.waypoints.some((waypoint) => isSameWaypoint(waypoint, target));
-		const summary = isNamed && !plan.rollout ? (0,release_upgrade/* describeWaypoint */.BJ)(previous, target) : (plan.brief ?? plan.summary);
+		const isAlreadyDescribed = previous.waypoints.some((later) => isSameTarget(later, target));
+		const summary = isAlreadyDescribed && !plan.rollout
+			? (0,release_upgrade/* describeIntermediateStep */.RJ)(previous, target)
+			: (plan.brief ?? plan.summary);
 		if (isStaged)
 			summaries.push(summary);
-		else if (!isNamed)
+		else if (!isAlreadyDescribed)
 			summaries.push(summary, ...(plan.followedBy ?? []));
 		return { ...firstStep(plan, target), summary };
 	});
@@ -8589,7 +8620,7 @@ const joinSteps = ([first, ...following]) => {
 		...(steps.length > 0 && { steps: [firstStep(plan, first.target), ...steps] }),
 	};
 };
-const isSameWaypoint = (a, b) => a.release.version === b.release.version &&
+const isSameTarget = (a, b) => a.release.version === b.release.version &&
 	a.tlsStep === b.tlsStep &&
 	a.certificates.caChange?.step === b.certificates.caChange?.step;
 const firstStep = ({ kind, units, steps, openEnd, remaining, brief, followedBy, ...step }, target) => steps?.[0] ?? {
@@ -8599,9 +8630,9 @@ const firstStep = ({ kind, units, steps, openEnd, remaining, brief, followedBy, 
 };
 const sortObserved = (desired, observed) => {
 	const members = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired);
-	const places = new Map(members.map(({ name }, place) => [name, place]));
-	const placeOf = (name) => places.get(name) ?? members.length;
-	const byMember = (rows) => [...rows].sort((a, b) => placeOf(a.member) - placeOf(b.member));
+	const positions = new Map(members.map(({ name }, index) => [name, index]));
+	const positionOf = (name) => positions.get(name) ?? members.length;
+	const byMember = (rows) => [...rows].sort((a, b) => positionOf(a.member) - positionOf(b.member));
 	const clusterInOrder = (cluster) => ({
 		...cluster,
 		members: sortedBy(cluster.members, ({ id }) => id),
@@ -8615,7 +8646,7 @@ const sortObserved = (desired, observed) => {
 	return {
 		...observed,
 		hosts: byMember(observed.hosts),
-		links: [...observed.links].sort((a, b) => placeOf(a.from) - placeOf(b.from) || placeOf(a.to) - placeOf(b.to)),
+		links: [...observed.links].sort((a, b) => positionOf(a.from) - positionOf(b.from) || positionOf(a.to) - positionOf(b.to)),
 		cluster: cluster && clusterInOrder(cluster),
 		...(silent && { silent: byMember(silent) }),
 		...(refused && { refused: sortedBy(refused, ({ members: [first = ''] }) => first) }),
@@ -8754,7 +8785,7 @@ const planJoinUnderExistingUnit = (desired, observed, joiner) => {
 	// An interrupted run may have left the drop-in.
 	const units = host.adopted.units.filter(({ path }) => path !== paths.dropIn);
 	const adopted = { ...host.adopted, units };
-	const unitText = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)({ ...host, adopted })
+	const unitText = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)({ ...host, adopted })
 		.units.map(({ text }) => text)
 		.join('\n');
 	const canOverride = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .startsEtcd */ .eR)(host) && joinFlags.every(({ value }) => (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainValue */ .YJ)(value));
@@ -8780,7 +8811,7 @@ const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model
 	const name = settings.get('name') ?? 'default';
 	const certificate = host.files.peerCertificate;
 	const belongsToCluster = cluster &&
-		((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .listedAt */ .PL)(cluster, member.peerUrl) !== undefined ||
+		((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .findListedMember */ .TB)(cluster, member.peerUrl) !== undefined ||
 			host.dataOf?.clusterId === cluster.clusterId ||
 			(0,_membership_change_js__WEBPACK_IMPORTED_MODULE_14__/* .isUnitOfCluster */ .Mf)(host, cluster) ||
 			namesOnlyItself(settings, member));
@@ -8806,7 +8837,8 @@ const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model
 };
 const wasUpgradedFrom = (release, { binaries, adopted }) => (0,_etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__/* .readDropIn */ .zO)(adopted.override.unitText ?? '').program !== undefined &&
 	(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .compareMinors */ .I2)(binaries.etcd?.version ?? '', release) === 1;
-const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .lastFlag */ .p3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .startFlagsOf */ .VP)(host), 'peer-cert-file')) || (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .startFlagsOf */ .VP)(host), 'peer-auto-tls');
+const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .lastFlag */ .p3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .nextStartFlags */ .VP)(host), 'peer-cert-file')) ||
+	(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .nextStartFlags */ .VP)(host), 'peer-auto-tls');
 const namesOnlyItself = (settings, { name, peerUrl }) => ['', `${name}=${peerUrl}`].includes(settings.get('initial-cluster') ?? '');
 const setupDifferences = ({ release }, { name }, { layout, copy }) => {
 	const listPaths = (files) => files.map(({ path }) => path).join(', ');
@@ -8838,7 +8870,7 @@ const copiedFileChanges = ({ name }, setup) => (setup?.copy?.files ?? []).map(({
 const unverifiedMemberFindings = (observed, members) => members.flatMap((member) => {
 	const { adopted, dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
 	const { cluster } = observed;
-	const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (!adopted || (row && dataOf?.memberId === row.id && dataOf.clusterId === cluster.clusterId))
 		return [];
 	return {
@@ -9166,7 +9198,7 @@ const forecastOfNewHost = ({ desired, model, host, layout, flags }, { files, fla
 
 const hostRole = (desired, observed, cluster, member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
-	const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (host.hasMemberData)
 		return roleOfHostWithData(host, cluster, member, listed);
 	// During a migration to TLS, a lost voter may be listed with another scheme than its replacement gets.
@@ -9251,7 +9283,7 @@ const membershipChange = (desired, observed) => {
 	const newMembers = roles.filter((role) => typeof role === 'object');
 	// etcd has one learner at a time.
 	const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)];
-	const known = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, peerUrl)?.id);
+	const known = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, peerUrl)?.id);
 	const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? []);
 	const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id));
 	const leaving = [
@@ -9265,14 +9297,14 @@ const membershipChange = (desired, observed) => {
 		joining,
 		leaving,
 		findings: [
-			...(desired.prune === true ? [] : surplus.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusFinding */ .mP)(desired, observed, row))),
+			...(desired.prune === true ? [] : surplus.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusMemberFinding */ .wJ)(desired, observed, row))),
 			...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
 		],
 	};
 };
 const wrongHostFindings = (observed, cluster, member) => {
 	const { dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
-	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (row === undefined || dataOf === undefined || dataOf.memberId === row.id)
 		return [];
 	const owner = cluster.members.find(({ id }) => id === dataOf.memberId);
@@ -9289,7 +9321,7 @@ const wrongHostFindings = (observed, cluster, member) => {
 	];
 };
 const removalByLeave = (observed, cluster, member) => {
-	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (row !== undefined) {
 		return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }];
 	}
@@ -9378,7 +9410,7 @@ const mustRestartFirst = (current, observed, change, moving) => {
 	const currentAmong = (members) => current.members.filter(({ name }) => members.some((member) => member.name === name));
 	const staying = currentAmong(change.staying);
 	const needsRestart = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member).service.activeState !== 'active' ||
-		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksMendedBy */ .cQ)(current, observed, member) !== undefined ||
+		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksRepairedByRestart */ .Uu)(current, observed, member) !== undefined ||
 		moving.some((entry) => entry.member.name === member.name);
 	if (currentAmong(change.joining.map(({ member }) => member)).length > 0)
 		return false;
@@ -9459,10 +9491,10 @@ const chooseModelMember = (desired, hosts) => {
 	const member = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ name }) => name === host?.member);
 	return host && member && { member, host, second };
 };
-const nextStartSettings = (host) => new Map((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host)).all.map(({ name, value = '' }) => [name, value]));
-const startsEtcd = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host).units).program !== '' ||
+const nextStartSettings = (host) => new Map((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host)).all.map(({ name, value = '' }) => [name, value]));
+const startsEtcd = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host).units).program !== '' ||
 	(0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .etcdCommand */ .Ij)((0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ?? []) !== undefined;
-const usesDiscovery = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host)).all.some(({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name));
+const usesDiscovery = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host)).all.some(({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name));
 const renamedForMember = (text, secondText, from, to) => {
 	if (text === secondText)
 		return text;
@@ -9601,7 +9633,7 @@ const unitValues = ({ service, adopted: { layout } }, key) => {
 const unitPaths = (host, key) => unitValues(host, key).map((value) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutTrailingSlashes */ .A$)(value.replace(/^-/, '')));
 const environmentPaths = (host) => unitPaths(host, 'EnvironmentFile');
 const startFiles = (host) => {
-	const { units, configs = [] } = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host);
+	const { units, configs = [] } = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host);
 	// A distribution installs some drop-ins for all services.
 	return { configs, units: units.filter(({ path }) => !path.includes('/service.d/')).reverse() };
 };
@@ -9692,8 +9724,8 @@ var read_unit = __webpack_require__(39876);
 var issue = __webpack_require__(79863);
 // EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
 var bootstrap = __webpack_require__(84688);
-// EXTERNAL MODULE: ./src/plan/certificates/foreseen-certificate.ts
-var foreseen_certificate = __webpack_require__(60121);
+// EXTERNAL MODULE: ./src/plan/certificates/forecast-certificate.ts
+var forecast_certificate = __webpack_require__(27117);
 // EXTERNAL MODULE: ./src/plan/checks/addresses.ts
 var checks_addresses = __webpack_require__(96881);
 // EXTERNAL MODULE: ./src/plan/findings.ts
@@ -9801,7 +9833,7 @@ const firstStartFindings = (desired, member, host, staysAdopted) => {
 	if (staysAdopted && (0,adopted/* isAdopted */.YP)(host)) {
 		const next = 'correct that with the tool that set it up, or give the host that address';
 		return startsAnew
-			? (0,checks_addresses/* unbindableFindings */.Zf)(member, host, (0,added_tls/* startFlagsOf */.VP)(host)).map((one) => ({ ...one, next }))
+			? (0,checks_addresses/* unbindableFindings */.Zf)(member, host, (0,added_tls/* nextStartFlags */.VP)(host)).map((one) => ({ ...one, next }))
 			: [];
 	}
 	if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted || !(startsAnew || getsOtherAddresses(member, host)))
@@ -9862,7 +9894,7 @@ const joinSourceFindings = (desired, observed, existing, joining) => {
 	const withTls = joining.filter(({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl));
 	const checkExisting = (member) => {
 		const host = (0,hosts/* hostOf */.w4)(observed, member);
-		const names = (0,foreseen_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate);
+		const names = (0,forecast_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate);
 		const route = rejectedRoute(observed, member, names, withTls);
 		// In another tool's layout, new members get the settings of the old ones.
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
@@ -9930,7 +9962,7 @@ const adoptedAddressFindings = (member, host) => {
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(52787);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(60121);
+/* harmony import */ var _certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27117);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
@@ -9982,7 +10014,7 @@ const leavingAtOtherUrlFindings = (desired, observed) => {
 	const { cluster } = observed;
 	if (cluster === undefined || desired.prune)
 		return [];
-	const listed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((row) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .seemsMeantBy */ .u5)(member, row)) ||
+	const listed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((row) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .matchesNameOrAddress */ .uW)(member, row)) ||
 		(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .rowOfHost */ .SY)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member), cluster));
 	return (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)({ ...desired, members: desired.leaving ?? [] }, observed).map(({ member, row }) => ({
 		kind: 'leaving-member-moves',
@@ -10021,7 +10053,7 @@ const atListedAddress = ({ member, row, was }) => {
 		sources: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member),
 	};
 };
-const isInPeerCertificate = (observed, member, address) => (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).files.peerCertificate).includes(address);
+const isInPeerCertificate = (observed, member, address) => (0,_certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).files.peerCertificate).includes(address);
 const movedWithoutCertificate = (observed, moved) => observed.cluster?.members.length === 1 || !moved.every(({ up }) => up)
 	? []
 	: moved.filter(({ member, was }) => was && !isInPeerCertificate(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)));
@@ -10071,7 +10103,7 @@ const describeClonedData = ({ cluster, hosts }, member, { dataOf }) => {
 	if (cluster === undefined)
 		return twin && `holds the data of the same member as ${twin.member}`;
 	const owner = cluster.members.find(({ id }) => id === dataOf.memberId);
-	const ownRow = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	const ownRow = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (owner === undefined || owner === ownRow || dataOf.clusterId !== cluster.clusterId)
 		return undefined;
 	// A member may have moved to an unlisted host, but not while it serves at its old one.
@@ -10125,7 +10157,7 @@ const planOutdatedListRepair = (requested, observed, now) => {
 		return undefined;
 	const { leaving, prune, ...desired } = (0,_new_address_js__WEBPACK_IMPORTED_MODULE_6__/* .withOldAddresses */ .iT)(requested, (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)(requested, observed));
 	const everyone = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .stayingAndLeavingMembers */ .KB)({ ...desired, ...(leaving && { leaving }) });
-	const listed = everyone.filter(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .listedAt */ .PL)(cluster, peerUrl) !== undefined);
+	const listed = everyone.filter(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, peerUrl) !== undefined);
 	const isOutdated = ({ name }) => outdated.some(({ member }) => member === name);
 	const upToDate = listed.filter((member) => !isOutdated(member) && hasStatus(cluster, member));
 	if (upToDate.length === 0) {
@@ -10135,11 +10167,11 @@ const planOutdatedListRepair = (requested, observed, now) => {
 		};
 	}
 	const interrupted = unfinishedRepair(desired, observed, everyone);
-	const known = everyone.map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .listedAt */ .PL)(cluster, peerUrl)?.id);
+	const known = everyone.map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, peerUrl)?.id);
 	const unlisted = everyone.filter((member) => !listed.includes(member));
 	const unknown = cluster.members
 		.filter(({ id }) => !known.includes(id))
-		.map((row) => ({ ...notInHostsFinding(row), ...(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .remedyAtOldPort */ .Wd)({ members: unlisted }, row) }));
+		.map((row) => ({ ...notInHostsFinding(row), ...(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .oldPortAdvice */ .Nu)({ members: unlisted }, row) }));
 	const affected = listed.find(isOutdated);
 	const joining = interrupted ?? (affected && replacementFor(cluster, affected, outdated));
 	if (joining === undefined)
@@ -10163,7 +10195,7 @@ const planOutdatedListRepair = (requested, observed, now) => {
 		...planned,
 		plan: {
 			...planned.plan,
-			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .summaryOf */ .YG)(cluster.clusterId, `replace ${joining.member.name}, which ${interrupted ? 'an earlier run began to repair' : 'uses an outdated member list'}`),
+			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .clusterSummary */ .rq)(cluster.clusterId, `replace ${joining.member.name}, which ${interrupted ? 'an earlier run began to repair' : 'uses an outdated member list'}`),
 			notes: [
 				`a restart would not repair it; nothing else is changed until all members use the current member list${rest}`,
 			],
@@ -10184,7 +10216,7 @@ const unfinishedRepair = (desired, observed, everyone) => {
 	return roles.find((role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false));
 };
 const replacementFor = (cluster, member, outdated) => {
-	const { id, isLearner } = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	const { id, isLearner } = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	return {
 		member,
 		reason: `it ${outdated.find((entry) => entry.member === member.name).says}`,
@@ -10232,23 +10264,23 @@ const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81199);
 /* harmony import */ var _bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(84688);
 /* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(23623);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80575);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(24869);
 /* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(5792);
 /* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61591);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19180);
 /* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(51075);
 /* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(30612);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(77913);
-/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(75480);
+/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(51394);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48720);
 /* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(59854);
 /* harmony import */ var _release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(66128);
 /* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(58699);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(87452);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(27191);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(7234);
 /* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_34__ = __webpack_require__(80572);
-/* harmony import */ var _steps_waypoints_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(19691);
+/* harmony import */ var _steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(64581);
 /* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(18860);
 /* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(49689);
 /* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(47712);
@@ -10325,11 +10357,11 @@ const quorumFindings = ({ cluster }, change) => {
 	});
 };
 const localPeerFindings = (observed, member, newMembers) => {
-	if (newMembers.every(({ peerUrl }) => (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(peerUrl)))
+	if (newMembers.every(({ peerUrl }) => (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(peerUrl)))
 		return [];
 	// An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
 	const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isClosedToPeers */ .T)([member], observed);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(awaitsRestart || (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(member.peerUrl), {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(awaitsRestart || (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(member.peerUrl), {
 		kind: 'peer-url-is-local',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name),
 		problem: 'accepts peers only on loopback, where new members cannot reach it',
@@ -10449,7 +10481,7 @@ const planMembers = (requested, observed, change, now) => {
 		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, { name }),
 		leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
 	}));
-	const snapshotSource = requested.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_19__/* .followerFirst */ .dj)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_10__/* .preferringIntactData */ .EM)(snapshotCandidates));
+	const snapshotSource = requested.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_19__/* .preferFollower */ .nN)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_10__/* .preferringIntactData */ .EM)(snapshotCandidates));
 	const description = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .describeMembershipChange */ .WC)(cluster.members, change);
 	return {
 		desired,
@@ -10459,7 +10491,7 @@ const planMembers = (requested, observed, change, now) => {
 			units: firstStarts.map(({ unit }) => unit),
 			...(files.length > 0 && { files }),
 			...(warnings.length > 0 && { warnings }),
-			stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_21__/* .stagesFor */ .vP)({
+			stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_21__/* .planStages */ .VC)({
 				..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__/* .NO_WORK */ .I,
 				desired,
 				observed,
@@ -10470,7 +10502,7 @@ const planMembers = (requested, observed, change, now) => {
 				},
 				membership: { ...change, firstStarts },
 			}),
-			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .summaryOf */ .YG)(cluster.clusterId, description.summary),
+			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterSummary */ .rq)(cluster.clusterId, description.summary),
 			quorum: description.quorum,
 			notes: [
 				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_13__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member))),
@@ -10521,7 +10553,7 @@ const versionForNewMembers = (requested, observed, { joining }, runningVersion) 
 		.filter(({ replaces }) => stopAfter !== undefined && replaces?.listed)
 		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member)))
 		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(runningVersion));
-	const isSafe = (to) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeUpgrade */ .Md)({
+	const isSafe = (to) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({
 		from: [runningVersion, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
 		to,
 		flags: [],
@@ -10529,7 +10561,7 @@ const versionForNewMembers = (requested, observed, { joining }, runningVersion) 
 	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .lowestVersion */ .fN)([runningVersion, ...[...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(isAccepted, release.version), ...patches].filter(isSafe)]);
 };
 const targetForNewMembers = (requested, version, oldHosts, now) => {
-	const [certificates = requested.certificates] = (0,_steps_waypoints_js__WEBPACK_IMPORTED_MODULE_22__/* .caChangeSteps */ .k)(requested, oldHosts, now) ?? [];
+	const [certificates = requested.certificates] = (0,_steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_22__/* .caChangeSteps */ .k)(requested, oldHosts, now) ?? [];
 	return { ...requested, certificates, release: { ...requested.release, version } };
 };
 
@@ -10707,7 +10739,7 @@ const lacksOnlyTls = ({ tls }, { cluster }, { name, peerUrl, clientUrl }) => tls
 const lacksCaFile = ({ adopted: { layout } }) => [layout.adopted?.files.ca.path, layout.adopted?.files.peerCa.path].includes('');
 const membershipObstacles = (desired, member, observed, fixes) => {
 	const { cluster } = observed;
-	const row = cluster && (0,member_list/* listedAt */.PL)(cluster, member.peerUrl);
+	const row = cluster && (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl);
 	if (!cluster?.statuses?.some((status) => status.member === member.name)) {
 		const fix = row ? adviseLayoutLast(desired, observed) : fixes.members;
 		return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...fix }];
@@ -10717,7 +10749,7 @@ const membershipObstacles = (desired, member, observed, fixes) => {
 	const advice = { set: { layout: '' } };
 	const host = (0,hosts/* hostOf */.w4)(observed, member);
 	// A port with plain HTTP gets a CA from `tls`.
-	if ((0,adopted/* isAdopted */.YP)(host) && (isPlain ? (0,tls/* servesWithAutoTls */.d1)((0,added_tls/* startFlagsOf */.VP)(host)) : lacksCaFile(host))) {
+	if ((0,adopted/* isAdopted */.YP)(host) && (isPlain ? (0,tls/* servesWithAutoTls */.d1)((0,added_tls/* nextStartFlags */.VP)(host)) : lacksCaFile(host))) {
 		const problem = "uses no CA for its clients or its peers, and this action's layout needs one for both";
 		return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice }];
 	}
@@ -10748,7 +10780,7 @@ const hasOtherCa = ({ certificates }, { files }) => files.ca !== undefined && !(
 const memberObstacles = (target, observed, host, destination) => [
 	...trustObstacles(target, observed, host, destination),
 	...dataObstacles(target, host),
-	...(0,neighbours/* sharedPlaceFindings */.dA)(target, host, 'any'),
+	...(0,neighbours/* sharedDirectoryFindings */.LF)(target, host, 'any'),
 	...((0,current_member/* managerOf */.dM)(host) === 'etcd-deploy'
 		? renameObstacles(target, host, destination)
 		: [
@@ -10861,7 +10893,7 @@ const takeOverObstacles = ({ layout }, { adopted }) => {
 const flagObstacles = ({ etcd }, host) => (0,present_members/* flagsToInherit */.es)(host)
 	.filter(({ name }) => !etcd.args.some((flag) => flag.name === name))
 	.flatMap(({ name, value, source }) => [
-	...(0,findings/* when */.z)((0,present_members/* maybeSecret */.dn)({ name, value }), {
+	...(0,findings/* when */.z)((0,present_members/* mayHoldSecret */.dV)({ name, value }), {
 		kind: 'setting-not-copied',
 		problem: `${source} sets ${name}, which may be secret, and every user of the host can read a unit`,
 		next: `set --${name} in etcd-args`,
@@ -10872,7 +10904,7 @@ const flagObstacles = ({ etcd }, host) => (0,present_members/* flagsToInherit */
 		next: `set --${name}=stderr in etcd-args, or hardening to false`,
 	}),
 ]);
-const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0,adopted/* startOf */.GH)(host)).all.flatMap(({ name, value, source }) => (0,findings/* when */.z)(name === 'listen-client-http-urls' && value !== '', {
+const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0,adopted/* startConfigOf */.uk)(host)).all.flatMap(({ name, value, source }) => (0,findings/* when */.z)(name === 'listen-client-http-urls' && value !== '', {
 	kind: 'listener-not-kept',
 	problem: `${source} sets ${name}, which this action's unit does not support`,
 	next: 'point its clients at the client port and remove that setting, or keep the present layout',
@@ -10885,11 +10917,11 @@ const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $2: function() { return /* binding */ freePlaces; },
+/* harmony export */   LF: function() { return /* binding */ sharedDirectoryFindings; },
 /* harmony export */   No: function() { return /* binding */ peerPortOfServiceToRename; },
 /* harmony export */   P6: function() { return /* binding */ separateCaDir; },
-/* harmony export */   dA: function() { return /* binding */ sharedPlaceFindings; },
-/* harmony export */   tv: function() { return /* binding */ otherServiceMeant; },
+/* harmony export */   ic: function() { return /* binding */ findMatchingService; },
+/* harmony export */   qF: function() { return /* binding */ freePathsAndPorts; },
 /* harmony export */   vD: function() { return /* binding */ etcdsOn; }
 /* harmony export */ });
 /* unused harmony export neighboursOn */
@@ -10937,31 +10969,31 @@ const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }) => [
 		.flatMap((etcd) => asNeighbour(etcd, etcd.name, (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(etcd.unitText ?? ''))),
 ];
 const neighboursOn = ({ layout, etcd }, host) => etcdsOn(host).filter(({ service, peerPorts }) => service !== layout.serviceName && peerPorts.length > 0 && !peerPorts.includes(etcd.peerPort));
-const etcdsMatchingInputs = (asked, hosts, on = etcdsOn) => hosts
-	.flatMap(on)
-	.filter(({ addresses }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(asked).some(({ address }) => addresses.includes(address)))
-	.filter(({ clientPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'client-port') || clientPorts.includes(asked.etcd.clientPort))
-	.filter(({ peerPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'peer-port') || peerPorts.includes(asked.etcd.peerPort));
+const etcdsMatchingInputs = (request, hosts, listEtcds = etcdsOn) => hosts
+	.flatMap(listEtcds)
+	.filter(({ addresses }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(request).some(({ address }) => addresses.includes(address)))
+	.filter(({ clientPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(request, 'client-port') || clientPorts.includes(request.etcd.clientPort))
+	.filter(({ peerPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(request, 'peer-port') || peerPorts.includes(request.etcd.peerPort));
 const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }) => [destroyed ?? [], destroyedOthers]
 	.flat()
 	.flatMap(({ serviceName, unitText }) => asNeighbour({ argv: [], unitText }, `${serviceName}.service`, true));
-const otherServiceMeant = (asked, hosts) => {
-	const isPortGiven = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'client-port') || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'peer-port');
+const findMatchingService = (request, hosts) => {
+	const isPortGiven = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(request, 'client-port') || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(request, 'peer-port');
 	const isInUse = hosts.some(({ process, service, hasMemberData }) => process !== undefined ||
 		service.unitFileState === 'enabled' ||
 		(service.unit !== undefined && (hasMemberData || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(service.unit.text))));
-	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'service-name') || (isInUse && !isPortGiven))
+	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(request, 'service-name') || (isInUse && !isPortGiven))
 		return undefined;
-	// Kubernetes keeps events in a second cluster, which is meant only if an input chooses it.
-	const among = (on) => etcdsMatchingInputs(asked, hosts, on).filter(({ service }) => isPortGiven || !/events/i.test(service));
-	const existing = among(etcdsOn);
-	const mayBeDestroyed = existing.length === 0 && !isInUse && asked.operation === 'restore';
-	const all = mayBeDestroyed ? among(destroyedEtcdsOn) : existing;
-	const usual = all.filter(({ peerPorts }) => peerPorts.includes(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll));
-	const meant = usual.length > 0 ? usual : all;
-	const [service, ...others] = new Set(meant.map((etcd) => etcd.service));
-	const isOther = others.length === 0 && (!mayBeDestroyed || service !== asked.layout.serviceName);
-	return isOther && meant.some(({ isOurs }) => isOurs) ? service : undefined;
+	// Kubernetes keeps events in a second cluster, which is chosen only if an input selects it.
+	const matchingIn = (on) => etcdsMatchingInputs(request, hosts, on).filter(({ service }) => isPortGiven || !/events/i.test(service));
+	const existing = matchingIn(etcdsOn);
+	const mayBeDestroyed = existing.length === 0 && !isInUse && request.operation === 'restore';
+	const all = mayBeDestroyed ? matchingIn(destroyedEtcdsOn) : existing;
+	const atDefaultPort = all.filter(({ peerPorts }) => peerPorts.includes(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll));
+	const chosen = atDefaultPort.length > 0 ? atDefaultPort : all;
+	const [service, ...others] = new Set(chosen.map((etcd) => etcd.service));
+	const isOther = others.length === 0 && (!mayBeDestroyed || service !== request.layout.serviceName);
+	return isOther && chosen.some(({ isOurs }) => isOurs) ? service : undefined;
 };
 const peerPortOfServiceToRename = (desired, hosts) => {
 	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'service-name'))
@@ -10969,26 +11001,26 @@ const peerPortOfServiceToRename = (desired, hosts) => {
 	const running = hosts
 		.filter(({ service }) => service.loadState === 'not-found')
 		.map((host) => ({ ...host, dormantEtcd: [] }));
-	// Members that have the name already show the port, also if the inputs ask for other ports.
+	// Members that are already renamed show the port, even if the inputs request other ports.
 	const [renamed] = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_5__/* .presentMembers */ .P6)(desired, hosts).filter(({ host }) => host.process);
-	const isBeside = ({ isOurs, peerPorts }) => isOurs && peerPorts.some((port) => port === renamed?.peerPort);
-	if (running.flatMap(etcdsOn).some(isBeside))
+	const hasRenamedPort = ({ isOurs, peerPorts }) => isOurs && peerPorts.some((port) => port === renamed?.peerPort);
+	if (running.flatMap(etcdsOn).some(hasRenamedPort))
 		return renamed?.peerPort;
-	const isMeant = ({ isOurs, service, peerPorts }) => (isOurs || (desired.ownLayout === true && service !== '')) &&
+	const isToRename = ({ isOurs, service, peerPorts }) => (isOurs || (desired.ownLayout === true && service !== '')) &&
 		((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort));
-	return etcdsMatchingInputs(desired, running).find(isMeant)?.peerPorts[0];
+	return etcdsMatchingInputs(desired, running).find(isToRename)?.peerPorts[0];
 };
 const separateCaDir = (serviceName) => `/etc/etcd-deploy/${serviceName}`;
-const freePlaces = (defaults, hosts, yieldsAll) => {
+const freePathsAndPorts = (defaults, hosts, avoidsAllDefaults) => {
 	const { layout, etcd } = defaults;
 	// A workflow that does not ask for a second cluster gets the defaults, or is refused.
 	const isNew = hosts.every(({ service }) => service.loadState === 'not-found');
-	const isAsked = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd');
+	const considersOtherTools = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd');
 	const neighbours = hosts
 		.flatMap((host) => neighboursOn(defaults, host))
-		.filter(({ isOurs }) => isOurs || isAsked);
-	const isSecond = yieldsAll && neighbours.length > 0;
-	const place = (key, instead) => isSecond || neighbours.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
+		.filter(({ isOurs }) => isOurs || considersOtherTools);
+	const isSecond = avoidsAllDefaults && neighbours.length > 0;
+	const freePath = (key, instead) => isSecond || neighbours.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
 		? instead
 		: layout[key];
 	const taken = [
@@ -11004,18 +11036,18 @@ const freePlaces = (defaults, hosts, yieldsAll) => {
 		...hosts.flatMap(({ listeners, foreignEtcd }) => listeners.filter(({ pid }) => foreignEtcd.some((other) => other.pid === pid)).map(({ port }) => port)),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isSecond, _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
 	];
-	const above = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index);
+	const candidatePorts = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index);
 	const name = layout.serviceName;
 	return {
-		binDir: place('binDir', `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(name)}/bin`),
-		caDir: place('caDir', separateCaDir(name)),
-		dataDir: place('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
+		binDir: freePath('binDir', `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(name)}/bin`),
+		caDir: freePath('caDir', separateCaDir(name)),
+		dataDir: freePath('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
 		metricsPort: neighbours.length === 0
 			? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip
-			: ([_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip, ...above].find((port) => !taken.includes(port)) ?? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
+			: ([_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip, ...candidatePorts].find((port) => !taken.includes(port)) ?? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
 	};
 };
-const sharedPlaceFindings = (desired, host, whose) => neighboursOn(desired, host)
+const sharedDirectoryFindings = (desired, host, whose) => neighboursOn(desired, host)
 	.filter(({ isOurs }) => isOurs || whose === 'any')
 	.flatMap((other) => [
 	['bin-dir', 'binDir'],
@@ -11054,20 +11086,20 @@ const hasRequestedPorts = ({ etcd }, host) => {
 };
 const otherServiceFindings = (desired, member, host) => {
 	const { layout } = desired;
-	const settled = hasRequestedPorts(desired, host);
+	const hasPorts = hasRequestedPorts(desired, host);
 	const hasData = (other) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .locationsOf */ .Ue)(other)?.dataDir === layout.dataDir;
 	// A path inside a container is not that of the host.
-	const foreignEtcd = host.foreignEtcd.filter((other) => !settled || (!other.container && hasData(other)));
-	const dormantEtcd = (host.dormantEtcd ?? []).filter((other) => other.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!settled || (other.enabled && hasData(other))));
+	const foreignEtcd = host.foreignEtcd.filter((other) => !hasPorts || (!other.container && hasData(other)));
+	const dormantEtcd = (host.dormantEtcd ?? []).filter((other) => other.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!hasPorts || (other.enabled && hasData(other))));
 	return [
 		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .runningOtherEtcds */ .T1)(desired, member, { ...host, foreignEtcd }),
-		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantOthers */ .n$)(desired, member, { ...host, dormantEtcd, foundData: [] }),
+		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantOtherEtcds */ .VB)(desired, member, { ...host, dormantEtcd, foundData: [] }),
 	]
 		.filter(_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .conflictsWithMember */ ._r)
 		.map(({ clause }) => ({
 		kind: 'other-etcd',
 		problem: `${clause}, whose directory or ports ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} would take`,
-		next: settled
+		next: hasPorts
 			? 'find out which of the two is meant to run there, and disable the other'
 			: 'if that is the cluster you mean, set service-name to the name of its service; for a cluster beside it, set a data-dir, client-port and peer-port of its own',
 	}));
@@ -11194,7 +11226,7 @@ const howToRebuild = (member, survivors, observed) => {
 /* harmony import */ var _change_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74080);
 /* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23623);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(87452);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27191);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
 /* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19018);
 /* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80572);
@@ -11246,17 +11278,17 @@ const planStartAtNewAddress = (requested, observed, now) => {
 	if (version === '')
 		return undefined;
 	const desired = { ...requested, release: { ...requested.release, version } };
-	const trust = (0,_certificates_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeTrust */ .g)(desired, observed.hosts, now);
+	const trust = (0,_certificates_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .checkTrust */ .R)(desired, observed.hosts, now);
 	const change = (0,_change_member_js__WEBPACK_IMPORTED_MODULE_3__/* .memberChange */ .f)(desired, observed, member, { trust, now, moved: [first] });
 	if (change.findings.length + trust.findings.length > 0)
 		return undefined;
-	const { findings, notes } = (0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_4__/* .judgeReadiness */ .qs)(desired, observed, [change], { snapshotOn: undefined, rolls: 1 });
+	const { findings, notes } = (0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_4__/* .checkReadiness */ .Ll)(desired, observed, [change], { snapshotOn: undefined, rolls: 1 });
 	if (findings.length > 0)
 		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(`${member.name} cannot be started at its new address now`, { findings });
 	const { clusterId } = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(requested, observed);
 	return {
 		kind: 'ready',
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_6__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_WORK */ .I, desired, observed, changes: [change], skipsVerdict: true }),
+		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_6__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_WORK */ .I, desired, observed, changes: [change], skipsVerdict: true }),
 		summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__/* .clusterNamed */ .Q)(clusterId)} has its quorum again`,
 		notes: [...notes, ...change.notes],
 		units: [{ member: member.name, settled: change.unit }],
@@ -11286,7 +11318,7 @@ const planStartAtNewAddress = (requested, observed, now) => {
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(86439);
 /* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16905);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80575);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24869);
 /* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
 /* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76481);
@@ -11297,7 +11329,7 @@ const planStartAtNewAddress = (requested, observed, now) => {
 /* harmony import */ var _other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(81771);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(87452);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(27191);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(7234);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
 /* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(19018);
@@ -11326,11 +11358,11 @@ const planStartAtNewAddress = (requested, observed, now) => {
 
 
 const unsafeStartFindings = (survivors, { offlineData = [] }) => {
-	const { others, answering, clusterId } = survivors;
+	const { otherClusters, answering, clusterId } = survivors;
 	const rivals = membersOfRivalQuorum(survivors, offlineData);
 	const unknown = membersUnknownToOthers(survivors);
 	return [
-		...others.map(({ member, of }) => ({
+		...otherClusters.map(({ member, of }) => ({
 			kind: 'data-of-other-cluster',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member),
 			problem: `has data of a different cluster, ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(of.clusterId)}, and the other hosts have data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(clusterId)}`,
@@ -11396,7 +11428,7 @@ const startFindings = (requested, observed, member, host) => {
 			...(host.adopted
 				? incompleteDataFindings(desired, host)
 				: (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .memberIdentityFindings */ .Bp)(desired, member, host, true)),
-			...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkHost */ .RC)({ desired, observed, host, works: new Set(['start']) }),
+			...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkHost */ .RC)({ desired, observed, host, tasks: new Set(['start']) }),
 		];
 };
 const withPresentLayout = (desired, { adopted }) => adopted ? { ...desired, layout: adopted.layout } : desired;
@@ -11410,7 +11442,7 @@ const unlistedVoterFindings = (desired, observed, { holders }) => desired.prune 
 	: (holders[0]?.members ?? [])
 		.filter((row) => !row.isLearner &&
 		!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .hasPeerAddress */ .l0)(row, peerUrl)))
-		.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusFinding */ .mP)(desired, observed, row));
+		.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusMemberFinding */ .wJ)(desired, observed, row));
 const missingUnitOrBinaryFindings = ({ layout }, { service, binaries }) => [
 	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(service.loadState === 'not-found', {
 		kind: 'unit-missing',
@@ -11434,7 +11466,7 @@ const planStart = (desired, observed, now) => {
 		kind: 'ready',
 		clusterId,
 		units: [],
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, stopped, skipsVerdict: true }),
+		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, stopped, skipsVerdict: true }),
 		summary: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(clusterId)}`,
 		brief: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')}`,
 		...(warnings.length > 0 && { warnings }),
@@ -11543,7 +11575,7 @@ const decideStartWithoutRestart = (desired, observed, now) => {
 	const isBlocked = blocksRestarts(desired, observed);
 	const stopped = desired.members.filter((member) => {
 		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member);
-		const isVoter = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, member.peerUrl)?.isLearner === false;
+		const isVoter = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .findListedMember */ .TB)(cluster, member.peerUrl)?.isLearner === false;
 		return ((isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
 			isVoter &&
 			hasNoProcess(host) &&
@@ -11591,31 +11623,31 @@ const startableMembers = (desired, observed, members, now) => {
 
 
 
-const withCrashesChecked = (step, asked, observed) => {
+const withCrashesChecked = (step, request, observed) => {
 	const { plan } = step;
 	if (plan.kind === 'blocked' || (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .stagesBeforeReplan */ .tX)(plan.stages).length < plan.stages.length)
 		return step;
-	// A rollback is never refused, and nothing could accept the crash of a member that is down and leaves.
-	const counts = ({ member, version }) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngrade */ .qk)([version], asked.release.version) &&
-		(asked.members.some(({ name }) => name === member) ||
+	// A rollback is never refused. A member that is down and leaves is ignored: its crash cannot be accepted.
+	const isRelevant = ({ member, version }) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngrade */ .qk)([version], request.release.version) &&
+		(request.members.some(({ name }) => name === member) ||
 			observed.cluster?.statuses?.some((status) => status.member === member) === true);
-	const ofRelease = (observed.histories ?? [])
-		.filter(counts)
-		.flatMap((history) => upgradeWitness(history, plan, observed) ?? []);
-	const ofSettings = settingsWitnesses(plan, asked, observed).filter(({ history }) => counts(history));
-	const findingsOf = (witnesses) => witnesses.flatMap((witness) => crashFindings(witness, plan, observed));
-	const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the upgrade cannot continue', findingsOf(ofRelease)) ??
-		(0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the rollout cannot continue', findingsOf(ofSettings));
+	const upgraded = (observed.histories ?? [])
+		.filter(isRelevant)
+		.flatMap((history) => asUpgradedMember(history, plan, observed) ?? []);
+	const reconfigured = reconfiguredMembers(plan, request, observed).filter(({ history }) => isRelevant(history));
+	const findingsOf = (members) => members.flatMap((changed) => crashFindings(changed, plan, observed));
+	const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the upgrade cannot continue', findingsOf(upgraded)) ??
+		(0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the rollout cannot continue', findingsOf(reconfigured));
 	if (refusal)
 		return { ...step, plan: refusal };
-	const unknown = [...ofRelease, ...ofSettings].flatMap(({ history }) => history.isPartial ? `${history.member}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}` : []);
+	const unknown = [...upgraded, ...reconfigured].flatMap(({ history }) => history.isPartial ? `${history.member}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}` : []);
 	const warnings = [...(plan.warnings ?? []), ...new Set(unknown)];
 	return unknown.length === 0 ? step : { ...step, plan: { ...plan, warnings } };
 };
-const upgradeWitness = (history, plan, observed) => {
+const asUpgradedMember = (history, plan, observed) => {
 	const { upgrade, rollout, stages, completesUpgrade } = plan;
 	const { member, version } = history;
-	const witness = (previous) => ({
+	const changedMember = (previous) => ({
 		history,
 		change: 'the upgrade',
 		rollBack: (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .rollBackVersion */ .RJ)(previous),
@@ -11623,35 +11655,35 @@ const upgradeWitness = (history, plan, observed) => {
 	const previous = upgrade && versionBeforeUpgrade(upgrade);
 	if (upgrade && previous !== undefined) {
 		// After its replacement, a member may get the version again within its stage. Its crashes still count.
-		if (rollout && (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersGetting */ .kj)(stages, 'release').every((name) => name === member))
+		if (rollout && (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersRestartedFor */ .vz)(stages, 'release').every((name) => name === member))
 			return undefined;
 		if (version === upgrade.to)
-			return witness(previous);
+			return changedMember(previous);
 		// In a cluster with mixed versions, a later release for the crashed member may be the fix.
-		return upgrade.from.every((now) => now.version === version) ? witness() : undefined;
+		return upgrade.from.every((now) => now.version === version) ? changedMember() : undefined;
 	}
 	const { statuses = [] } = observed.cluster ?? {};
 	const oldest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestVersion */ .fN)(statuses.map((status) => status.version));
 	// Without a leader, or if the upgrade may be complete already, there is no rollback to advise.
-	const losesWayBack = completesUpgrade !== undefined && !completesUpgrade.isAssumed && statuses.some(({ isLeader }) => isLeader);
-	if (losesWayBack)
-		return witness(version === oldest ? `the previous ${completesUpgrade.from} release` : oldest);
-	const removed = removedByChoice(plan, observed);
-	const endsPatch = (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'join').length === 0 &&
+	const preventsRollback = completesUpgrade !== undefined && !completesUpgrade.isAssumed && statuses.some(({ isLeader }) => isLeader);
+	if (preventsRollback)
+		return changedMember(version === oldest ? `the previous ${completesUpgrade.from} release` : oldest);
+	const removed = voluntaryRemovals(plan, observed);
+	const completesPatchUpgrade = (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'join').length === 0 &&
 		statuses.every((status) => status.version !== oldest || removed.includes(status.member));
-	return version !== oldest && removed.length > 0 && (removed.includes(member) || endsPatch)
-		? witness(oldest)
+	return version !== oldest && removed.length > 0 && (removed.includes(member) || completesPatchUpgrade)
+		? changedMember(oldest)
 		: undefined;
 };
-const removedByChoice = ({ stages }, observed) => isAnyStatusMissing(observed) ? [] : (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'remove');
+const voluntaryRemovals = ({ stages }, observed) => isAnyStatusMissing(observed) ? [] : (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'remove');
 const isAnyStatusMissing = ({ cluster }) => cluster?.statuses === undefined || cluster.statuses.length < cluster.members.length;
-const settingsWitnesses = (plan, asked, observed) => {
-	const spreading = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersWhoseSettingsSpread */ .Kp)(plan, observed, asked.etcd.args);
-	const removed = removedByChoice(plan, observed);
-	// A removal that is part of a rollback requests none of the member's flags that the others lack.
+const reconfiguredMembers = (plan, request, observed) => {
+	const spreading = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersWhoseSettingsSpread */ .Kp)(plan, observed, request.etcd.args);
+	const removed = voluntaryRemovals(plan, observed);
+	// A removal counts only if the member has a requested flag that others lack. Otherwise it is a rollback.
 	const dropped = (observed.settingsHistories ?? []).filter(({ member, state }) => state === 'staged' &&
 		removed.includes(member) &&
-		(0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .triesOutFlag */ .SO)(observed, member, asked.members.map(({ name }) => name), asked.etcd.args));
+		(0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .hasFlagThatOthersLack */ .C9)(observed, member, request.members.map(({ name }) => name), request.etcd.args));
 	return [...new Set([...spreading, ...dropped])].map((history) => ({
 		history,
 		change: 'its settings changed',
@@ -11699,27 +11731,27 @@ const versionBeforeUpgrade = ({ from, to }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   C8: function() { return /* binding */ hasStagedSettings; },
+/* harmony export */   C9: function() { return /* binding */ hasFlagThatOthersLack; },
 /* harmony export */   Fs: function() { return /* binding */ membersAhead; },
 /* harmony export */   Kp: function() { return /* binding */ membersWhoseSettingsSpread; },
-/* harmony export */   SO: function() { return /* binding */ triesOutFlag; },
-/* harmony export */   cr: function() { return /* binding */ rolledChanges; },
-/* harmony export */   kj: function() { return /* binding */ membersGetting; },
-/* harmony export */   rI: function() { return /* binding */ stagesSettings; },
-/* harmony export */   u0: function() { return /* binding */ endsStagedSettings; }
+/* harmony export */   _L: function() { return /* binding */ changesToRecord; },
+/* harmony export */   u0: function() { return /* binding */ endsStagedSettings; },
+/* harmony export */   vz: function() { return /* binding */ membersRestartedFor; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90672);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
 /*
- * Which members have settings that a staged rollout is still trying out. Their units cannot show that: one
- * member also differs from the others before a rollback, and after a manual edit. So a restart records in the
- * journal that its settings are staged, and the run that ends the rollout records that on every host.
+ * Finds the members whose settings belong to an unfinished staged rollout. Units cannot show that, because
+ * one member also differs from the others before a rollback, and after a manual edit. So a restart records in
+ * the journal that its settings are staged, and the run that ends the rollout records the end on every host.
  */
 
 
-const membersGetting = (stages, part) => stages.flatMap((stage) => stage.kind === 'roll'
+const membersRestartedFor = (stages, part) => stages.flatMap((stage) => stage.kind === 'roll'
 	? stage.items.filter(({ parts }) => parts.includes(part)).map(({ member }) => member)
 	: []);
-const membersGettingOnlySettings = (stages) => membersGetting(stages, 'unit').filter((member) => !membersGetting(stages, 'release').includes(member));
+const membersRestartedForSettings = (stages) => membersRestartedFor(stages, 'unit').filter((member) => !membersRestartedFor(stages, 'release').includes(member));
 const isStaged = ({ state }) => state === 'staged';
 const membersAhead = ({ hosts, settingsHistories: histories = [] }, next, later = []) => {
 	const getsSettings = histories.filter(({ member }) => next.includes(member));
@@ -11736,32 +11768,32 @@ const membersAhead = ({ hosts, settingsHistories: histories = [] }, next, later 
 		return state === 'unknown' && isUpdated && !isUntouched && behind.some(isEarlier);
 	});
 };
-const triesOutFlag = ({ hosts }, member, others, requested) => {
+const hasFlagThatOthersLack = ({ hosts }, member, others, requested) => {
 	const has = (name, flag) => hosts
 		.filter((host) => host.member === name)
 		.some((host) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .lastFlag */ .p3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .knownSettings */ .Xd)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host)?.known ?? [], flag.name) === flag.value);
 	return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)));
 };
 const membersWhoseSettingsSpread = ({ stages, rollout }, observed, requested) => {
-	const changing = membersGetting(stages, 'unit');
+	const changing = membersRestartedFor(stages, 'unit');
 	const outdated = [...changing, ...(rollout?.remaining ?? [])];
-	const ahead = membersAhead(observed, membersGettingOnlySettings(stages), outdated);
+	const ahead = membersAhead(observed, membersRestartedForSettings(stages), outdated);
 	return (observed.settingsHistories ?? []).filter((history) => {
 		if (ahead.includes(history) && !outdated.includes(history.member))
 			return true;
 		// Other settings for this member may be the rollback or the fix, unless they keep its staged flag.
-		return isStaged(history) && triesOutFlag(observed, history.member, changing, requested);
+		return isStaged(history) && hasFlagThatOthersLack(observed, history.member, changing, requested);
 	});
 };
-const stagesSettings = (plan, { settingsHistories = [] }) => membersGetting(plan.stages, 'unit').length > 0 &&
+const hasStagedSettings = (plan, { settingsHistories = [] }) => membersRestartedFor(plan.stages, 'unit').length > 0 &&
 	(plan.rollout !== undefined || settingsHistories.some(isStaged));
-const endsStagedSettings = (plan, observed) => plan.rollout === undefined && stagesSettings(plan, observed);
-const rolledChanges = (plan, observed, member) => {
-	if (membersGetting(plan.stages, 'release').includes(member))
+const endsStagedSettings = (plan, observed) => plan.rollout === undefined && hasStagedSettings(plan, observed);
+const changesToRecord = (plan, observed, member) => {
+	if (membersRestartedFor(plan.stages, 'release').includes(member))
 		return ['version'];
-	if (!membersGetting(plan.stages, 'unit').includes(member))
+	if (!membersRestartedFor(plan.stages, 'unit').includes(member))
 		return [];
-	return [stagesSettings(plan, observed) ? 'staged-settings' : 'settings'];
+	return [hasStagedSettings(plan, observed) ? 'staged-settings' : 'settings'];
 };
 
 
@@ -11836,7 +11868,7 @@ const disabledServiceFindings = ({ roll }, host, { services }) => {
 };
 const downServiceFindings = (desired, observed) => observed.hosts.flatMap((host) => {
 	const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .bootFactsOf */ .Js)(observed, host.member);
-	const mayComeBack = (unit, state) => (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .recentNote */ .an)(facts) !== undefined &&
+	const mayComeBack = (unit, state) => (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .recentRestartMarker */ .FV)(facts) !== undefined &&
 		(state === 'activating' || desired.roll.afterMember !== '' || isStartedByRun(host, unit));
 	const down = (facts.stillDown ?? []).filter(({ unit, state }) => !mayComeBack(unit, state));
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(down.length > 0, {
@@ -11883,7 +11915,7 @@ const neighbourRemarks = (host, { services }) => {
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
 /* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(5565);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69818);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80575);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(24869);
 /* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(54864);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19180);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
@@ -11920,7 +11952,7 @@ const startAgainFindings = (requested, observed, name, now) => {
 		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member),
 		(0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .bootFactsOf */ .Js)(observed, name),
 	];
-	const planned = { desired, observed, host, works: new Set(['start']) };
+	const planned = { desired, observed, host, tasks: new Set(['start']) };
 	return [
 		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .checkHost */ .RC)(planned),
 		...stateDirectoryFindings(planned),
@@ -12057,7 +12089,7 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 /* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(24869);
 /* harmony import */ var _checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(95064);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
 /* harmony import */ var _guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(87514);
@@ -12145,7 +12177,10 @@ const cancelRestoreFindingsOn = (host, hosts) => {
 		];
 	}
 	// Cancelling deletes the record. Old data on an unmounted disk would then never get its name back.
-	return (host.unmounted ?? []).map((point) => ({ ...(0,_checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__/* .unmountedDataDisk */ .r)(point, 'the old data'), about }));
+	return (host.unmounted ?? []).map((point) => ({
+		...(0,_checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__/* .unmountedDataDiskFinding */ .k)(point, 'the old data'),
+		about,
+	}));
 };
 const unlistedRestoreHostFindings = (desired, observed) => {
 	const records = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__/* .unfinishedRestoresOn */ .wS)(observed.hosts);
@@ -12181,7 +12216,7 @@ const cancelPreflightFindings = (desired, observed, name) => {
 	if (!host.userExists && !host.service.unit)
 		return [];
 	const works = new Set(['cancel-restore']);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired: { ...desired, layout }, observed, host, works }));
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired: { ...desired, layout }, observed, host, tasks: works }));
 };
 
 
@@ -12333,9 +12368,9 @@ const recordedMembersWithHosts = ({ desired, observed }, recorded) => Object.ent
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Dv: function() { return /* binding */ sameMarker; },
 /* harmony export */   M4: function() { return /* binding */ describeMarker; },
+/* harmony export */   XY: function() { return /* binding */ unfinishedBootstrapToken; },
 /* harmony export */   Zn: function() { return /* binding */ bootstrapMarker; },
-/* harmony export */   yF: function() { return /* binding */ versionInMarker; },
-/* harmony export */   z_: function() { return /* binding */ begunToken; }
+/* harmony export */   yF: function() { return /* binding */ versionInMarker; }
 /* harmony export */ });
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77913);
@@ -12361,7 +12396,7 @@ const versionInMarker = (text) => {
 	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_1__/* .parseVersion */ .ot)(restOfLine(text, VERSION) ?? '');
 	return version && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_1__/* .formatVersion */ .qh)(version);
 };
-const begunToken = (desired, hosts) => {
+const unfinishedBootstrapToken = (desired, hosts) => {
 	const tokenOf = ({ bootstrapMarker: text = '' }) => {
 		const token = trimmedLines(text).includes(membersLine(desired)) ? restOfLine(text, TOKEN) : undefined;
 		return token === undefined || !PLAIN_TOKEN.test(token) ? [] : [token];
@@ -12369,8 +12404,8 @@ const begunToken = (desired, hosts) => {
 	const [inUse] = hosts.filter(({ hasMemberData }) => hasMemberData).flatMap(tokenOf);
 	if (inUse !== undefined)
 		return inUse;
-	const [noted, ...others] = new Set(hosts.flatMap(tokenOf));
-	return others.length === 0 ? noted : undefined;
+	const [token, ...others] = new Set(hosts.flatMap(tokenOf));
+	return others.length === 0 ? token : undefined;
 };
 const trimmedLines = (text) => text
 	.trim()
@@ -12398,17 +12433,17 @@ const restOfLine = (text, prefix) => trimmedLines(text)
 
 
 
-const appliedBy = ({ appliedBeyondLog = '0' }) => BigInt(appliedBeyondLog);
+const appliedIndex = ({ appliedBeyondLog = '0' }) => BigInt(appliedBeyondLog);
 const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
 	const logEnd = BigInt(survivor.last?.index ?? 0);
 	const [ahead] = holders
-		.filter((holder) => appliedBy(holder) > logEnd)
-		.sort((a, b) => Number(appliedBy(b) - appliedBy(a)));
+		.filter((holder) => appliedIndex(holder) > logEnd)
+		.sort((a, b) => Number(appliedIndex(b) - appliedIndex(a)));
 	if (ahead === undefined)
 		return undefined;
 	const { member, of } = ahead;
 	const { serviceName, dataDir } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .layoutOf */ .aH)(desired, { name: member });
-	// A restore sets the data directory aside, and needs its source again if it is interrupted.
+	// A restore moves the data directory aside, and needs its source again if it is interrupted.
 	const copy = `/root/etcd-${of.clusterId}.db`;
 	const inputs = [
 		'operation: restore',
@@ -12420,7 +12455,7 @@ const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
 	return {
 		kind: 'database-ahead-of-log',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(member),
-		problem: `its database has applied index ${appliedBy(ahead)}, but the most recent log ends at ${logEnd}, so force-new-cluster cannot recover its data`,
+		problem: `its database has applied index ${appliedIndex(ahead)}, but the most recent log ends at ${logEnd}, so force-new-cluster cannot recover its data`,
 		next: `restore from that database, without force-new-cluster: as root, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl stop ${serviceName} && cp ${dataDir}/member/snap/db ${copy}`} there, then run ${inputs.join(', ')}`,
 	};
 };
@@ -12481,7 +12516,7 @@ const findMovedMembers = (desired, observed) => {
 		const row = host && rowOfHost(desired, host, cluster);
 		if (row === undefined || row.isLearner)
 			return [];
-		if ((0,_member_list_js__WEBPACK_IMPORTED_MODULE_3__/* .listedAt */ .PL)(cluster, member.peerUrl))
+		if ((0,_member_list_js__WEBPACK_IMPORTED_MODULE_3__/* .findListedMember */ .TB)(cluster, member.peerUrl))
 			return [];
 		// The only member of a cluster has no peers that could show it to be up.
 		const answers = cluster.statuses?.some((status) => status.member === member.name) === true;
@@ -12512,9 +12547,9 @@ const rowOfHost = ({ layout }, host, { clusterId, members }) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Bp: function() { return /* binding */ localDropIns; },
-/* harmony export */   Uu: function() { return /* binding */ staysOurs; },
+/* harmony export */   NP: function() { return /* binding */ keepsOurUnit; },
+/* harmony export */   NV: function() { return /* binding */ hasOtherPathsOrUser; },
 /* harmony export */   Z_: function() { return /* binding */ oldUnitWarnings; },
-/* harmony export */   Zd: function() { return /* binding */ hasOtherPlaces; },
 /* harmony export */   jR: function() { return /* binding */ obsoleteFiles; },
 /* harmony export */   oO: function() { return /* binding */ withoutOldUnit; }
 /* harmony export */ });
@@ -12534,17 +12569,18 @@ const rowOfHost = ({ layout }, host, { clusterId, members }) => {
 
 
 
-const hasOtherPlaces = (unitText, layout) => {
+const hasOtherPathsOrUser = (unitText, layout) => {
 	const { binDir, caDir, serviceUser, hasOurNames } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsFromUnit */ .Ae)(unitText);
 	// A unit that was damaged by hand is rewritten by an ordinary restart.
 	const isIntact = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(unitText) && hasOurNames && binDir !== undefined;
 	return (isIntact && (binDir !== layout.binDir || caDir !== layout.caDir || serviceUser !== layout.serviceUser));
 };
-const staysOurs = ({ layout, ownLayout }, { units, serviceName }) => {
+const keepsOurUnit = ({ layout, ownLayout }, { units, serviceName }) => {
 	const text = units[0]?.unitText ?? '';
-	return ((0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(text) && !(ownLayout && (serviceName !== layout.serviceName || hasOtherPlaces(text, layout))));
+	return ((0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(text) &&
+		!(ownLayout && (serviceName !== layout.serviceName || hasOtherPathsOrUser(text, layout))));
 };
-const setsStart = ({ unitText }) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(unitText).some(({ key, value }) => /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
+const overridesStartSettings = ({ unitText }) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(unitText).some(({ key, value }) => /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
 	(key === 'Environment' && value.includes('ETCD_')));
 const localDropIns = ({ units, layout }) => units.filter(({ path }) => path.startsWith(`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)}.d/`));
 const obsoleteFiles = (host, to) => {
@@ -12554,22 +12590,22 @@ const obsoleteFiles = (host, to) => {
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(layout.serviceName !== to.serviceName, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout));
 	return [
 		...localDropIns(adopted)
-			.filter(setsStart)
+			.filter(overridesStartSettings)
 			.map(({ path }) => path),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(override.unitText !== undefined, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
 		...(override.config === undefined ? [] : [override.config.path]),
 	];
 };
 const withoutOldUnit = (host, to) => {
-	const gone = [
+	const removed = [
 		...obsoleteFiles(host, to),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'other-tool', host.adopted.units[0]?.path),
 	];
-	const given = (host.environment?.given ?? []).filter(({ file = '', by = '' }) => !gone.includes(file) && !gone.includes(by));
-	const dropIns = (host.service.dropIns ?? []).filter((path) => !gone.includes(path));
+	const given = (host.environment?.given ?? []).filter(({ file = '', by = '' }) => !removed.includes(file) && !removed.includes(by));
+	const dropIns = (host.service.dropIns ?? []).filter((path) => !removed.includes(path));
 	return { ...host, environment: { given }, service: { ...host.service, dropIns } };
 };
-const REPLACED = /^(?:User|Group|Environment(?:File)?|NotifyAccess|PermissionsStartOnly|Alias|Conflicts|StartLimit\w+)$/;
+const REPLACED_UNIT_KEYS = /^(?:User|Group|Environment(?:File)?|NotifyAccess|PermissionsStartOnly|Alias|Conflicts|StartLimit\w+)$/;
 const oldUnitWarnings = (host, to, unit) => {
 	if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy')
 		return [];
@@ -12578,7 +12614,7 @@ const oldUnitWarnings = (host, to, unit) => {
 	const keysIn = (text) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(text).map(({ key }) => key);
 	const variablesOf = ({ environment = { given: [] } }) => (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .nextStartVariables */ .fZ)(environment).map(({ name }) => name);
 	const kept = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))];
-	const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter((name) => !kept.includes(name) && !REPLACED.test(name) && !name.startsWith('ETCD_'));
+	const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter((name) => !kept.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'));
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(lost.length > 0, `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`),
 		adopted.units[0]?.path === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)
@@ -12623,33 +12659,33 @@ const findSurvivors = (desired, { offlineData = [], hosts }) => {
 		return undefined;
 	const everyone = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .stayingAndLeavingMembers */ .KB)(desired);
 	const indexInHosts = (row) => {
-		const place = everyone.findIndex(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .hasPeerAddress */ .l0)(row, peerUrl));
-		return place < 0 ? everyone.length : place;
+		const index = everyone.findIndex(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .hasPeerAddress */ .l0)(row, peerUrl));
+		return index < 0 ? everyone.length : index;
 	};
 	const voters = reference.members
 		.filter(({ isLearner }) => !isLearner)
 		.sort((one, other) => indexInHosts(one) - indexInHosts(other));
 	const holders = usable.filter((entry) => entry === best || isDataOfVoter(entry, reference.members));
-	const without = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id));
-	const asked = everyone.map(({ name }) => name);
+	const withoutData = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id));
+	const namesInHosts = everyone.map(({ name }) => name);
 	const nameOf = (entry) => everyone[indexInHosts(entry)]?.name ?? (entry.name || entry.id);
 	return {
 		clusterId,
 		holders,
-		// If its database lists no members, assume those in `hosts`.
+		// If the database lists no members, assume those in `hosts`.
 		missing: voters.length > 0
-			? without.filter(({ name }) => name !== '').map(nameOf)
-			: asked.filter((name) => !holders.some(({ member }) => member === name)),
+			? withoutData.filter(({ name }) => name !== '').map(nameOf)
+			: namesInHosts.filter((name) => !holders.some(({ member }) => member === name)),
 		possibleMembers: (reference.perhaps ?? [])
 			.filter(({ id }) => !found.some(({ of }) => of.memberId === id))
 			.map(nameOf),
-		unstarted: without.filter(({ name }) => name === '').map(nameOf),
-		quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .NI)(voters.length || asked.length),
+		unstarted: withoutData.filter(({ name }) => name === '').map(nameOf),
+		quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .NI)(voters.length || namesInHosts.length),
 		majorities: usable.flatMap(({ members, perhaps = [] }) => [
 			...majorityOf(members, usable),
 			...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], usable)),
 		]),
-		others: offlineData.filter(({ of }) => of.clusterId !== clusterId),
+		otherClusters: offlineData.filter(({ of }) => of.clusterId !== clusterId),
 		unread: hosts
 			.filter(({ member, hasMemberData }) => hasMemberData && !damaged.includes(member) && !offlineData.some((entry) => entry.member === member))
 			.map(({ member }) => member),
@@ -12668,15 +12704,15 @@ const majorityOf = (members, usable) => {
 	});
 };
 const hasDataForQuorum = ({ holders, quorum, majorities }) => holders.length >= quorum || majorities.length > 0;
-const mayRegainQuorum = (standing) => {
-	const { holders, unread, answering, quorum } = standing;
-	return hasDataForQuorum(standing) || holders.length + unread.length + answering.length >= quorum;
+const mayRegainQuorum = (survivors) => {
+	const { holders, unread, answering, quorum } = survivors;
+	return hasDataForQuorum(survivors) || holders.length + unread.length + answering.length >= quorum;
 };
 const hasNewerLog = (one, other) => compareLogs(one, other) > 0;
 const chooseClusterId = (offlineData, preferred = '') => {
 	const ids = offlineData.map(({ of }) => of.clusterId);
-	const hostsOf = (id) => ids.filter((other) => other === id).length;
-	return ids.includes(preferred) ? preferred : [...ids].sort((a, b) => hostsOf(b) - hostsOf(a))[0];
+	const countHosts = (id) => ids.filter((other) => other === id).length;
+	return ids.includes(preferred) ? preferred : [...ids].sort((a, b) => countHosts(b) - countHosts(a))[0];
 };
 const isDataOfVoter = ({ of }, members) => members.length === 0 || members.some(({ id, isLearner }) => id === of.memberId && !isLearner);
 const newestLogFirst = (one, other) => compareLogs(other, one);
@@ -12717,7 +12753,10 @@ const finalStep = (plan, desired) => ({
 	target: { ...desired, waypoints: [], isFinal: true },
 	logLines: [],
 });
-const asInterim = (step) => ({ ...step, target: { ...step.target, isFinal: false } });
+const asInterim = (step) => ({
+	...step,
+	target: { ...step.target, isFinal: false },
+});
 const interimStep = (plan, desired) => asInterim(finalStep(plan, desired));
 const hasWork = ({ plan }) => plan.kind === 'ready' && !hasNoOwnWork(plan);
 const isIdle = ({ plan }) => plan.kind === 'ready' && hasNoOwnWork(plan);
@@ -12751,7 +12790,7 @@ const hashOf = (value) => (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_
 /* harmony export */   j: function() { return /* binding */ actionsIn; }
 /* harmony export */ });
 /* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87452);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27191);
 
 
 const needsApproval = ({ kind }) => _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].digest !== 'nothing' && !_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].incidental;
@@ -12776,7 +12815,7 @@ const actionsIn = (step) => {
 	];
 };
 const actionsInStage = (stage) => {
-	// The host of a snapshot depends on who leads.
+	// The host of a snapshot depends on which member is the leader.
 	if (stage.kind === 'snapshot')
 		return [{ key: 'snapshot', text: 'a snapshot is taken' }];
 	if (stage.kind === 'roll') {
@@ -12790,7 +12829,7 @@ const actionsInStage = (stage) => {
 	const kind = stage.kind === 'late-certificates' ? 'certificates' : stage.kind;
 	return stage.items.map(({ reason, ...item }) => ({
 		key: JSON.stringify([
-			kind === stage.kind ? (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .asReported */ .Kl)(stage).kind : kind,
+			kind === stage.kind ? (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .toReportedStage */ .FF)(stage).kind : kind,
 			Object.entries(item)
 				.filter(([name]) => name !== 'cutOff')
 				.sort(([a], [b]) => (a < b ? -1 : 1)),
@@ -12802,14 +12841,14 @@ const compareWithShown = (step, shown) => {
 	const actions = actionsIn(step);
 	if (actions.length === 0)
 		return { kind: 'as-shown', remaining: shown };
-	const surplus = shown.map((candidate) => {
+	const unapproved = shown.map((candidate) => {
 		const approved = new Set(actionsIn(candidate).map(({ key }) => key));
 		return actions.filter(({ key }) => !approved.has(key));
 	});
-	const match = surplus.findIndex(({ length }) => length === 0);
+	const match = unapproved.findIndex(({ length }) => length === 0);
 	if (match >= 0)
 		return { kind: 'as-shown', match: shown[match], remaining: shown.slice(match + 1) };
-	const [closest] = surplus.sort((a, b) => a.length - b.length);
+	const [closest] = unapproved.sort((a, b) => a.length - b.length);
 	return { kind: 'different', differences: [...new Set(closest?.map(({ text }) => text) ?? [step.summary])] };
 };
 
@@ -12821,10 +12860,10 @@ const compareWithShown = (step, shown) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ne: function() { return /* binding */ deletionsOf; },
-/* harmony export */   PR: function() { return /* binding */ limitedToShown; },
+/* harmony export */   bY: function() { return /* binding */ limitDeletions; },
 /* harmony export */   gW: function() { return /* binding */ earlierRemovals; },
 /* harmony export */   gu: function() { return /* binding */ oldDataHash; },
-/* harmony export */   sp: function() { return /* binding */ limitedTo; }
+/* harmony export */   r0: function() { return /* binding */ limitDeletionsToShown; }
 /* harmony export */ });
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
@@ -12840,7 +12879,7 @@ const deletionsIn = (stages) => ({
 const oldDataHash = (removals) => (0,_canonical_json_js__WEBPACK_IMPORTED_MODULE_1__/* .hashOf */ .q)(removals.flatMap(({ member, paths }) => paths.map((path) => `${member} ${path}`)).sort());
 const earlierRemovals = (removals, { oldData }) => {
 	const found = (oldData?.found ?? []).filter(({ member, path }) => removals.some((removal) => removal.member === member && removal.paths.includes(path)));
-	const until = (latest) => removals.flatMap((removal) => {
+	const expiredBy = (latest) => removals.flatMap((removal) => {
 		const expired = found.filter(({ member, time }) => member === removal.member && time <= latest);
 		const paths = removal.paths.filter((path) => expired.some((data) => data.path === path));
 		if (paths.length === removal.paths.length)
@@ -12848,9 +12887,9 @@ const earlierRemovals = (removals, { oldData }) => {
 		const reason = `${(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(paths.length, 'folder')} that the approved plan lists`;
 		return paths.length === 0 ? [] : { ...removal, paths, reason };
 	});
-	return [[], ...[...new Set(found.map(({ time }) => time))].map(until)];
+	return [[], ...[...new Set(found.map(({ time }) => time))].map(expiredBy)];
 };
-const limitedTo = (plan, approved) => {
+const limitDeletions = (plan, approved) => {
 	let { snapshots } = approved;
 	const stagesOfSteps = (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).map((step) => {
 		const stages = step.stages.flatMap((stage) => limitedStage(stage, { ...approved, snapshots }));
@@ -12859,7 +12898,7 @@ const limitedTo = (plan, approved) => {
 	});
 	return withStages(plan, stagesOfSteps, 'the approved plan');
 };
-const limitedToShown = (plan, shown) => {
+const limitDeletionsToShown = (plan, shown) => {
 	const listed = deletionsIn(shown?.stages ?? []);
 	const first = plan.stages.flatMap((stage) => limitedStage(stage, listed));
 	return withStages(plan, (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)
@@ -12869,10 +12908,10 @@ const limitedToShown = (plan, shown) => {
 const withStages = (plan, stagesOfSteps, limit) => {
 	const [before, after] = [deletionsOf(plan), deletionsIn(stagesOfSteps.flat())];
 	const snapshots = before.snapshots - after.snapshots;
-	const folders = countFolders(before) - countFolders(after);
+	const directories = countDirectories(before) - countDirectories(after);
 	const kept = [
 		...(snapshots > 0 ? [(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(snapshots, 'older snapshot')] : []),
-		...(folders > 0 ? [`${(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(folders, 'folder')} of old data`] : []),
+		...(directories > 0 ? [`${(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(directories, 'folder')} of old data`] : []),
 	];
 	if (kept.length === 0)
 		return plan;
@@ -12884,7 +12923,7 @@ const withStages = (plan, stagesOfSteps, limit) => {
 	}));
 	return { ...plan, ...first, ...(steps && { steps }) };
 };
-const countFolders = ({ oldData }) => oldData.flatMap(({ paths }) => paths).length;
+const countDirectories = ({ oldData }) => oldData.flatMap(({ paths }) => paths).length;
 const limitedStage = (stage, { snapshots, oldData }) => {
 	if (stage.kind === 'remove-old-data')
 		return oldData.length > 0 ? [{ ...stage, items: oldData }] : [];
@@ -12902,8 +12941,8 @@ const limitedStage = (stage, { snapshots, oldData }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $5: function() { return /* binding */ fitted; },
 /* harmony export */   MO: function() { return /* binding */ formatDigest; },
+/* harmony export */   Ti: function() { return /* binding */ fitToWidth; },
 /* harmony export */   Vb: function() { return /* binding */ MAX_SNAPSHOTS; },
 /* harmony export */   m: function() { return /* binding */ parseDigest; }
 /* harmony export */ });
@@ -12925,9 +12964,9 @@ const WIDTHS = {
 const LENGTH = 64;
 const NAMES = Object.keys(WIDTHS);
 const MAX_SNAPSHOTS = 16 ** WIDTHS.snapshots - 1;
-const fitted = (name, hex) => hex.slice(0, WIDTHS[name]).padStart(WIDTHS[name], '0');
+const fitToWidth = (name, hex) => hex.slice(0, WIDTHS[name]).padStart(WIDTHS[name], '0');
 const formatDigest = (parts) => {
-	const text = NAMES.map((name) => fitted(name, parts[name])).join('');
+	const text = NAMES.map((name) => fitToWidth(name, parts[name])).join('');
 	return (text + (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__/* .sha256 */ .sc)(text)).slice(0, LENGTH);
 };
 const parseDigest = (digest) => {
@@ -12960,7 +12999,7 @@ var unit = __webpack_require__(6784);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var plan_stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
-var planners = __webpack_require__(87452);
+var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/plan/steps/canonical-json.ts
 var canonical_json = __webpack_require__(77552);
 // EXTERNAL MODULE: ./src/plan/steps/compare.ts
@@ -12987,44 +13026,45 @@ var plan_plan = __webpack_require__(48720);
 
 
 
-const digestedContents = (plan, { asked, hosts }) => {
+const digestedContents = (plan, { request, hosts }) => {
 	const stages = (0,plan_plan/* allStages */.Dk)(plan);
-	const archives = hosts.flatMap((host) => unofficialArchives(asked.release, stages, host)).sort();
+	const archives = hosts.flatMap((host) => unofficialArchives(request.release, stages, host)).sort();
 	const laterStages = (plan.steps ?? []).slice(1).flatMap((step) => step.stages);
 	const addsUnit = stages.some(({ items }) => items.some((item) => 'act' in item && item.act === 'write-unit'));
 	return {
-		// It can refuse a restore, but never changes its work.
-		...(asked.operation === 'deploy' && asked.stopAfter !== undefined && { stopAfter: asked.stopAfter }),
+		// `stop-after` can refuse a restore, but never changes its work.
+		...(request.operation === 'deploy' &&
+			request.stopAfter !== undefined && { stopAfter: request.stopAfter }),
 		// The name of a unit is not in its text.
-		...(addsUnit && { serviceName: asked.layout.serviceName }),
-		...((0,planners/* certifiedIn */.p8)(stages).length > 0 && { certificates: certificateContents(asked) }),
-		...((0,plan_stage/* replacesCa */.AD)(laterStages) && { finalCa: (0,text_diff/* sha256 */.sc)(asked.certificates.caPem) }),
+		...(addsUnit && { serviceName: request.layout.serviceName }),
+		...((0,planners/* membersWithNewCertificate */.pw)(stages).length > 0 && { certificates: certificateContents(request) }),
+		...((0,plan_stage/* replacesCa */.AD)(laterStages) && { finalCa: (0,text_diff/* sha256 */.sc)(request.certificates.caPem) }),
 		...(archives.length > 0 && { archives }),
 		...((0,plan_stage/* membersIn */.Jp)(stages, 'snapshot').length > 0 &&
-			snapshotSettings(asked, (0,plan_stage/* membersIn */.Jp)(laterStages, 'snapshot').length > 0)),
+			snapshotSettings(request, (0,plan_stage/* membersIn */.Jp)(laterStages, 'snapshot').length > 0)),
 	};
 };
-const digestedSettings = (asked) => ({
-	etcd: asked.etcd,
-	layout: asked.layout,
-	leftOut: asked.leftOut,
+const digestedSettings = (request) => ({
+	etcd: request.etcd,
+	layout: request.layout,
+	leftOut: request.leftOut,
 	// A restore may be finished without a lost host, and compares its members by itself.
-	certificates: certificateContents({ ...asked, members: [] }),
-	listen: [...new Set(asked.members.flatMap(({ listen = [] }) => listen))].sort(),
-	snapshot: asked.snapshot.when,
-	archives: [asked.release.archiveSha256, asked.release.downloadBaseUrl],
-	...snapshotSettings(asked, false),
+	certificates: certificateContents({ ...request, members: [] }),
+	listen: [...new Set(request.members.flatMap(({ listen = [] }) => listen))].sort(),
+	snapshot: request.snapshot.when,
+	archives: [request.release.archiveSha256, request.release.downloadBaseUrl],
+	...snapshotSettings(request, false),
 });
-const certificateContents = (asked) => {
-	// The first two only select the stages. The issuer is known only with `ca-key`, which a plan may lack.
-	const { rotation, renewBeforeMs, issuerPem, clients, ...contents } = asked.certificates;
+const certificateContents = (request) => {
+	// `rotation` and `renewBeforeMs` only select stages. The issuer needs `ca-key`, which a plan may lack.
+	const { rotation, renewBeforeMs, issuerPem, clients, ...contents } = request.certificates;
 	return {
 		...contents,
 		sans: contents.sans.toSorted(),
-		members: asked.members.map(({ ssh, detours, ...addresses }) => addresses),
+		members: request.members.map(({ ssh, detours, ...addresses }) => addresses),
 		// An adopted member's certificate is copied, except for the inputs that are set.
-		...(asked.layouts && {
-			given: desired/* KEPT_INPUTS */.fe.filter((input) => input.startsWith('certificate-') && (0,desired/* isGiven */.qR)(asked, input)),
+		...(request.layouts && {
+			given: desired/* KEPT_INPUTS */.fe.filter((input) => input.startsWith('certificate-') && (0,desired/* isGiven */.qR)(request, input)),
 			// Its client and peer certificates may be due at different times, which the stages do not show.
 			renewBeforeMs,
 		}),
@@ -13069,33 +13109,33 @@ const planDigest = (plan, target, from, origin = NO_ORIGIN) => {
 		return '';
 	const { snapshots, oldData } = (0,deletions/* deletionsOf */.Ne)(plan);
 	return (0,digest_format/* formatDigest */.MO)({
-		work: workHash(digestedFacts(plan, target, from), from.asked),
+		work: workHash(digestedFacts(plan, target, from), from.request),
 		snapshots: Math.min(snapshots, digest_format/* MAX_SNAPSHOTS */.Vb).toString(16),
 		oldData: (0,deletions/* oldDataHash */.gu)(oldData),
 		...origin,
 	});
 };
 const workHash = (facts, { removeOldDataMs }) => (0,canonical_json/* hashOf */.q)({ ...facts, removeOldDataMs });
-const settingsDigest = (asked) => (0,canonical_json/* hashOf */.q)(digestedSettings(asked));
+const settingsDigest = (request) => (0,canonical_json/* hashOf */.q)(digestedSettings(request));
 const DIGEST_SCHEMA = 2;
-const digestedFacts = (plan, target, { asked, hosts }) => ({
+const digestedFacts = (plan, target, { request, hosts }) => ({
 	schema: DIGEST_SCHEMA,
 	clusterId: plan.clusterId ?? '',
 	// The target may have a generated token, which differs in each run.
-	clusterToken: asked.etcd.clusterToken,
+	clusterToken: request.etcd.clusterToken,
 	version: target.release.version,
 	versions: (plan.upgrade?.from ?? []).map(({ member, version }) => `${member} ${version}`).sort(),
 	caCertificates: (0,text_diff/* sha256 */.sc)(target.certificates.caPem),
 	units: target.members.map((member) => [
 		member.name,
-		(0,text_diff/* sha256 */.sc)((0,unit/* wantedUnit */.uM)({ ...target, etcd: asked.etcd }, member)),
+		(0,text_diff/* sha256 */.sc)((0,unit/* wantedUnit */.uM)({ ...target, etcd: request.etcd }, member)),
 	]),
 	// A move of data is approved by its directories and by `units`.
 	files: ((0,plan_stage/* membersIn */.Jp)(plan.stages, 'relocate').length > 0 ? [] : (plan.files ?? []))
 		.map(({ member, path, before, after }) => [member, path, before, after])
 		.sort(),
 	...digestedLaterSteps(plan, target.waypoints ?? []),
-	...digestedContents(plan, { asked, hosts }),
+	...digestedContents(plan, { request, hosts }),
 	stages: workFingerprint(digestedStages(plan)),
 });
 const digestedStages = ({ stages }) => {
@@ -13103,22 +13143,22 @@ const digestedStages = ({ stages }) => {
 	const isRestart = (0,plan_stage/* membersIn */.Jp)(stages, 'forget-turns').length > 0;
 	return stages.filter(({ kind }) => planners/* STAGES */.an[kind].digest !== 'nothing' || (isRestart && kind === 'finish-turns'));
 };
-const digestedLaterSteps = ({ steps = [] }, waypoints) => {
+const digestedLaterSteps = ({ steps = [] }, laterTargets) => {
 	const following = steps.slice(1);
-	const isOnlyWaypoints = following.length <= waypoints.length &&
+	const followsOnlyTargets = following.length <= laterTargets.length &&
 		following.every(({ stages }) => (0,plan_stage/* membersIn */.Jp)(stages, 'verify').length > 0) &&
 		following.every(({ stages }) => (0,plan_stage/* membersIn */.Jp)(stages, 'users', 'authentication').length === 0);
-	const later = waypoints.map(({ release: { version }, certificates: { caChange } }) => caChange === undefined ? version : `${version} ${caChange.step}`);
+	const later = laterTargets.map(({ release: { version }, certificates: { caChange } }) => caChange === undefined ? version : `${version} ${caChange.step}`);
 	return {
 		...(later.length > 0 && { later }),
-		...(!isOnlyWaypoints && {
+		...(!followsOnlyTargets && {
 			steps: following.map((step) => (0,compare/* actionsIn */.j)(step)
 				.map(({ key }) => key)
 				.sort()),
 		}),
 	};
 };
-const workFingerprint = (stages) => (0,canonical_json/* canonicalJson */.d)(stages.map((stage) => [(0,plan_stage/* asReported */.Kl)(stage).kind, ...digestedItems(stage)]));
+const workFingerprint = (stages) => (0,canonical_json/* canonicalJson */.d)(stages.map((stage) => [(0,plan_stage/* toReportedStage */.FF)(stage).kind, ...digestedItems(stage)]));
 const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest === 'kind'
 	? []
 	: items
@@ -13145,11 +13185,11 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest 
 /* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
 /* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39175);
-/* harmony import */ var _certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(60121);
+/* harmony import */ var _certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(27117);
 /* harmony import */ var _locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6048);
 /* harmony import */ var _release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(21745);
 /* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(74445);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(87452);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(27191);
 /* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38451);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(98872);
@@ -13188,14 +13228,14 @@ const observedAfter = (observed, step) => {
 			: host;
 	});
 	const serving = servingAfter(step);
-	const certified = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_10__/* .certifiedIn */ .p8)(step.stages);
+	const certified = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_10__/* .membersWithNewCertificate */ .pw)(step.stages);
 	const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step);
 	// The marker files of a downgrade stay until all members run the same minor release.
-	const isHalfWay = (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .hasDowngradeMarker */ .x)(observed.hosts) && new Set(statuses?.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_17__/* .minorOf */ .Hs)(version))).size > 1;
-	const noted = hosts.map((host) => (isHalfWay ? { ...host, downgradeNote: true } : host));
-	const switchesOff = step.stages.some((stage) => stage.kind === 'revert-authentication' && stage.items.some(({ isOutdated }) => !isOutdated));
+	const isDowngradeUnfinished = (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .hasDowngradeMarker */ .x)(observed.hosts) && new Set(statuses?.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_17__/* .minorOf */ .Hs)(version))).size > 1;
+	const withMarkers = hosts.map((host) => isDowngradeUnfinished ? { ...host, downgradeNote: true } : host);
+	const disablesAuthentication = step.stages.some((stage) => stage.kind === 'revert-authentication' && stage.items.some(({ isOutdated }) => !isOutdated));
 	return {
-		hosts: withLivePeers(noted, members, serving),
+		hosts: withLivePeers(withMarkers, members, serving),
 		links: observed.links.filter(({ to }) => !serving.includes(to)),
 		cluster: {
 			...cluster,
@@ -13204,24 +13244,24 @@ const observedAfter = (observed, step) => {
 		},
 		silent: silent.filter(({ member }) => !serving.includes(member)),
 		// A new certificate may have a name that etcd's authentication accepts.
-		refused: refused.filter((refusal) => !switchesOff && !refusal.members.some((name) => certified.includes(name))),
+		refused: refused.filter((refusal) => !disablesAuthentication && !refusal.members.some((name) => certified.includes(name))),
 		upgrade: upgradeFactsAfter(upgrade, cluster, step),
 		...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
 		...(observed.clusterVersion && { clusterVersion: observed.clusterVersion }),
 		...(observed.networks && { networks: observed.networks }),
 		...historiesAfter(observed, step),
 		...(observed.v2Keys && { v2Keys: observed.v2Keys }),
-		...(users && { users: { ...users, isOn: users.isOn && !switchesOff } }),
+		...(users && { users: { ...users, isOn: users.isOn && !disablesAuthentication } }),
 		...(usersUnread !== undefined && { usersUnread }),
 	};
 };
 const historiesAfter = ({ histories, settingsHistories }, { stages }) => {
 	const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'remove');
-	const gone = [...(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersGetting */ .kj)(stages, 'release'), ...removed];
+	const gone = [...(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersRestartedFor */ .vz)(stages, 'release'), ...removed];
 	return {
 		...(histories && { histories: histories.filter(({ member }) => !gone.includes(member)) }),
 		...(settingsHistories &&
-			(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersGetting */ .kj)(stages, 'unit').length === 0 && {
+			(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersRestartedFor */ .vz)(stages, 'unit').length === 0 && {
 			settingsHistories: settingsHistories.filter(({ member }) => !removed.includes(member)),
 		}),
 	};
@@ -13242,18 +13282,18 @@ const snapshotsAfter = ({ found, ...listing }, { clusterId }, { stages, target }
 	}));
 	return { ...listing, found: [...added, ...found.filter((stored) => !isDeleted(stored))] };
 };
-const STARTS = ['join', 'relocate', 'roll'];
-const servingAfter = ({ stages }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates');
+const STARTING_STAGES = ['join', 'relocate', 'roll'];
+const servingAfter = ({ stages }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, ...STARTING_STAGES, 'readdress', 'certificates', 'late-certificates');
 const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
 	const removed = stages.flatMap((stage) => stage.kind === 'take-out' || stage.kind === 'remove' ? stage.items.map(({ id }) => id) : []);
 	const rows = new Map(cluster.members.filter(({ id }) => !removed.includes(id)).map((row) => [row.id, row]));
 	const published = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'join', 'roll', 'readdress');
 	for (const { name, peerUrl, clientUrl } of target.members.filter(({ name }) => published.includes(name))) {
 		const known = [
-			(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_13__/* .listedAt */ .PL)(cluster, peerUrl)?.id,
+			(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_13__/* .findListedMember */ .TB)(cluster, peerUrl)?.id,
 			hosts.find(({ member }) => member === name)?.dataOf?.memberId,
 		];
-		// etcd makes the id of a new member from the time at which it is added.
+		// etcd derives a new member's ID from the time at which it is added, so this is a placeholder.
 		const id = known.find((candidate) => candidate !== undefined && rows.has(candidate)) ?? `(new ${name})`;
 		rows.set(id, { id, name, peerUrls: [peerUrl], clientUrls: [clientUrl], isLearner: false });
 	}
@@ -13261,7 +13301,7 @@ const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
 };
 const statusesAfter = (before, hosts, step) => {
 	const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(step.stages, 'take-out', 'remove');
-	const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(step.stages, ...STARTS);
+	const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(step.stages, ...STARTING_STAGES);
 	const serving = servingAfter(step);
 	return hosts.flatMap(({ member, binaries }) => {
 		const own = removed.includes(member) ? undefined : before.find((status) => status.member === member);
@@ -13282,16 +13322,16 @@ const withLivePeers = (hosts, listed, serving) => {
 const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
 	const { v2 = [], rows = [] } = facts;
 	const replaced = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'take-out', 'remove', 'join');
-	const rolls = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'roll').length > 0;
-	const savesSnapshot = rolls && target.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR);
+	const hasRestarts = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'roll').length > 0;
+	const savesSnapshot = hasRestarts && target.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR);
 	const completed = [...replaced, ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'member-rows')];
-	// A raft snapshot, which the members write on an upgrade path, clears the log but not the store.
-	const lasting = v2.filter((fact) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .hasV2DataInStore */ .zb)(fact) ||
-		!((fact.kind === 'found' ? savesSnapshot : rolls) || replaced.includes(fact.member)));
-	const others = target.members.filter(({ name }) => !lasting.some(({ member }) => member === name));
+	// The raft snapshot that members write during an upgrade clears v2 data from the log, but not the store.
+	const remaining = v2.filter((fact) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .hasV2DataInStore */ .zb)(fact) ||
+		!((fact.kind === 'found' ? savesSnapshot : hasRestarts) || replaced.includes(fact.member)));
+	const others = target.members.filter(({ name }) => !remaining.some(({ member }) => member === name));
 	return {
 		...facts,
-		v2: [...lasting, ...others.map(({ name }) => ({ member: name, kind: 'none', reason: '' }))],
+		v2: [...remaining, ...others.map(({ name }) => ({ member: name, kind: 'none', reason: '' }))],
 		rows: rows.filter((stored) => !completed.includes(stored.member) && !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .sameMembers */ .Od)(stored.rows, cluster.members)),
 	};
 };
@@ -13305,17 +13345,17 @@ const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) =
 		return withNewProcess(withDataAndEnabled(prepared, work), work);
 	}
 	const effects = [
-		[isIn('resume', 'revert-leftovers', ...STARTS), withoutNotedDependents],
+		[isIn('resume', 'revert-leftovers', ...STARTING_STAGES), withoutRecordedDependents],
 		[host.unfinishedTurns !== undefined, withoutEndedTurns],
 		[parts.includes('layout'), withNewLayout],
 		[isIn('join', 'tools') || parts.includes('release'), withRelease],
 		[isIn('join') || parts.includes('ca'), withCa],
-		[(0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_10__/* .certifiedIn */ .p8)(work.stages).includes(host.member), withNewCertificate],
+		[(0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_10__/* .membersWithNewCertificate */ .pw)(work.stages).includes(host.member), withNewCertificate],
 		[isIn('tls-files'), (plain, { target }) => ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .isAdopted */ .YP)(plain) ? (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__/* .withAddedTlsFiles */ .lK)(plain, target) : plain)],
 		[isIn('join', 'relocate') || parts.includes('unit') || items.some((item) => 'unit' in item), withUnit],
 		[isIn('join', 'relocate', 'correct'), withDataAndEnabled],
 		[isIn('correct'), withPrivateKey],
-		[isIn(...STARTS), withNewProcess],
+		[isIn(...STARTING_STAGES), withNewProcess],
 		[isIn('retire'), withoutMember],
 		[isIn('revert-authentication'), ({ unprovenSwitch, ...undone }) => undone],
 		[isIn('confirm'), (confirmed) => ({ ...confirmed, bootstrapMarker: undefined })],
@@ -13323,10 +13363,10 @@ const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) =
 	return effects.reduce((changed, [applies, effect]) => (applies ? effect(changed, work) : changed), host);
 };
 const withoutEndedTurns = ({ unfinishedTurns = [], ...host }, { stages }) => {
-	const ended = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'finish-turns', 'take-out', 'remove', ...STARTS);
+	const ended = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'finish-turns', 'take-out', 'remove', ...STARTING_STAGES);
 	return { ...host, unfinishedTurns: unfinishedTurns.filter(({ member }) => !ended.includes(member)) };
 };
-const withoutNotedDependents = ({ service: { notedDependents, ...service }, ...host }) => ({
+const withoutRecordedDependents = ({ service: { notedDependents, ...service }, ...host }) => ({
 	...host,
 	service,
 });
@@ -13354,7 +13394,7 @@ const withCa = (host, { target: { layout, certificates } }) => ({
 const withNewCertificate = ({ handshake, pairRefused, rejectedFrom, ...host }, work) => {
 	if (host.adopted && work.target.layouts)
 		return { ...host, files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__/* .withRenewedInPlace */ .Z)(host.files) };
-	const certificate = (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .foreseenCertificate */ .vI)(work.target, work.member, host.files.ca?.text ?? '');
+	const certificate = (0,_certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .forecastCertificate */ .Du)(work.target, work.member, host.files.ca?.text ?? '');
 	const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate };
 	return withPrivateKey({ ...host, files }, work);
 };
@@ -13378,7 +13418,7 @@ const withDataAndEnabled = (host, { target, member, cluster }) => {
 		mode: '700',
 		owner: target.layout.serviceUser,
 	});
-	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_13__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_13__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	return {
 		...host,
 		...(row && { dataOf: { clusterId: cluster.clusterId, memberId: row.id } }),
@@ -13396,7 +13436,7 @@ const withNewProcess = ({ damaged, deleted, locked, addresses, unitHolds, raftSn
 	process: {
 		pid: host.service.mainPid,
 		exeSha256: host.binaries.etcd?.sha256 ?? '',
-		// Another tool's line may have variables, which only the process shows.
+		// Another tool's ExecStart may contain variables, whose values only the process shows.
 		argv: (target.layout.adopted && host.process?.argv) ?? (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ?? [],
 	},
 });
@@ -13411,7 +13451,7 @@ const withDropIn = (host, { settled: unitText, config }) => {
 	const { adopted, service } = host;
 	const paths = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
 	const files = { dropIn: unitText, ...(config !== undefined && { config }) };
-	const { argv = [] } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .startAfterDropIn */ .J)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host), (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(paths.dropIn), files);
+	const { argv = [] } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .startAfterDropIn */ .J)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(host), (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(paths.dropIn), files);
 	const override = {
 		unitText,
 		...(config !== undefined && { config: { path: paths.config, lines: config } }),
@@ -13428,11 +13468,11 @@ const withDropIn = (host, { settled: unitText, config }) => {
 
 /***/ }),
 
-/***/ 19691:
+/***/ 64581:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   T: function() { return /* binding */ waypointsTo; },
+/* harmony export */   _: function() { return /* binding */ targetPathTo; },
 /* harmony export */   k: function() { return /* binding */ caChangeSteps; }
 /* harmony export */ });
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
@@ -13473,84 +13513,87 @@ const oldCas = (caPem, hosts, now) => {
 	if (caPem === '')
 		return '';
 	const bundles = hosts.map(({ files }) => files.ca?.text ?? '');
-	const isShown = (ca) => hosts.some(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(files.peerCertificate?.text ?? '', ca));
+	const isInUse = (ca) => hosts.some(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(files.peerCertificate?.text ?? '', ca));
 	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .otherCasInAll */ .o$)(bundles, caPem)
-		.filter(({ pem, notAfter }) => notAfter > now || isShown(pem))
+		.filter(({ pem, notAfter }) => notAfter > now || isInUse(pem))
 		.map(({ pem }) => pem)
 		.join('');
 };
-const waypointsTo = (asked, observed, now) => {
-	const upgradesNone = asked.stopAfter === 0 || (asked.stopAfter === 'all-but-one' && asked.members.length === 1);
+const targetPathTo = (request, observed, now) => {
+	const upgradesNone = request.stopAfter === 0 || (request.stopAfter === 'all-but-one' && request.members.length === 1);
 	const releases = upgradesNone
-		? [asked]
-		: withTemporaryFlagRemoved(withV2LogCleared(upgradePath(asked, observed), asked, observed), asked, observed);
-	const caSteps = caChangeSteps(asked, observed.hosts, now);
+		? [request]
+		: withTemporaryFlagRemoved(withV2LogCleared(upgradePath(request, observed), request, observed), request, observed);
+	const caSteps = caChangeSteps(request, observed.hosts, now);
 	if (caSteps === undefined)
 		return releases;
 	const [certificates, ...others] = caSteps;
 	const [first, ...between] = releases;
 	return [
 		{ ...first, certificates },
-		...between.map((waypoint) => ({ ...waypoint, certificates })),
-		...others.map((step) => ({ ...asked, certificates: step })),
+		...between.map((target) => ({ ...target, certificates })),
+		...others.map((step) => ({ ...request, certificates: step })),
 	];
 };
-const upgradePath = (asked, observed) => {
-	const { version } = asked.release;
+const upgradePath = (request, observed) => {
+	const { version } = request.release;
 	const from = observed.hosts.map((host) => ({
 		member: host.member,
 		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersion */ .aw)(host, observed.cluster),
 	}));
 	// A member that is down and cannot start on 3.6 is first started on the release of the others.
-	const back = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .incompleteMemberListFindings */ .Z8)(asked, observed).length > 0 ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestServedVersion */ .Ox)(observed) : '';
-	if (back !== '')
-		return [{ ...asked, release: { ...asked.release, version: back } }, asked];
-	const direct = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeUpgrade */ .Md)({ from, to: version, flags: [] });
+	const othersVersion = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .incompleteMemberListFindings */ .Z8)(request, observed).length > 0 ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestServedVersion */ .Ox)(observed) : '';
+	if (othersVersion !== '')
+		return [{ ...request, release: { ...request.release, version: othersVersion } }, request];
+	const direct = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({ from, to: version, flags: [] });
 	const [, next = version] = direct.ok ? [] : direct.path;
-	// A member that is past the next stop would need a downgrade, which a person must decide on.
+	// A member that is past the next release would need a downgrade, which a person must decide on.
 	const isAhead = from.some((member) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(member.version, next) > 0);
 	if (direct.ok || isAhead || direct.path.at(-1) !== version)
-		return [asked];
+		return [request];
 	const [first, ...others] = direct.path.slice(1, -1).map((release, index, between) => ({
-		...asked,
-		release: { ...asked.release, version: release },
+		...request,
+		release: { ...request.release, version: release },
 		...(needsFreshLog(release, between[index + 1] ?? version) && {
-			etcd: withFrequentRaftSnapshots(asked.etcd),
+			etcd: withFrequentRaftSnapshots(request.etcd),
 		}),
 	}));
-	return first === undefined ? [asked] : [first, ...others, asked];
+	return first === undefined ? [request] : [first, ...others, request];
 };
-const withV2LogCleared = (path, asked, observed) => {
+const withV2LogCleared = (path, request, observed) => {
 	const running = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersion */ .aw)(host, observed.cluster));
 	const version = running.find((one) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)(running, one)) ?? '';
 	const isNeeded = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []) &&
 		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(version) === '3.5' &&
 		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(path[0].release.version) === '3.6' &&
-		!observed.hosts.every(_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__/* .runsWithTemporaryFlag */ .qc);
+		!observed.hosts.every(_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__/* .hasTemporarySnapshotCount */ .bv);
 	if (!isNeeded)
 		return path;
 	const release = {
-		...asked.release,
+		...request.release,
 		version,
 		...(running.every((one) => one === version) && { kept: true }),
 	};
-	return [{ ...asked, release, etcd: withFrequentRaftSnapshots(asked.etcd) }, ...path];
+	return [{ ...request, release, etcd: withFrequentRaftSnapshots(request.etcd) }, ...path];
 };
-const withTemporaryFlagRemoved = (path, asked, observed) => {
-	if (asked.stopAfter === undefined)
+const withTemporaryFlagRemoved = (path, request, observed) => {
+	if (request.stopAfter === undefined)
 		return path;
 	const [first, ...others] = path;
 	const previous = path.at(-2);
-	const stopOn = (version) => ({ ...asked, release: { ...asked.release, version } });
+	const targetOn = (version) => ({
+		...request,
+		release: { ...request.release, version },
+	});
 	if (previous?.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR))
-		return [first, ...others.slice(0, -1), stopOn(previous.release.version), asked];
+		return [first, ...others.slice(0, -1), targetOn(previous.release.version), request];
 	const [version = '', ...mixed] = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersions */ .RI)(observed);
 	const isLeftOver = previous === undefined &&
 		mixed.length === 0 &&
-		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(version, asked.release.version) < 0 &&
-		observed.hosts.some(_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__/* .runsWithTemporaryFlag */ .qc) &&
+		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(version, request.release.version) < 0 &&
+		observed.hosts.some(_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__/* .hasTemporarySnapshotCount */ .bv) &&
 		!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []);
-	return isLeftOver ? [stopOn(version), asked] : path;
+	return isLeftOver ? [targetOn(version), request] : path;
 };
 const needsFreshLog = (release, next) => _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .HOPS */ .Jq.some((hop) => hop.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(release) && hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(next) && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .oldLogObstacle */ .dU)(hop, next) !== undefined);
 const withFrequentRaftSnapshots = (etcd) => ({
@@ -13615,8 +13658,8 @@ var hosts = __webpack_require__(7234);
 var moved_members = __webpack_require__(65644);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
 var kept_inputs = __webpack_require__(35171);
-// EXTERNAL MODULE: ./src/plan/locate/places.ts
-var places = __webpack_require__(75480);
+// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
+var choose_cluster = __webpack_require__(51394);
 // EXTERNAL MODULE: ./src/plan/members/copy-model.ts
 var copy_model = __webpack_require__(35878);
 ;// CONCATENATED MODULE: ./src/plan/tls/obstacles.ts
@@ -13628,12 +13671,12 @@ var copy_model = __webpack_require__(35878);
 
 
 const unusedSettingFindings = (member, host, now) => {
-	const settings = (0,added_tls/* startFlagsOf */.VP)(host);
+	const settings = (0,added_tls/* nextStartFlags */.VP)(host);
 	const { files, adopted } = host;
 	const hasUnusedCertificate = (port, flag) => (0,settings_tls/* listensOnlyPlain */.tD)(settings, port) &&
 		!['', (0,added_tls/* addedTlsFiles */.dw)(host).serverCertificate].includes((0,cluster_desired/* lastFlag */.p3)(settings, flag) ?? '');
 	// A single member on loopback will serve peers at its host's address.
-	const asPeer = (0,places/* isLocalUrl */.Lr)(member.peerUrl) ? member : { ...member, address: (0,addresses/* peerAddressOf */.uN)(member) };
+	const asPeer = (0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl) ? member : { ...member, address: (0,addresses/* peerAddressOf */.uN)(member) };
 	// `names` marks a certificate that an earlier step of the run will have issued.
 	const isValid = (file, holder, caPem) => file !== undefined && ('names' in file || (0,copy_model/* isCertificateValidFor */.RS)(holder, file.text, caPem, now));
 	const isValidForPeers = adopted.peerCaPem !== '' && isValid(files.peerCertificate, asPeer, adopted.peerCaPem);
@@ -13658,7 +13701,7 @@ const unusedSettingFindings = (member, host, now) => {
 	}));
 };
 const tlsObstacles = (member, host, now) => {
-	const settings = (0,added_tls/* startFlagsOf */.VP)(host);
+	const settings = (0,added_tls/* nextStartFlags */.VP)(host);
 	return [
 		...(0,findings/* when */.z)((0,settings_tls/* servesWithAutoTls */.d1)(settings), {
 			kind: 'tls-with-auto-tls',
@@ -13707,7 +13750,7 @@ const hostsToSecure = ({ tls, members }, observed) => (tls === undefined ? [] : 
 	.map((member) => (0,hosts/* hostOf */.w4)(observed, member))
 	.filter(adopted/* isAdopted */.YP)
 	.filter((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
-const pendingTlsSteps = (desired, observed) => settings_tls/* TLS_STEPS */.e$.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) => hostsToSecure(desired, observed).some((host) => (0,settings_tls/* lacksTlsStep */.ms)((0,added_tls/* startFlagsOf */.VP)(host), step)));
+const pendingTlsSteps = (desired, observed) => settings_tls/* TLS_STEPS */.e$.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) => hostsToSecure(desired, observed).some((host) => (0,settings_tls/* lacksTlsStep */.ms)((0,added_tls/* nextStartFlags */.VP)(host), step)));
 const refusalOfTls = (desired, observed, now) => (0,blocked/* blockedIfAny */.mV)('the cluster cannot be moved to TLS', [
 	...hostsToSecure(desired, observed).flatMap((host) => (0,findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(host.member), tlsObstacles(desired.members.find(({ name }) => name === host.member), host, now))),
 	...(0,findings/* when */.z)(desired.givenLayout?.caDir !== undefined && pendingTlsSteps(desired, observed).includes('listen'), {
@@ -13724,7 +13767,7 @@ const PURPOSES = {
 	close: 'to disable plain HTTP',
 };
 const effectsOnClients = (desired, host) => {
-	const settings = (0,added_tls/* startFlagsOf */.VP)(host);
+	const settings = (0,added_tls/* nextStartFlags */.VP)(host);
 	if (desired.tlsStep === 'peers' || !(0,settings_tls/* servesPlainClients */.p_)(settings))
 		return [];
 	if (desired.tlsStep === 'listen')
@@ -13751,7 +13794,7 @@ const planTlsStep = (current, observed, step, now) => {
 	const clientEffects = hostsToSecure(desired, observed)
 		.filter(({ member }) => restarted.includes(member))
 		.flatMap((host) => effectsOnClients(desired, host).map((effect) => (0,message/* ofMember */.mB)(host.member, effect)));
-	const summary = (0,plan_plan/* summaryOf */.YG)(plan.clusterId, `restart ${(0,src_text/* count */.U9)(restarted.length, 'member')} ${PURPOSES[step]}`);
+	const summary = (0,plan_plan/* clusterSummary */.rq)(plan.clusterId, `restart ${(0,src_text/* count */.U9)(restarted.length, 'member')} ${PURPOSES[step]}`);
 	return { desired, plan: { ...plan, ...summary, ...(clientEffects.length > 0 && { clientEffects }) } };
 };
 const needsTlsBeforeLayout = (current, observed) => {
@@ -13777,7 +13820,7 @@ const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when 
 	tls === 'both' &&
 	cluster !== undefined &&
 	!hosts.some((host) => {
-		const settings = (0,adopted/* isAdopted */.YP)(host) ? (0,added_tls/* startFlagsOf */.VP)(host) : (0,settings_settings/* serviceSettings */.xw)(host)?.known;
+		const settings = (0,adopted/* isAdopted */.YP)(host) ? (0,added_tls/* nextStartFlags */.VP)(host) : (0,settings_settings/* serviceSettings */.xw)(host)?.known;
 		return settings !== undefined && (0,settings_tls/* servesPlainClients */.p_)(settings);
 	}), 'plain HTTP stays off: tls: both keeps it where it is served, and no input brings it back');
 
@@ -13793,9 +13836,9 @@ __webpack_require__.d(__webpack_exports__, {
   uC: function() { return /* binding */ fillUnsetInputs; },
   qr: function() { return /* binding */ guessUnsetInputs; },
   WG: function() { return /* binding */ keptDirectories; },
-  aW: function() { return /* binding */ needsAnotherPass; },
+  RU: function() { return /* binding */ needsAnotherObservation; },
   B1: function() { return /* binding */ withNames; },
-  no: function() { return /* binding */ withSettledInputs; }
+  aB: function() { return /* binding */ withPinnedInputs; }
 });
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
@@ -13840,40 +13883,40 @@ const trustedCertificates = ({ certificates: { caPem } }, present, role) => {
 		.filter((pem) => (0,trust/* isTrustedBy */.Z8)(pem, trusted))
 		.flatMap((pem) => (0,certificate/* readCertificate */.w$)(pem) ?? []);
 };
-const keptCertificates = (asked, observed, present) => {
-	const keep = (0,present_members/* inputChooser */.ue)(asked);
-	const { certificates } = asked;
-	// etcd's users and `--peer-cert-allowed-cn` know a member by the pair with which it connects.
-	const leaves = trustedCertificates(asked, present, 'peerCertificate');
+const keptCertificates = (inputs, observed, present) => {
+	const keep = (0,present_members/* inputChooser */.ue)(inputs);
+	const { certificates } = inputs;
+	// etcd's authentication and `--peer-cert-allowed-cn` identify a member by its peer certificate.
+	const leaves = trustedCertificates(inputs, present, 'peerCertificate');
 	// A copy of one member's certificate on another host is an error, and does not cover that host.
-	const fitting = present.flatMap(({ host, address = '' }) => {
+	const coveringOwnHost = present.flatMap(({ host, address = '' }) => {
 		const leaf = (0,certificate/* readCertificate */.w$)(host.files.peerCertificate?.text ?? '');
 		return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : [];
 	});
 	const isShared = 2 * leaves.filter(issue/* isMarkedShared */.I9).length >= Math.max(leaves.length, 1) ||
-		fitting.some((one) => fitting.some(({ pem, address }) => pem === one.pem && address !== one.address));
+		coveringOwnHost.some((one) => coveringOwnHost.some(({ pem, address }) => pem === one.pem && address !== one.address));
 	const subjects = leaves
 		.map(({ subject }) => subject)
 		.filter((subject) => subject.length > 0 && (0,der/* checkSubject */.jj)(subject).length === 0);
 	const isTakenOver = present.some(({ isOurs }) => !isOurs);
 	const mode = keep('certificate-mode', certificates.mode, isShared ? ['shared'] : []);
-	const coverOthers = isTakenOver || isShared || mode === 'shared' || new Set(leaves.map(({ pem }) => pem)).size < leaves.length;
-	// Otherwise a member's own address is in a minority of the certificates, unless there is only one.
-	const own = leaves.length < 2
+	const coversOtherMembers = isTakenOver || isShared || mode === 'shared' || new Set(leaves.map(({ pem }) => pem)).size < leaves.length;
+	// `sansOfMajority` drops a member's own addresses by itself, unless there is only one certificate.
+	const ownAddresses = leaves.length < 2
 		? [
 			...present.flatMap(({ address }) => address ?? []),
-			...asked.members.flatMap((member) => (0,addresses/* allAddressesOf */.dG)(member).slice(1)),
+			...inputs.members.flatMap((member) => (0,addresses/* allAddressesOf */.dG)(member).slice(1)),
 		]
 		: [];
 	const implied = [
 		'127.0.0.1',
 		'localhost',
-		...(coverOthers ? memberAddresses(asked, observed, present) : own),
+		...(coversOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
 		// Hosts behind NAT may all have the same private address.
 		...present.flatMap(({ address = '', words }) => (0,addresses/* allAddressesOf */.dG)({ address, ...words }).slice(1)),
 	];
 	const names = isTakenOver
-		? sansOfAny([...trustedCertificates(asked, present, 'serverCertificate'), ...leaves])
+		? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...leaves])
 		: sansOfMajority(leaves);
 	return {
 		...certificates,
@@ -13895,8 +13938,8 @@ const sansOfMajority = (leaves) => {
 	return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > leaves.length);
 };
 const sansOfAny = (leaves) => canonicalSans(leaves.flatMap(sansIn));
-const memberAddresses = (asked, { cluster, hosts }, present) => {
-	const staying = present.filter(({ host }) => hosts.indexOf(host) < asked.members.length);
+const memberAddresses = (inputs, { cluster, hosts }, present) => {
+	const staying = present.filter(({ host }) => hosts.indexOf(host) < inputs.members.length);
 	const urls = [
 		...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
 		...present
@@ -13905,7 +13948,7 @@ const memberAddresses = (asked, { cluster, hosts }, present) => {
 			.flatMap(([name, url = '']) => (staying.some((one) => one.name === name) ? [] : url)),
 	];
 	return [
-		...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked).flatMap(addresses/* allAddressesOf */.dG),
+		...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).flatMap(addresses/* allAddressesOf */.dG),
 		...present.flatMap(({ address }) => address ?? []),
 		...urls
 			.filter((url) => url.startsWith('http') && URL.canParse(url))
@@ -13922,21 +13965,21 @@ var peer_names = __webpack_require__(729);
 
 
 const keptMembersOnly = ({ subject, clients = [] }, hosts, present) => {
-	const isNew = present.length === 0 && hosts.every(leavesPeerPortToUs);
+	const isNew = present.length === 0 && hosts.every(canRestrictPeerPort);
 	const kept = present.map(({ settings }) => settings.value(peer_names/* ALLOWED_CN */.Dz) !== '');
 	const name = (0,peer_names/* commonNameIn */.cp)(subject);
-	const isOnlyTheirs = (0,peer_names/* canBeAllowed */.SU)(name) && (0,peer_names/* clientsNamed */.wV)(clients, [name]).length === 0;
-	return (0,present_members/* mostCommon */.fA)(kept, isNew && isOnlyTheirs) ? { membersOnly: true } : {};
+	const isNameExclusive = (0,peer_names/* canBeAllowed */.SU)(name) && (0,peer_names/* clientsNamed */.wV)(clients, [name]).length === 0;
+	return (0,present_members/* mostCommon */.fA)(kept, isNew && isNameExclusive) ? { membersOnly: true } : {};
 };
-const leavesPeerPortToUs = ({ hasMemberData, process, unitHolds = [], environment }) => !hasMemberData &&
+const canRestrictPeerPort = ({ hasMemberData, process, unitHolds = [], environment, }) => !hasMemberData &&
 	process === undefined &&
 	unitHolds.length === 0 &&
 	!(environment ? (0,settings_environment/* nextStartVariables */.fZ)(environment) : []).some(({ name }) => [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1].includes((0,settings_environment/* flagForVariable */.oE)(name) ?? ''));
 
 ;// CONCATENATED MODULE: ./src/plan/unset-inputs/kept-inputs.ts
 /*
- * Fills in the inputs that are left out with what the cluster has. If its members differ, the most common
- * value counts, so that a member which was edited by hand is corrected. A new cluster gets the defaults.
+ * Fills in omitted inputs with the cluster's current values. If its members differ, the most common value is
+ * used, so that a member which was edited by hand is corrected. A new cluster gets the defaults.
  */
 
 
@@ -13947,59 +13990,59 @@ const leavesPeerPortToUs = ({ hasMemberData, process, unitHolds = [], environmen
 
 
 
-const fillUnsetInputs = (asked, observed) => {
-	const present = (0,present_members/* presentMembers */.P6)(asked, observed.hosts);
+const fillUnsetInputs = (inputs, observed) => {
+	const present = (0,present_members/* presentMembers */.P6)(inputs, observed.hosts);
 	const units = observed.hosts.map((host) => present.find((one) => one.host === host));
-	const addressed = (0,kept_addresses/* withKeptAddresses */.l5)(asked, units, present.length > 0 ? observed.cluster : undefined);
+	const addressed = (0,kept_addresses/* withKeptAddresses */.l5)(inputs, units, present.length > 0 ? observed.cluster : undefined);
 	const located = withKeptPortsAndNames(withLeavingAsListed(addressed, observed, present), observed, present);
 	const isTakenOver = present.some(({ isOurs }) => !isOurs);
-	const free = (0,neighbours/* freePlaces */.$2)(located, observed.hosts, isTakenOver && located.etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll);
+	const free = (0,neighbours/* freePathsAndPorts */.qF)(located, observed.hosts, isTakenOver && located.etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll);
 	const certificates = keptCertificates(addressed, observed, present);
 	return {
 		...located,
-		layout: keptLayout(asked, present, free),
+		layout: keptLayout(inputs, present, free),
 		etcd: {
 			...keptSettings(located, present, free.metricsPort),
-			...keptInheritance(located, observed, present),
+			...keptInheritedSettings(located, observed, present),
 			...keptMembersOnly(certificates, observed.hosts, present),
 		},
 		certificates,
 	};
 };
-const guessUnsetInputs = (asked, unitTexts) => {
-	const units = unitTexts.map(present_members/* describeOurUnit */.Aj);
+const guessUnsetInputs = (inputs, unitTexts) => {
+	const units = unitTexts.map(present_members/* parseOurUnit */.QR);
 	const known = units.filter((unit) => unit !== undefined);
 	if (known.length === 0)
-		return asked;
-	const atPorts = withKeptPorts((0,kept_addresses/* withKeptAddresses */.l5)(asked, units), known);
+		return inputs;
+	const atPorts = withKeptPorts((0,kept_addresses/* withKeptAddresses */.l5)(inputs, units), known);
 	const located = withNamesIfDistinct(atPorts, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => keptName(member, units[index])));
 	return {
 		...located,
-		layout: keptLayout(asked, known, asked.layout),
+		layout: keptLayout(inputs, known, inputs.layout),
 		etcd: keptSettings(located, known, flags/* METRICS_PORT */.Ip),
 	};
 };
-const withSettledInputs = (asked, found) => {
+const withPinnedInputs = (inputs, found) => {
 	const { certificates, etcd } = found;
 	const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(found).map(({ name }) => name);
 	return {
-		...withNames(asked, names),
+		...withNames(inputs, names),
 		certificates,
-		etcd: { ...asked.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
-		leftOut: (asked.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
+		etcd: { ...inputs.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
+		leftOut: (inputs.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
 	};
 };
-const withNames = (asked, names) => (0,cluster_desired/* withMembersReplaced */.U7)(asked, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked).map((member, index) => ({ ...member, name: names[index] })));
-const needsAnotherPass = (lookedWith, next) => {
+const withNames = (inputs, names) => (0,cluster_desired/* withMembersReplaced */.U7)(inputs, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map((member, index) => ({ ...member, name: names[index] })));
+const needsAnotherObservation = (observedWith, next) => {
 	const scope = (desired) => JSON.stringify([
 		Object.entries(desired.layout).sort(),
 		(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired),
 		(0,flags/* metricsPorts */.iV)(desired.etcd),
 	]);
-	return scope(lookedWith) !== scope(next);
+	return scope(observedWith) !== scope(next);
 };
-const withLeavingAsListed = (asked, { cluster }, present) => {
-	const taken = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked).map(({ peerUrl }) => (0,cluster_member/* urlHostname */.ry)(peerUrl));
+const withLeavingAsListed = (inputs, { cluster }, present) => {
+	const taken = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map(({ peerUrl }) => (0,cluster_member/* urlHostname */.ry)(peerUrl));
 	const asListed = (member) => {
 		const isOnHost = present.some(({ host, name }) => host.member === member.name && name === member.name);
 		const [url = ''] = cluster?.members.find(({ name }) => name === member.name)?.peerUrls ?? [];
@@ -14007,29 +14050,29 @@ const withLeavingAsListed = (asked, { cluster }, present) => {
 		if (!isOnHost || !URL.canParse(url) || taken.includes(hostname))
 			return member;
 		if (member.peer !== undefined)
-			return { ...member, peer: (0,cluster_member/* bareHost */.n0)(hostname), peerUrl: `https://${hostname}:${asked.etcd.peerPort}` };
+			return { ...member, peer: (0,cluster_member/* bareHost */.n0)(hostname), peerUrl: `https://${hostname}:${inputs.etcd.peerPort}` };
 		return {
 			...member,
 			address: (0,cluster_member/* bareHost */.n0)(hostname),
-			clientUrl: `https://${hostname}:${asked.etcd.clientPort}`,
-			peerUrl: `https://${hostname}:${asked.etcd.peerPort}`,
+			clientUrl: `https://${hostname}:${inputs.etcd.clientPort}`,
+			peerUrl: `https://${hostname}:${inputs.etcd.peerPort}`,
 		};
 	};
-	return asked.leaving ? { ...asked, leaving: asked.leaving.map(asListed) } : asked;
+	return inputs.leaving ? { ...inputs, leaving: inputs.leaving.map(asListed) } : inputs;
 };
-const withKeptPorts = (asked, present) => {
-	const keep = (0,present_members/* inputChooser */.ue)(asked);
-	const clientPort = keep('client-port', asked.etcd.clientPort, present.map((one) => one.clientPort));
-	const peerPort = keep('peer-port', asked.etcd.peerPort, present.map((one) => one.peerPort));
-	const atPorts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked).map((member) => ({
+const withKeptPorts = (inputs, present) => {
+	const keep = (0,present_members/* inputChooser */.ue)(inputs);
+	const clientPort = keep('client-port', inputs.etcd.clientPort, present.map((one) => one.clientPort));
+	const peerPort = keep('peer-port', inputs.etcd.peerPort, present.map((one) => one.peerPort));
+	const atPorts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map((member) => ({
 		...member,
 		clientUrl: member.clientUrl.replace(/:\d+$/, `:${clientPort}`),
 		peerUrl: member.peerUrl.replace(/:\d+$/, `:${peerPort}`),
 	}));
-	return (0,cluster_desired/* withMembersReplaced */.U7)({ ...asked, etcd: { ...asked.etcd, clientPort, peerPort } }, atPorts);
+	return (0,cluster_desired/* withMembersReplaced */.U7)({ ...inputs, etcd: { ...inputs.etcd, clientPort, peerPort } }, atPorts);
 };
-const withKeptPortsAndNames = (asked, { hosts, cluster }, present) => {
-	const atPorts = withKeptPorts(asked, present);
+const withKeptPortsAndNames = (inputs, { hosts, cluster }, present) => {
+	const atPorts = withKeptPorts(inputs, present);
 	const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => {
 		// Only the member list has the name of a member whose host was wiped.
 		const listed = present.length > 0 ? cluster?.members.find((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)) : undefined;
@@ -14037,28 +14080,32 @@ const withKeptPortsAndNames = (asked, { hosts, cluster }, present) => {
 	});
 	return withNamesIfDistinct(atPorts, names);
 };
-const withNamesIfDistinct = (asked, names) => new Set(names).size < names.length ? asked : withNames(asked, names);
+const withNamesIfDistinct = (inputs, names) => new Set(names).size < names.length ? inputs : withNames(inputs, names);
 const keptName = ({ name, address }, own, listed = '') => {
 	const found = listed || (own?.address === address ? (own.name ?? '') : '');
 	return name === (0,cluster_member/* defaultMemberName */.f6)(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name;
 };
-const keptLayout = (asked, present, free) => {
-	const keep = (0,present_members/* inputChooser */.ue)(asked);
-	const { layout } = asked;
+const keptLayout = (inputs, present, free) => {
+	const keep = (0,present_members/* inputChooser */.ue)(inputs);
+	const { layout } = inputs;
 	const ours = present.filter(({ isOurs }) => isOurs);
 	return {
 		serviceName: layout.serviceName,
 		binDir: keep('bin-dir', layout.binDir, ours.map(({ binDir }) => binDir), free.binDir),
 		caDir: keep('ca-dir', layout.caDir, ours.map(({ caDir }) => caDir), free.caDir),
 		serviceUser: keep('service-user', layout.serviceUser, ours.map(({ serviceUser }) => serviceUser)),
-		...keptDirectories(asked, present, free.dataDir),
+		...keptDirectories(inputs, present, free.dataDir),
 	};
 };
-const keptDirectories = (asked, present, usual = asked.layout.dataDir) => {
-	const dataDir = (0,present_members/* inputChooser */.ue)(asked)('data-dir', asked.layout.dataDir, present.map((one) => one.dataDir), usual);
+const keptDirectories = (inputs, present, fallback = inputs.layout.dataDir) => {
+	const dataDir = (0,present_members/* inputChooser */.ue)(inputs)('data-dir', inputs.layout.dataDir, present.map((one) => one.dataDir), fallback);
 	const log = (0,present_members/* mostCommon */.fA)(present.map((one) => one.log), '');
 	const inherits = present.some(({ inherited }) => inherited !== undefined);
-	const walDir = (0,cluster_desired/* isGiven */.qR)(asked, 'wal-dir') ? asked.layout.walDir : inherits ? log : log.replace(/\/wal$/, '');
+	const walDir = (0,cluster_desired/* isGiven */.qR)(inputs, 'wal-dir')
+		? inputs.layout.walDir
+		: inherits
+			? log
+			: log.replace(/\/wal$/, '');
 	return {
 		dataDir,
 		walDir,
@@ -14066,11 +14113,11 @@ const keptDirectories = (asked, present, usual = asked.layout.dataDir) => {
 		...(inherits && log !== '' && walDir === log && { isLogInWalDir: true }),
 	};
 };
-const keptSettings = (asked, present, freePort) => {
-	const keep = (0,present_members/* inputChooser */.ue)(asked);
-	const { metricsUrls: askedUrls = [], ...etcd } = asked.etcd;
+const keptSettings = (inputs, present, freePort) => {
+	const keep = (0,present_members/* inputChooser */.ue)(inputs);
+	const { metricsUrls: requestedUrls = [], ...etcd } = inputs.etcd;
 	const ours = present.filter(({ isOurs }) => isOurs);
-	const metricsUrls = keep('metrics-urls', askedUrls, present.map((one) => one.metricsUrls));
+	const metricsUrls = keep('metrics-urls', requestedUrls, present.map((one) => one.metricsUrls));
 	const metricsPort = (0,present_members/* mostCommon */.fA)(present.map((one) => one.metricsPort), freePort);
 	return {
 		...etcd,
@@ -14080,13 +14127,13 @@ const keptSettings = (asked, present, freePort) => {
 		...(metricsPort !== flags/* METRICS_PORT */.Ip && { metricsPort }),
 	};
 };
-const keptInheritance = (desired, { hosts }, present) => {
+const keptInheritedSettings = (desired, { hosts }, present) => {
 	const all = present.flatMap(({ inherited }) => inherited ?? []);
 	if (all[0] === undefined || desired.etcd.inherited)
 		return {};
-	const usual = (0,present_members/* mostCommon */.fA)(all, all[0]);
+	const typical = (0,present_members/* mostCommon */.fA)(all, all[0]);
 	const isShared = ({ value }) => all.every(({ urls }) => urls.some((url) => url.value === value));
-	const forNew = { ...usual, urls: usual.urls.filter(isShared) };
+	const forNew = { ...typical, urls: typical.urls.filter(isShared) };
 	return {
 		inherited: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ name }, index) => ({
 			member: name,
@@ -14102,14 +14149,14 @@ const keptInheritance = (desired, { hosts }, present) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   BU: function() { return /* binding */ blockNewUnsafeFlags; },
 /* harmony export */   CM: function() { return /* binding */ resolveRelease; },
-/* harmony export */   G6: function() { return /* binding */ blockNewRisks; },
-/* harmony export */   LM: function() { return /* binding */ withBegunToken; },
+/* harmony export */   UP: function() { return /* binding */ TOKEN_PLACEHOLDER; },
 /* harmony export */   bY: function() { return /* binding */ releaseOfCluster; },
-/* harmony export */   ny: function() { return /* binding */ NEW_TOKEN; },
 /* harmony export */   q6: function() { return /* binding */ withKeptFlags; },
 /* harmony export */   sM: function() { return /* binding */ withNewToken; },
 /* harmony export */   ub: function() { return /* binding */ withToken; },
+/* harmony export */   ww: function() { return /* binding */ withResolvedToken; },
 /* harmony export */   z$: function() { return /* binding */ unknownFlagFindings; }
 /* harmony export */ });
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(96556);
@@ -14151,19 +14198,19 @@ const unknownFlagFindings = ({ etcd }, version, next = 'correct it, or leave it 
 		},
 	];
 });
-const blockNewRisks = (plan, desired, observed) => {
-	const findings = desired.operation === 'deploy' ? newRiskFindings(desired, observed) : [];
+const blockNewUnsafeFlags = (plan, desired, observed) => {
+	const findings = desired.operation === 'deploy' ? newUnsafeFlagFindings(desired, observed) : [];
 	if (findings.length === 0)
 		return plan;
 	return plan.kind === 'blocked'
 		? { ...plan, findings: [...plan.findings, ...findings] }
 		: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('etcd-args contains flags that cannot be added to a member', { findings });
 };
-const newRiskFindings = ({ etcd }, { hosts }) => {
+const newUnsafeFlagFindings = ({ etcd }, { hosts }) => {
 	// A unit on a host without data belongs to no cluster.
 	const members = hosts.filter((host) => host.hasMemberData && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .serviceSettings */ .xw)(host) !== undefined);
 	return etcd.args.flatMap((flag) => {
-		const check = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeFlag */ .GV)('', flag, etcd.args);
+		const check = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', flag, etcd.args);
 		if (check?.verdict !== 'kept')
 			return [];
 		const without = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member);
@@ -14185,7 +14232,7 @@ const newRiskFindings = ({ etcd }, { hosts }) => {
 const hasUnsafeFlag = (host, { name }) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host)].some((settings) => settings !== undefined &&
 	flagAliases(name).some((known) => {
 		const { value } = settings.get(known);
-		return value !== undefined && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeFlag */ .GV)('', { name: known, value })?.verdict === 'kept';
+		return value !== undefined && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', { name: known, value })?.verdict === 'kept';
 	}));
 const flagAliases = (name) => [
 	name,
@@ -14205,9 +14252,9 @@ const releasesOfStagedUpgrade = (desired, observed) => {
 	const { hosts, cluster } = observed;
 	const versions = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersions */ .RI)(observed);
 	const isClear = (host) => {
-		const runs = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersion */ .aw)(host, cluster);
-		const isRunning = cluster?.statuses?.some(({ version }) => version === runs) === true;
-		return isRunning && whyReleaseNotKept(desired, host, runs).length === 0;
+		const running = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersion */ .aw)(host, cluster);
+		const isRunning = cluster?.statuses?.some(({ version }) => version === running) === true;
+		return isRunning && whyReleaseNotKept(desired, host, running).length === 0;
 	};
 	if (versions.length < 2 || (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .isDowngradeEnabled */ .tc)(observed) || !hosts.every(isClear))
 		return undefined;
@@ -14219,11 +14266,11 @@ const releasesOfStagedUpgrade = (desired, observed) => {
 };
 const releaseOfCluster = (desired, { hosts, cluster }) => {
 	const members = hosts.map((host) => ({ host, runs: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersion */ .aw)(host, cluster) }));
-	const versions = new Set(members.map(({ runs }) => runs));
-	const findings = members.flatMap(({ host, runs }) => {
+	const versions = new Set(members.map(({ runs: running }) => running));
+	const findings = members.flatMap(({ host, runs: running }) => {
 		const problems = [
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(versions.size > 1 && runs !== '', describeVersion(host, runs)),
-			...whyReleaseNotKept(desired, host, runs),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(versions.size > 1 && running !== '', describeVersion(host, running)),
+			...whyReleaseNotKept(desired, host, running),
 		];
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(problems.length > 0, {
 			kind: 'version-ambiguous',
@@ -14247,7 +14294,7 @@ const releaseOfCluster = (desired, { hosts, cluster }) => {
 	};
 };
 const describeVersion = ({ process }, version) => process === undefined ? `is down and would start ${version}` : `runs ${version}`;
-const whyReleaseNotKept = ({ layout }, host, runs) => {
+const whyReleaseNotKept = ({ layout }, host, running) => {
 	const { etcd, etcdctl } = host.binaries;
 	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd');
 	const started = host.process?.argv[0] ?? (host.service.unit && (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(host.service.unit.text)?.[0]);
@@ -14257,10 +14304,10 @@ const whyReleaseNotKept = ({ layout }, host, runs) => {
 	}
 	if (etcd.version === '')
 		return [`${path} does not run`];
-	if (runs === '')
+	if (running === '')
 		return [`does not report its version, and runs a different binary than ${path} (${etcd.version})`];
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(etcd.version !== runs, `${path} is ${etcd.version}, which it would run after a restart`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(etcd.version !== running, `${path} is ${etcd.version}, which it would run after a restart`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(etcdctl === undefined, `there is no ${path}ctl to query it with`),
 	];
 };
@@ -14271,7 +14318,7 @@ const releaseOfBootstrap = (desired, { hosts }) => {
 			: undefined;
 		return version === undefined ? [] : [{ member, version }];
 	});
-	// An older action wrote no version into the marker. Its members run what is installed.
+	// Older releases of this action wrote no version into the marker. Their members run what is installed.
 	const begun = ours.length > 0 ? ours : hosts.flatMap(installedVersionIfHasData);
 	const [version, ...others] = new Set(begun.map((entry) => entry.version));
 	if (others.length > 0) {
@@ -14300,24 +14347,26 @@ const releaseOfBootstrap = (desired, { hosts }) => {
 const installedVersionIfHasData = ({ member, hasMemberData, binaries }) => hasMemberData && binaries.etcd !== undefined && binaries.etcd.version !== ''
 	? [{ member, version: binaries.etcd.version }]
 	: [];
-const NEW_TOKEN = '(unique)';
-const withBegunToken = (asked, { hosts }) => asked.etcd.clusterToken === '' ? withToken(asked, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .begunToken */ .z_)(asked, hosts) ?? NEW_TOKEN) : asked;
-const withNewToken = (desired, generated) => desired.etcd.clusterToken === NEW_TOKEN ? withToken(desired, generated) : desired;
+const TOKEN_PLACEHOLDER = '(unique)';
+const withResolvedToken = (inputs, { hosts }) => inputs.etcd.clusterToken === ''
+	? withToken(inputs, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .unfinishedBootstrapToken */ .XY)(inputs, hosts) ?? TOKEN_PLACEHOLDER)
+	: inputs;
+const withNewToken = (desired, generated) => desired.etcd.clusterToken === TOKEN_PLACEHOLDER ? withToken(desired, generated) : desired;
 const withToken = (desired, clusterToken) => ({
 	...desired,
 	etcd: { ...desired.etcd, clusterToken },
 });
-const withKeptFlags = (desired, asked, { hosts }, tuning = _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TUNING */ .oT) => {
+const withKeptFlags = (desired, inputs, { hosts }, tuning = _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TUNING */ .oT) => {
 	const kept = desired.members.flatMap(({ name }) => {
 		const host = hosts.find(({ member }) => member === name);
 		if (host === undefined)
 			return [];
-		const flags = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .flagsToKeep */ .sb)(asked.etcd, flagReader(host), tuning);
+		const flags = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .flagsToKeep */ .sb)(inputs.etcd, flagReader(host), tuning);
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(flags.length > 0, { member: host.member, flags });
 	});
-	const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TOKEN */ .CV));
+	const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TOKEN_FLAG */ .TL));
 	const { etcd } = desired;
-	const clusterToken = etcd.clusterToken === NEW_TOKEN ? (tokens[0]?.value ?? '') : etcd.clusterToken;
+	const clusterToken = etcd.clusterToken === TOKEN_PLACEHOLDER ? (tokens[0]?.value ?? '') : etcd.clusterToken;
 	return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { kept }) } };
 };
 const flagReader = (host) => {
@@ -14366,7 +14415,7 @@ var plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
-var planners = __webpack_require__(87452);
+var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/plan/steps/forecast.ts
 var forecast = __webpack_require__(51738);
 // EXTERNAL MODULE: ./src/plan/users/client-access.ts + 1 modules
@@ -14590,7 +14639,7 @@ const planUsers = (desired, observed) => {
 		return (0,blocked/* blocked */.Z5)(summary, { findings });
 	}
 	// With these facts, no other stage than `verify` has work.
-	const stages = (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, usersWork: work, skipsVerdict: false }).filter(({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind));
+	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, usersWork: work, skipsVerdict: false }).filter(({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind));
 	const remarks = remarksOnUsers(desired, { seen, authConfigs });
 	return {
 		stages: hasWork || work.logins.length > 0 ? stages : [],
@@ -14708,8 +14757,8 @@ const withoutComparedPasswords = (observed) => {
 /* harmony export */   EN: function() { return /* binding */ listUnits; },
 /* harmony export */   QI: function() { return /* binding */ withDependentEffects; },
 /* harmony export */   _9: function() { return /* binding */ dependentEffects; },
-/* harmony export */   dW: function() { return /* binding */ startedIn; },
-/* harmony export */   wd: function() { return /* binding */ stoppedForGood; }
+/* harmony export */   qH: function() { return /* binding */ membersLeftStopped; },
+/* harmony export */   qd: function() { return /* binding */ membersStartedIn; }
 /* harmony export */ });
 /* unused harmony export idleDependentWarnings */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
@@ -14722,7 +14771,7 @@ const withoutComparedPasswords = (observed) => {
 
 
 
-const STARTING = [
+const STARTING_STAGES = [
 	'resume',
 	'force',
 	'bootstrap',
@@ -14735,39 +14784,39 @@ const STARTING = [
 	'reboot',
 	'restore-open',
 ];
-const stoppedForGood = (stages) => {
-	// A restore also switches the hosts that leave, but its verdict is only about those that stay.
+const membersLeftStopped = (stages) => {
+	// `restore-open` also covers the hosts that leave, but `verify` covers only those that stay.
 	const staying = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'verify');
 	const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'restore-open').filter((name) => staying.length > 0 && !staying.includes(name));
 	return [...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'retire', 'shut-down'), ...leaving];
 };
 const startedByCancel = (stages) => stages.flatMap(({ kind, items }) => kind === 'restore-cancel' ? items.flatMap(({ member, starts }) => (starts ? member : [])) : []);
-const startedIn = (stages) => [...new Set([...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, ...STARTING), ...startedByCancel(stages)])].filter((member) => !stoppedForGood(stages).includes(member));
-const pausedIn = (stages) => [
+const membersStartedIn = (stages) => [...new Set([...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, ...STARTING_STAGES), ...startedByCancel(stages)])].filter((member) => !membersLeftStopped(stages).includes(member));
+const membersPausedIn = (stages) => [
 	...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'disband', 'force', 'relocate', 'reboot', 'restore-stop'),
 	...stages.flatMap(({ kind, items }) => kind === 'make-ready' ? items.flatMap(({ act, member }) => (act === 'clear' ? member : [])) : []),
 ];
 const listUnits = (units) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .visibleLine */ .P8)([...units].sort().join(', '), 1000);
 const effectOnRunningDependents = (stages, member) => {
-	if (stoppedForGood(stages).includes(member))
+	if (membersLeftStopped(stages).includes(member))
 		return 'stopped with etcd, and not started again';
-	if (pausedIn(stages).includes(member))
+	if (membersPausedIn(stages).includes(member))
 		return 'stopped with etcd, and started again once it is back';
 	return (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'roll', 'restart', 'bootstrap').includes(member)
 		? 'restarted with etcd'
 		: undefined;
 };
 const dependentEffects = (stages, hosts) => hosts.flatMap(({ member, service: { dependents = [], notedDependents = [] } }) => {
-	const fate = effectOnRunningDependents(stages, member);
+	const effect = effectOnRunningDependents(stages, member);
 	const stopped = notedDependents.filter((unit) => !dependents.includes(unit));
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(fate !== undefined && dependents.length > 0, (0,_message_js__WEBPACK_IMPORTED_MODULE_4__/* .ofMember */ .mB)(member, `${listUnits(dependents)} will be ${fate}`)),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(stopped.length > 0 && startedIn(stages).includes(member), (0,_message_js__WEBPACK_IMPORTED_MODULE_4__/* .ofMember */ .mB)(member, `${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`)),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(effect !== undefined && dependents.length > 0, (0,_message_js__WEBPACK_IMPORTED_MODULE_4__/* .ofMember */ .mB)(member, `${listUnits(dependents)} will be ${effect}`)),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(stopped.length > 0 && membersStartedIn(stages).includes(member), (0,_message_js__WEBPACK_IMPORTED_MODULE_4__/* .ofMember */ .mB)(member, `${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`)),
 	];
 });
 const idleDependentWarnings = (stages, hosts) => hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [], downDependents = [] } }) => {
 	const idle = idleDependents.filter((unit) => ![...notedDependents, ...downDependents].includes(unit));
-	return idle.length > 0 && startedIn(stages).includes(member)
+	return idle.length > 0 && membersStartedIn(stages).includes(member)
 		? (0,_message_js__WEBPACK_IMPORTED_MODULE_4__/* .ofMember */ .mB)(member, `this run does not start enabled units that need etcd and are down; start them afterwards with ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${idle.toSorted()}`}`)
 		: [];
 });
@@ -14801,7 +14850,7 @@ const withDependentEffects = (plan, hosts) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   E: function() { return /* binding */ flagsDroppedFrom; },
-/* harmony export */   u: function() { return /* binding */ withDroppedFlags; }
+/* harmony export */   W: function() { return /* binding */ withDroppedFlagWarnings; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(49427);
@@ -14809,7 +14858,7 @@ const withDependentEffects = (plan, hosts) => {
 /* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79277);
 /* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(729);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
 /* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52851);
@@ -14829,40 +14878,40 @@ const withDependentEffects = (plan, hosts) => {
 
 
 
-const flagsDroppedFrom = (asked, observed, member) => {
-	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(asked, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member)];
+const flagsDroppedFrom = (request, observed, member) => {
+	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(request, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member)];
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? [];
-	const isTheirs = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__/* .keepsOtherLayout */ .H)(desired, host);
-	if (running.length === 0 || host.runBy !== undefined || (desired.layout.adopted && !isTheirs))
+	const keepsOtherUnit = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__/* .keepsOtherLayout */ .H)(desired, host);
+	if (running.length === 0 || host.runBy !== undefined || (desired.layout.adopted && !keepsOtherUnit))
 		return [];
-	const flagsAfter = isTheirs
+	const flagsAfter = keepsOtherUnit
 		? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .servedVersion */ .aw)(host, observed.cluster))
 		: (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member);
 	return running.flatMap(({ name, value, from }) => {
 		// Our unit has only flags, and leaves the variables around it as they are.
-		if (value === undefined || (!isTheirs && from !== 'flag'))
+		if (value === undefined || (!keepsOtherUnit && from !== 'flag'))
 			return [];
 		const flag = { name, value };
 		const after = flagsAfter.find((other) => other.name === name)?.value;
 		const isUnnoticed = after !== value &&
 			!desired.etcd.args.some((other) => other.name === name) &&
-			// In our unit it follows the members' name, and goes only if `etcd-args` says whom to admit instead.
-			(isTheirs || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .ALLOWED_CN */ .Dz) &&
+			// In our unit, this flag follows the members' common name, and only `etcd-args` can replace it.
+			(keepsOtherUnit || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .ALLOWED_CN */ .Dz) &&
 			!(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.value) &&
 			!(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .matchingRules */ .vB)(flag).some(({ risk }) => risk === true) &&
-			(0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeFlag */ .GV)(desired.release.version, flag)?.verdict !== 'refused';
+			(0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)(desired.release.version, flag)?.verdict !== 'refused';
 		return isUnnoticed ? [{ ...flag, after }] : [];
 	});
 };
-const withDroppedFlags = (plan, asked, observed) => {
-	if (asked.operation !== 'deploy' || plan.stages.length === 0)
+const withDroppedFlagWarnings = (plan, request, observed) => {
+	if (request.operation !== 'deploy' || plan.stages.length === 0)
 		return plan;
-	const warnings = asked.members.flatMap((member) => flagsDroppedFrom(asked, observed, member).map(({ name, value, after }) => {
-		const fate = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, after)}`;
-		const flag = `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, value)}`;
+	const warnings = request.members.flatMap((member) => flagsDroppedFrom(request, observed, member).map(({ name, value, after }) => {
+		const effect = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, after)}`;
+		const flag = `--${name}=${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, value)}`;
 		return {
 			subject: member.name,
-			text: `etcd runs with ${flag}, and this plan ${fate}; to keep it, add it to etcd-args`,
+			text: `etcd runs with ${flag}, and this plan ${effect}; to keep it, add it to etcd-args`,
 			setsFlags: [name],
 		};
 	}));
@@ -14897,8 +14946,8 @@ const withDroppedFlags = (plan, asked, observed) => {
 
 
 
-const MANUAL = 'see docs/backup.md#keys-of-the-v2-api';
-const SAVE = 'save them with a GET of /v2/keys/?recursive=true';
+const SEE_DOCS = 'see docs/backup.md#keys-of-the-v2-api';
+const SAVE_ADVICE = 'save them with a GET of /v2/keys/?recursive=true';
 const describeV2KeysAtStake = ({ enabledOn, listed, stored, error }) => {
 	if (listed)
 		return listed.keys > 0 ? (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .describeV2Keys */ .MD)(listed) : undefined;
@@ -14916,9 +14965,9 @@ const v2KeysNotInSnapshot = (observed) => {
 		return [];
 	const isEnabled = Boolean(observed.v2Keys?.enabledOn.length);
 	const next = isEnabled
-		? `${SAVE}, or move their clients to the v3 API`
-		: `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE}`;
-	const text = `it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`;
+		? `${SAVE_ADVICE}, or move their clients to the v3 API`
+		: `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE_ADVICE}`;
+	const text = `it lacks ${keys}, which no snapshot of etcd holds: ${next} (${SEE_DOCS})`;
 	return [isEnabled ? { text } : { text, setsFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du] }];
 };
 const v2RestoreFindings = (desired, observed) => {
@@ -14930,7 +14979,7 @@ const v2RestoreFindings = (desired, observed) => {
 			kind: 'v2-keys-dropped',
 			about: _plan_js__WEBPACK_IMPORTED_MODULE_4__/* .ABOUT_CLUSTER */ .Dw,
 			problem: `would lose ${keys}, which no snapshot of etcd holds`,
-			next: `${SAVE} if they are needed, then set allow-v2-loss: true (${MANUAL})`,
+			next: `${SAVE_ADVICE} if they are needed, then set allow-v2-loss: true (${SEE_DOCS})`,
 		},
 	];
 };
@@ -14943,7 +14992,7 @@ const v2RestoreWarnings = (observed) => {
 		];
 };
 const startsWithV2 = (host) => {
-	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host) ? (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .startOf */ .GH)(host)) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host);
+	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host) ? (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .startConfigOf */ .uk)(host)) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host);
 	return (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .servesV2 */ .B8)(host.binaries.etcd?.version ?? '', settings?.get(_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du).value);
 };
 const membersLosingV2 = (plan, target, observed) => {
@@ -14957,10 +15006,10 @@ const membersLosingV2 = (plan, target, observed) => {
 		? startsWithV2(host)
 		: enabledOn.includes(host.member) && !leaving.includes(host.member))
 		.map(({ member }) => member);
-	// Members may also give way to new ones that never had the API.
+	// Members may also be replaced by new ones that never served the API.
 	return enabledOn.filter((name) => !serving.includes(name) && (started.includes(name) || !serving.length));
 };
-const withV2SwitchOffChecked = (plan, target, observed) => {
+const withV2DisablingChecked = (plan, target, observed) => {
 	const keys = observed.v2Keys && describeV2KeysAtStake(observed.v2Keys);
 	const members = keys === undefined ? [] : membersLosingV2(plan, target, observed);
 	if (members.length === 0)
@@ -14973,7 +15022,7 @@ const withV2SwitchOffChecked = (plan, target, observed) => {
 		kind: 'v2-switched-off',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(...members),
 		problem: `would no longer serve ${keys}`,
-		next: `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
+		next: `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${SEE_DOCS})`,
 		setsFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du],
 	};
 	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)('the v2 API would be disabled while it may be in use', { findings: [finding] });
@@ -14984,7 +15033,7 @@ const withV2KeyChecks = (step, observed) => {
 	const { stages, warnings = [] } = step.plan;
 	const lacking = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(stages, 'snapshot').flatMap((member) => v2KeysNotInSnapshot(observed).map((lack) => ({ ...lack, text: `snapshot of ${member}: ${lack.text}` })));
 	const plan = lacking.length === 0 ? step.plan : { ...step.plan, warnings: [...warnings, ...lacking] };
-	return { ...step, plan: withV2SwitchOffChecked(plan, step.target, observed) };
+	return { ...step, plan: withV2DisablingChecked(plan, step.target, observed) };
 };
 
 
@@ -15033,8 +15082,8 @@ var find_etcds = __webpack_require__(30277);
 var network = __webpack_require__(26256);
 // EXTERNAL MODULE: ./src/plan/locate/adopted-layout.ts
 var adopted_layout = __webpack_require__(6048);
-// EXTERNAL MODULE: ./src/plan/locate/places.ts
-var places = __webpack_require__(75480);
+// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
+var choose_cluster = __webpack_require__(51394);
 // EXTERNAL MODULE: ./src/plan/members/model.ts
 var model = __webpack_require__(61114);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/kept-addresses.ts
@@ -15067,20 +15116,20 @@ const observeAdopted = async (run, sessions, given) => {
 	}));
 	const { desired: request } = run.inputs;
 	const { operation, etcd } = request;
-	const matching = (0,places/* chooseCluster */.mV)(searched, given, 'running or stopped');
+	const matching = (0,choose_cluster/* chooseCluster */.mV)(searched, given, 'running or stopped');
 	if (matching.kind === 'several' ||
-		(matching.kind === 'none' && (0,places/* seemsMisaddressed */.Ez)(searched, given, etcd.peerPort)))
+		(matching.kind === 'none' && (0,choose_cluster/* seemsMisaddressed */.Ez)(searched, given, etcd.peerPort)))
 		throw (0,search/* failureBeforeAnyChange */.IZ)(matching.facts);
 	const choice = matching.kind === 'none' && operation === 'deploy'
-		? (0,places/* chooseClusterAtOtherPorts */.Zw)(searched, given, request)
+		? (0,choose_cluster/* chooseClusterAtOtherPorts */.Zw)(searched, given, request)
 		: matching;
 	if (choice?.kind !== 'found')
 		return undefined;
 	const { etcds, model } = choice;
 	const hosts = await Promise.all(members.map((member, index) => {
-		const found = (0,places/* withAdvertisedUrls */.ew)(member, etcds[index], model);
+		const found = (0,choose_cluster/* withAdvertisedUrls */.ew)(member, etcds[index], model);
 		const needsPeers = operation === 'deploy' && members.length > 1 && etcds[index]?.running;
-		return examineMemberOnHost(run, sessions[index], needsPeers ? (0,places/* withReachablePeerUrl */.bN)(found, etcds[index]) : found, etcds[index]);
+		return examineMemberOnHost(run, sessions[index], needsPeers ? (0,choose_cluster/* withReachablePeerUrl */.bN)(found, etcds[index]) : found, etcds[index]);
 	}));
 	if (hosts.every(({ discovery }) => discovery === undefined))
 		return undefined;
@@ -15118,14 +15167,14 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
 	if (etcd === undefined)
 		return { member, etcdName: '' };
 	const named = (start) => ({
-		member: (0,kept_addresses/* withWayToListeners */.Q6)(member, (0,found_start/* startSettings */.Y_)(start)),
+		member: (0,kept_addresses/* withUsableDetours */.$7)(member, (0,found_start/* startSettings */.Y_)(start)),
 		etcdName: (0,found_start/* startSettings */.Y_)(start)?.value('name') ?? '',
 	});
 	const { serviceName, ...container } = etcd;
 	if (serviceName === undefined || (0,found_start/* startsContainer */.bW)(etcd))
 		return { ...named(etcd), discovery: await (0,search/* discoverMember */.An)(run, session, member, container) };
 	const service = await (0,find_etcds/* readService */.uS)(session, serviceName);
-	if (service === undefined || (0,old_unit/* staysOurs */.Uu)(run.inputs.desired, service))
+	if (service === undefined || (0,old_unit/* keepsOurUnit */.NP)(run.inputs.desired, service))
 		return named(etcd);
 	const read = async (before, wanted) => {
 		const privileges = etcd.running?.process ?? service.privileges;
@@ -15135,14 +15184,14 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
 	// With `layout: own` the inputs say where the files must go, and not where they are.
 	const given = run.inputs.desired.ownLayout ? {} : run.inputs.givenPlaces;
 	const unread = { etcd, service, files: [] };
-	const configured = await read(unread, (0,adopted_layout/* wantedConfigs */.hI)(unread));
+	const configured = await read(unread, (0,adopted_layout/* configFilesToCheck */.FO)(unread));
 	const examined = await read(configured, (0,adopted_layout/* filesToCheckForAdopted */.v9)(configured, given));
 	const { discovery, facts } = (0,adopted_layout/* describeAdopted */.px)(member, examined, given);
 	return { ...named((0,adopted_layout/* asRunningEtcd */.cE)(examined)), discovery, facts };
 };
 const desiredForAdoptedCluster = ({ inputs: { desired, givenPlaces } }, hosts, model, listed) => {
 	const own = hosts.flatMap(({ member, etcdName: name }) => name === '' ? [] : { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false });
-	const everyone = (0,places/* withListedNames */.aU)(hosts.map(({ member }) => member), [...listed.filter(({ name }) => name !== ''), ...own]);
+	const everyone = (0,choose_cluster/* withListedNames */.aU)(hosts.map(({ member }) => member), [...listed.filter(({ name }) => name !== ''), ...own]);
 	const atPorts = (0,search/* withPortsOf */.yl)((0,cluster_desired/* withMembersReplaced */.U7)(desired, everyone), model);
 	// A given name differs from the found one while the service is being renamed.
 	const { serviceName = atPorts.layout.serviceName } = givenPlaces;
@@ -15196,12 +15245,12 @@ const newMemberFinder = (run, sessions) => {
 		const { desired, firstPass } = await firstRoundTripInOwnLayout(requested, last, sessions);
 		const former = formerLayoutToSearch(desired, firstPass.observed);
 		last = former ? { ...desired, ownLayout: true } : desired;
-		search = former ?? (0,locate_search/* placesToSearchFor */.f)(desired, firstPass.observed, run.inputs.givenPlaces);
+		search = former ?? (0,locate_search/* searchCriteria */.m)(desired, firstPass.observed, run.inputs.givenPlaces);
 		const found = await findAdopted(last);
 		if (found)
 			return found;
 		search = undefined;
-		requested = (0,kept_inputs/* withSettledInputs */.no)(requested, last);
+		requested = (0,kept_inputs/* withPinnedInputs */.aB)(requested, last);
 		return { desired, sites: (0,locate_sites/* makeSites */.nl)(sessions, desired), observed: await firstPass.complete() };
 	};
 };
@@ -15215,11 +15264,11 @@ const firstRoundTripInOwnLayout = async (requested, last, sessions) => {
 	let desired = last ?? (await guessFromUnits(requested, sessions));
 	for (let attempts = 1;; attempts++) {
 		const firstPass = await (0,observe/* observeFirstPass */.Mg)(desired, (0,locate_sites/* makeSites */.nl)(sessions, desired));
-		const service = !last && attempts === 1 ? (0,neighbours/* otherServiceMeant */.tv)(requested, firstPass.observed.hosts) : undefined;
+		const service = !last && attempts === 1 ? (0,neighbours/* findMatchingService */.ic)(requested, firstPass.observed.hosts) : undefined;
 		const next = service
 			? await guessFromUnits(withServiceName(requested, service), sessions)
 			: (0,kept_inputs/* fillUnsetInputs */.uC)(withServiceName(requested, desired.layout.serviceName), firstPass.observed);
-		if (!(0,kept_inputs/* needsAnotherPass */.aW)(desired, next))
+		if (!(0,kept_inputs/* needsAnotherObservation */.RU)(desired, next))
 			return { desired: next, firstPass };
 		if (attempts === MAX_ATTEMPTS)
 			return { desired, firstPass };
@@ -15232,7 +15281,7 @@ const formerLayoutToSearch = (desired, { hosts }) => {
 	const peerPort = (0,neighbours/* peerPortOfServiceToRename */.No)(desired, hosts);
 	if (peerPort !== undefined)
 		return { peerPort };
-	const moves = hosts.some(({ process, service }) => process && (0,old_unit/* hasOtherPlaces */.Zd)(service.unit?.text ?? '', desired.layout));
+	const moves = hosts.some(({ process, service }) => process && (0,old_unit/* hasOtherPathsOrUser */.NV)(service.unit?.text ?? '', desired.layout));
 	return moves ? { serviceName: desired.layout.serviceName } : undefined;
 };
 const withNewLayoutFacts = async (requested, found) => {
@@ -15275,4 +15324,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8218efcbf55ffe21f2e3d40ee86b5210e3a0bbd72fdfc30cef790f368bf4c596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');

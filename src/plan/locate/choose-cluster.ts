@@ -1,4 +1,7 @@
-/** Decides which etcd on the hosts is meant, and where its members live. A given input always wins. */
+/**
+ * Chooses the etcd cluster on the hosts that the inputs refer to, and finds its members' URLs and names. An
+ * input that is set always takes precedence.
+ */
 import { urlHost, localAddress } from '../../cluster/addresses.js'
 import type { Desired, Layout } from '../../cluster/desired.js'
 import {
@@ -43,9 +46,10 @@ const peerUrlsOfEtcd = (etcd: EtcdCandidate): readonly URL[] => {
     etcd.argv.length > 0 ? resolveSettings({ argv: etcd.argv }) : settingsFromUnit(etcd.unitText ?? '')
   const { hasOurNames, metricsPort, peerPort } = inputsFromUnit('', settings)
   const isOurs = etcd.serviceName !== undefined && hasOurNames && metricsPort !== undefined
-  const moved = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`
-  const hasMoved = isOurs && URL.canParse(moved) && !advertised.some(({ href }) => listensAt(settings, href))
-  return hasMoved ? [new URL(moved)] : advertised
+  const movedUrl = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`
+  const hasMoved =
+    isOurs && URL.canParse(movedUrl) && !advertised.some(({ href }) => listensAt(settings, href))
+  return hasMoved ? [new URL(movedUrl)] : advertised
 }
 
 /** Returns the client URLs that an etcd advertises. One that sets no URL at all has etcd's default. */
@@ -61,8 +65,8 @@ const hasOwnName = ({ name, address }: Member): boolean => name !== defaultMembe
 
 /**
  * Returns the layout of the first unit that is written like ours and has the inputs' ports; undefined if none
- * is written like ours. Returns `other`, so that the hosts are searched, if none has the ports, or a member's
- * default name differs.
+ * is written like ours. Returns `other`, so that the hosts are searched, if no unit has those ports, or if a
+ * member without `name=` has another name in its unit.
  */
 export const layoutInUnits = (
   { layout, etcd }: Pick<Desired, 'layout' | 'etcd'>,
@@ -84,7 +88,7 @@ export const layoutInUnits = (
       hasPorts:
         found.peerPort === etcd.peerPort &&
         found.clientPort === etcd.clientPort &&
-        // The usual metrics port would be that of the host's first cluster.
+        // On a second cluster, the default metrics port would collide with that of the host's first cluster.
         (found.metricsPort === undefined
           ? etcd.peerPort === DEFAULT_PEER_PORT
           : found.metricsPort === METRICS_PORT),
@@ -98,12 +102,12 @@ export const layoutInUnits = (
 export interface HostEtcds {
   readonly member: Member
   readonly etcds: readonly EtcdCandidate[]
-  /** The host names that its etcds advertise, and that stand for the member's address on its host. */
+  /** The host names that its etcds advertise, and that resolve to the member's address on its host. */
   readonly aliases?: readonly string[]
 }
 
-export type Choice =
-  /** `etcds` has the member of each host, if it has one. `model` is one that runs, if any does. */
+export type ClusterChoice =
+  /** `etcds` has each host's member, if any. `model` is one of them, preferably a running one. */
   | {
       readonly kind: 'found'
       readonly etcds: readonly (EtcdCandidate | undefined)[]
@@ -114,49 +118,50 @@ export type Choice =
 /**
  * Chooses each host's etcd among those that advertise its address in `hosts` or a name for it, and have the
  * given ports and service name. Of several clusters, it takes the one at peer port 2380, running or not.
- * Returns a failure if none or several remain, or if the cluster is stopped and `state` asks for a running
- * one.
+ * Returns a failure if none or several remain, or if the cluster is stopped and `state` is `running`.
  */
 export const chooseCluster = (
   hosts: readonly HostEtcds[],
   given: GivenPaths,
   state: 'running' | 'running or stopped' = 'running',
-): Choice => {
+): ClusterChoice => {
   if (hosts.every(({ etcds }) => etcds.length === 0)) {
     const what = 'no cluster was found on these hosts'
     const why = 'no systemd service or container runs etcd'
     return { kind: 'none', facts: { what, why, next: 'to create the cluster, run the deploy operation' } }
   }
-  const fitting = filterEtcds(
+  const matching = filterEtcds(
     hosts,
-    (etcd, host) => advertisesHost(etcd, host) && hasGivenPlaces(etcd, given),
+    (etcd, host) => advertisesHost(etcd, host) && hasGivenServiceAndPorts(etcd, given),
   )
-  const ports = new Set(fitting.flatMap(({ etcds }) => etcds.map(peerPortOf)))
+  const ports = new Set(matching.flatMap(({ etcds }) => etcds.map(peerPortOf)))
   if (ports.size === 0) {
     const what = 'no etcd on the hosts matches the inputs'
-    const isNowhere = hosts.some(({ etcds }) => etcds.flatMap(advertisedHostnames).includes('0.0.0.0'))
-    const next = isNowhere
+    const advertisesWildcard = hosts.some(({ etcds }) =>
+      etcds.flatMap(advertisedHostnames).includes('0.0.0.0'),
+    )
+    const next = advertisesWildcard
       ? "an etcd that advertises 0.0.0.0 needs its host's address in advertise-client-urls and initial-advertise-peer-urls, and a restart; list that address in hosts"
       : 'list the addresses that the members advertise in hosts, as ADDRESS ssh=HOST if the login is elsewhere, and check service-name, client-port and peer-port if they are set'
     return { kind: 'none', facts: { what, next, ...describeHosts(hosts) } }
   }
-  const meant = filterEtcds(fitting, (etcd) => ports.size === 1 || peerPortOf(etcd) === DEFAULT_PEER_PORT)
-  const running = filterEtcds(meant, (etcd) => etcd.running !== undefined)
-  if (meant.every(({ etcds }) => etcds.length === 0) || running.some(({ etcds }) => etcds.length > 1)) {
+  const chosen = filterEtcds(matching, (etcd) => ports.size === 1 || peerPortOf(etcd) === DEFAULT_PEER_PORT)
+  const running = filterEtcds(chosen, (etcd) => etcd.running !== undefined)
+  if (chosen.every(({ etcds }) => etcds.length === 0) || running.some(({ etcds }) => etcds.length > 1)) {
     const what = 'the hosts have several etcd clusters'
     const next = 'choose one with peer-port, client-port or service-name'
-    return { kind: 'several', facts: { what, next, ...describeHosts(fitting) } }
+    return { kind: 'several', facts: { what, next, ...describeHosts(matching) } }
   }
-  const [model] = [...running, ...(state === 'running' ? [] : meant)].flatMap(({ etcds }) => etcds)
+  const [model] = [...running, ...(state === 'running' ? [] : chosen)].flatMap(({ etcds }) => etcds)
   if (model === undefined) {
-    const areServices = meant.every(({ etcds }) => etcds.every(({ serviceName }) => serviceName))
+    const areServices = chosen.every(({ etcds }) => etcds.every(({ serviceName }) => serviceName))
     const next = `start its members${areServices ? ' (the deploy operation does that)' : ''}, or check their logs if they do not stay up`
-    return { kind: 'stopped', facts: { what: 'the cluster is stopped', next, ...describeHosts(meant) } }
+    return { kind: 'stopped', facts: { what: 'the cluster is stopped', next, ...describeHosts(chosen) } }
   }
   return {
     kind: 'found',
     model,
-    etcds: meant.map(({ etcds }, index) => running[index]?.etcds[0] ?? etcds[0]),
+    etcds: chosen.map(({ etcds }, index) => running[index]?.etcds[0] ?? etcds[0]),
   }
 }
 
@@ -169,7 +174,7 @@ export const chooseClusterAtOtherPorts = (
   hosts: readonly HostEtcds[],
   { clientPort, peerPort, ...given }: GivenPaths,
   { layout, etcd: requested }: Pick<Desired, 'layout' | 'etcd'>,
-): Choice | undefined => {
+): ClusterChoice | undefined => {
   if ((clientPort ?? peerPort) === undefined) return undefined
   const collides = (etcd: EtcdCandidate): boolean =>
     etcd.serviceName === layout.serviceName ||
@@ -209,8 +214,8 @@ export const possibleAliases = (host: HostEtcds): readonly string[] =>
       )
 
 /**
- * Checks whether `hosts` seems to name a running cluster by addresses that it does not advertise, and not to
- * ask for another one: an etcd has the given places and `peerPort`, and advertises only names or, on the only
+ * Checks whether `hosts` probably refers to a running cluster, but by addresses that it does not advertise.
+ * That is so if an etcd has the given service name and ports, and advertises only host names or, on a single
  * host, loopback.
  */
 export const seemsMisaddressed = (
@@ -220,7 +225,7 @@ export const seemsMisaddressed = (
 ): boolean =>
   hosts
     .flatMap(({ etcds }) => etcds)
-    .filter((etcd) => etcd.running && hasGivenPlaces(etcd, given) && peerPortOf(etcd) === peerPort)
+    .filter((etcd) => etcd.running && hasGivenServiceAndPorts(etcd, given) && peerPortOf(etcd) === peerPort)
     .map(advertisedHostnames)
     .some(
       (hostnames) =>
@@ -230,7 +235,7 @@ export const seemsMisaddressed = (
         ),
     )
 
-const hasGivenPlaces = (etcd: EtcdCandidate, given: GivenPaths): boolean =>
+const hasGivenServiceAndPorts = (etcd: EtcdCandidate, given: GivenPaths): boolean =>
   matchesGivenPort(peerUrlsOfEtcd(etcd), given.peerPort) &&
   matchesGivenPort(clientUrls(etcd), given.clientPort) &&
   (given.serviceName === undefined || given.serviceName === etcd.serviceName)
@@ -252,8 +257,8 @@ const describeHosts = (hosts: readonly HostEtcds[]): ProblemList =>
 const LOCAL_HOSTNAMES = ['0.0.0.0', '[::]', '127.0.0.1', 'localhost']
 
 /**
- * Returns a member with the client and peer URL that its etcd advertises. Without such a URL, or for a local
- * client URL, it gets its own address with the scheme and port of `model`, another etcd.
+ * Returns a member with the client and peer URL that its etcd advertises. If there is no such URL, or the
+ * client URL is local, it uses the member's address with the scheme and port of `model`, another etcd.
  */
 export const withAdvertisedUrls = (
   member: Member,
@@ -276,13 +281,14 @@ export const withAdvertisedUrls = (
   return { ...member, clientUrl, peerUrl }
 }
 
-/** Checks whether a URL leads to the host from which it is used, so that no other host can use it. */
+/** Checks whether a URL has a loopback or wildcard address, so that no other host can use it. */
 export const isLocalUrl = (url: string): boolean =>
   URL.canParse(url) && LOCAL_HOSTNAMES.includes(new URL(url).hostname)
 
 /**
  * Returns a member with a peer URL that other hosts can reach: a local one, such as etcd's default, gets the
- * host of its client URL. With another tool's certificate it stays, because that may lack the address.
+ * host of its client URL. The URL stays if the member has another tool's certificate, which may lack that
+ * host.
  */
 export const withReachablePeerUrl = (member: Member, etcd: EtcdCandidate): Member => {
   const certificate = startSettings(etcd)?.value('peer-cert-file') ?? ''

@@ -7,21 +7,21 @@ import type { PlannedWork } from './planned-work.js'
  * To add a stage, write its record, declare its item in `StageItems` in the same file, and list the record in
  * `CONTENTS`. The compiler then asks for the executor.
  */
-export interface StageRecord<K extends StageKind> {
+export interface StageDefinition<K extends StageKind> {
   readonly kind: K
   /** A sentence or two for the architecture page and the report's schema. */
   readonly description: string
-  readonly words: StageWords<StageItems[K]>
+  readonly label: StageLabel<StageItems[K]>
   /** True if the stage changes a host. The action's own markers and guards do not count. */
-  readonly writes: ItemTest<StageItems[K]>
+  readonly writes: ItemPredicate<StageItems[K]>
   /** True if the member gets a new key and certificate. */
-  readonly certifies?: ItemTest<StageItems[K]>
+  readonly certifies?: ItemPredicate<StageItems[K]>
   /** Set if a failure can leave staged files on a host, which must then be removed. */
   readonly stagesFiles?: true
-  /** Set if a member of an existing cluster is started, rolled or given a new certificate. */
+  /** Set if a member of an existing cluster is started, restarted or given a new certificate. */
   readonly affectsMember?: true
   /** Set if the stage only finishes earlier work, and is not a change of its own. */
-  readonly closes?: true
+  readonly finishesEarlierWork?: true
   /** The part of the stage that counts for the plan's digest. By default, its kind and its items do. */
   readonly digest?: 'kind' | 'nothing'
   /**
@@ -33,16 +33,16 @@ export interface StageRecord<K extends StageKind> {
   readonly plan: (facts: PlannedWork) => readonly StageItems[K][]
 }
 
-/** One answer for all items of a stage, or a function that answers for each. */
-export type ItemTest<I> = boolean | ((item: I) => boolean)
+/** One value for all items of a stage, or a function that returns the value for each item. */
+export type ItemPredicate<I> = boolean | ((item: I) => boolean)
 
 /** The effect on a host: `+` adds, `~` changes, `-` removes, and a blank does none of these. */
 export type Mark = '+' | '~' | '-' | ' '
 
 /** The parts of a stage's line in the plan, such as "~ restart all 3 members, one at a time (unit)". */
-export interface StageWords<I> {
+export interface StageLabel<I> {
   readonly mark: Mark
-  /** The words before the names: "restart". */
+  /** The text before the member names: "restart". */
   readonly action: string | ((item: I) => string)
   /** The noun in "all 3 members". Without it, the line names no member. */
   readonly noun?: 'host' | 'member'
@@ -52,10 +52,10 @@ export interface StageWords<I> {
   readonly detail?: (item: I) => string
   /** One reason to show instead of the reasons of the items. */
   readonly reason?: string
-  /** Set if the stage only prepares, checks or cleans up for other stages. Plans fold its line. */
+  /** Set if the stage only prepares, checks or cleans up for other stages. Plans collapse its line. */
   readonly housekeeping?: true
-  /** True if no later run can undo the item. The plan's first screen repeats its line. */
-  readonly irreversible?: ItemTest<I>
+  /** True if no later run can undo the item. The plan repeats such a line at its top. */
+  readonly irreversible?: ItemPredicate<I>
   /** Returns the files that an item deletes. Each gets a line of its own. */
   readonly deletions?: (item: I) => readonly { readonly path: string; readonly reason: string }[]
 }

@@ -16,10 +16,10 @@ import { settingsInConfig } from '../../etcd/settings/settings.js'
 import { listensOnlyPlain } from '../../etcd/settings/tls.js'
 import { startSettings } from '../../etcd/unit/found-start.js'
 import { isTrustedBy } from '../../pki/trust.js'
-import { metricsUrlOf, quotaOf } from './places.js'
+import { metricsUrlOf, quotaOf } from './choose-cluster.js'
 
 /** Returns the candidate paths of a binary, in order of preference. */
-export const programPaths = (
+export const binaryCandidates = (
   { running }: EtcdCandidate,
   { binDir }: GivenPaths,
   tool: Tool,
@@ -27,14 +27,16 @@ export const programPaths = (
   if (binDir !== undefined) return [`${binDir}/${tool}`]
   const program = running?.program ?? ''
   if (tool === 'etcd') return [program]
-  return [...new Set([parentOf(program), '/usr/local/bin', '/usr/bin'])].map((folder) => `${folder}/${tool}`)
+  return [...new Set([parentOf(program), '/usr/local/bin', '/usr/bin'])].map(
+    (directory) => `${directory}/${tool}`,
+  )
 }
 
 /**
  * Returns the directory in which a running etcd keeps the certificates that it has generated itself;
  * undefined unless it serves clients with such a certificate (server/embed/config.go, ClientSelfCert).
  */
-const selfMadeFolder = (etcd: EtcdCandidate): string | undefined =>
+const autoTlsDirectory = (etcd: EtcdCandidate): string | undefined =>
   etcd.running && usesAutoTls(startSettings(etcd)?.known ?? [], 'auto-tls')
     ? `${etcd.running.dataDir}/fixtures`
     : undefined
@@ -47,8 +49,8 @@ const selfMadeFolder = (etcd: EtcdCandidate): string | undefined =>
 const tlsFiles = (etcd: EtcdCandidate, { caDir }: GivenPaths) => {
   const settings = startSettings(etcd)
   const path = (flag: string): string => settings?.path(flag) ?? ''
-  const selfMadeIn = selfMadeFolder(etcd)
-  if (selfMadeIn) return { served: `${selfMadeIn}/client/cert.pem`, trusted: '', ca: '', pairs: [] }
+  const autoTlsDir = autoTlsDirectory(etcd)
+  if (autoTlsDir) return { served: `${autoTlsDir}/client/cert.pem`, trusted: '', ca: '', pairs: [] }
   const [served, trusted] = [path('cert-file'), path('trusted-ca-file')]
   if (caDir !== undefined) {
     const { ca, serverCertificate: certificate, serverKey: key } = tlsFilePaths({ caDir })
@@ -71,12 +73,12 @@ const separatePeerFiles = (etcd: EtcdCandidate): Record<'certificate' | 'ca', st
 }
 
 /** Returns the files that must be checked on the host before `decideDiscovery`. */
-export const wantedFiles = (etcd: EtcdCandidate, given: GivenPaths): readonly FileToCheck[] => {
+export const filesToCheckForDiscovery = (etcd: EtcdCandidate, given: GivenPaths): readonly FileToCheck[] => {
   const { served, trusted, ca, pairs } = tlsFiles(etcd, given)
   const wanted = (kind: FileToCheck['kind'], paths: readonly string[]) =>
     [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
-  const programs = (['etcd', 'etcdctl', 'etcdutl'] as const).flatMap((tool) =>
-    programPaths(etcd, given, tool),
+  const binaries = (['etcd', 'etcdctl', 'etcdutl'] as const).flatMap((tool) =>
+    binaryCandidates(etcd, given, tool),
   )
   const certificates = [
     served,
@@ -86,7 +88,7 @@ export const wantedFiles = (etcd: EtcdCandidate, given: GivenPaths): readonly Fi
     ...Object.values(separatePeerFiles(etcd) ?? {}),
   ]
   const keys = pairs.map(({ key }) => key)
-  return [...wanted('program', programs), ...wanted('certificate', certificates), ...wanted('key', keys)]
+  return [...wanted('program', binaries), ...wanted('certificate', certificates), ...wanted('key', keys)]
 }
 
 type Files = readonly CheckedFile[]
@@ -95,8 +97,8 @@ const isUsable = (files: Files, path: string): boolean =>
 const pemAt = (files: Files, path: string): string => files.find((file) => file.path === path)?.pem ?? ''
 
 /**
- * Returns what a member's etcd, the inputs and the checked `wantedFiles` show. If its host cannot query the
- * cluster, `toolkit` is the reason as text.
+ * Builds a member's discovery from its etcd, the inputs and the checked files. If its host cannot query the
+ * cluster, the client tools are replaced by the reason, as text.
  */
 export const decideDiscovery = (
   member: Member,
@@ -114,10 +116,10 @@ export const decideDiscovery = (
   const { served, trusted, ca } = tlsFiles(etcd, given)
   const peer = separatePeerFiles(etcd)
   const metricsUrl = metricsUrlOf(member, etcd)
-  const selfMadeIn = selfMadeFolder(etcd)
-  const programs = choosePrograms(etcd, given, files)
+  const selfMadeIn = autoTlsDirectory(etcd)
+  const programs = chooseBinaries(etcd, given, files)
   const tls = isPlainUrl(member.clientUrl)
-    ? tlsBesidePlain(etcd, given, files)
+    ? tlsForPlainMember(etcd, given, files)
     : chooseTls(etcd, given, files)
   return {
     ...names,
@@ -146,16 +148,16 @@ export const decideDiscovery = (
  * Returns the first usable path of each of etcd, etcdctl and etcdutl, or a clause that says why there is no
  * etcdctl.
  */
-const choosePrograms = (
+const chooseBinaries = (
   etcd: EtcdCandidate,
   given: GivenPaths,
   files: Files,
 ): ClientTools['programs'] | string => {
   const find = (tool: Tool): string =>
-    programPaths(etcd, given, tool).find((path) => isUsable(files, path)) ?? ''
+    binaryCandidates(etcd, given, tool).find((path) => isUsable(files, path)) ?? ''
   if (find('etcdctl') !== '')
     return { etcd: find('etcd'), etcdctl: find('etcdctl'), etcdutl: find('etcdutl') }
-  const paths = programPaths(etcd, given, 'etcdctl')
+  const paths = binaryCandidates(etcd, given, 'etcdctl')
   const unsafe = files.find(({ path, state }) => state === 'unsafe' && paths.includes(path))
   return unsafe
     ? `another user could replace ${unsafe.path} (make it and its directories writable only by root)`
@@ -167,7 +169,7 @@ const choosePrograms = (
  * why there are none.
  */
 const chooseTls = (etcd: EtcdCandidate, given: GivenPaths, files: Files): ClientTools['tls'] | string => {
-  if (selfMadeFolder(etcd)) return UNVERIFIED_TLS
+  if (autoTlsDirectory(etcd)) return UNVERIFIED_TLS
   const { trusted, ca, pairs } = tlsFiles(etcd, given)
   // Without a trusted CA, etcd asks for no client certificate.
   const isAccepted = (pem: string): boolean =>
@@ -188,10 +190,10 @@ const chooseTls = (etcd: EtcdCandidate, given: GivenPaths, files: Files): Client
 }
 
 /**
- * Returns the TLS files for a member that advertises plain HTTP and serves TLS too, if any fit. It and the
- * others are asked with them while plain HTTP ends.
+ * Returns the TLS files for a member that advertises plain HTTP and serves TLS too, if any fit. All members
+ * are queried with these files while plain HTTP is being disabled.
  */
-const tlsBesidePlain = (etcd: EtcdCandidate, given: GivenPaths, files: Files): ClientTools['tls'] => {
+const tlsForPlainMember = (etcd: EtcdCandidate, given: GivenPaths, files: Files): ClientTools['tls'] => {
   const urls = startSettings(etcd)?.urls('listen-client-urls') ?? []
   const tls = urls.some((url) => url.startsWith('https:')) ? chooseTls(etcd, given, files) : undefined
   return typeof tls === 'string' ? undefined : tls

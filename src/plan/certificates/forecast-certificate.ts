@@ -9,9 +9,9 @@ import { when } from '../findings.js'
 
 /**
  * A certificate that an earlier step of the run will issue. The planner has no key to sign one. So its text
- * is the certificate of its issuer, which stands in for it in questions of trust.
+ * is the certificate of its issuer, which gives the same results in trust checks.
  */
-interface ForeseenCertificate extends FileAtPath {
+interface ForecastCertificate extends FileAtPath {
   /** Its names and addresses. Only these and the subject can differ between the steps of one run. */
   readonly names: string
   readonly subject: Subject
@@ -21,14 +21,14 @@ type Subject = Desired['certificates']['subject']
 type Request = Pick<Desired, 'members' | 'certificates'>
 
 /**
- * Returns a stand-in for the certificate that a step will issue to a member, because the planner cannot sign
- * one. The stand-in has the requested DNS names and addresses, and the issuer's PEM as its text.
+ * Returns a placeholder for the certificate that a step will issue to a member. It has the requested DNS
+ * names and addresses, and the issuer's PEM as its text.
  */
-export const foreseenCertificate = (
+export const forecastCertificate = (
   target: Desired,
   member: Member,
   trustedPem: string,
-): ForeseenCertificate => ({
+): ForecastCertificate => ({
   path: tlsFilePaths(target.layout).serverCertificate,
   mode: '644',
   owner: 'root',
@@ -37,12 +37,12 @@ export const foreseenCertificate = (
   subject: target.certificates.subject,
 })
 
-/** Returns the subject of a real or foreseen certificate; undefined if it is missing or cannot be read. */
-export const subjectOfCertificate = (file: FileFact | ForeseenCertificate | undefined): Subject | undefined =>
+/** Returns the subject of a real or forecast certificate; undefined if it is missing or cannot be read. */
+export const subjectOfCertificate = (file: FileFact | ForecastCertificate | undefined): Subject | undefined =>
   file && ('names' in file ? file.subject : readCertificate(file.text)?.subject)
 
-/** Returns the DNS names and addresses of a real or foreseen certificate; none if it cannot be read. */
-export const namesOfCertificate = (file: FileFact | ForeseenCertificate | undefined): readonly string[] => {
+/** Returns the DNS names and addresses of a real or forecast certificate; none if it cannot be read. */
+export const namesOfCertificate = (file: FileFact | ForecastCertificate | undefined): readonly string[] => {
   if (file && 'names' in file) return file.names.split(', ').map(canonicalAddress)
   const { dns = [], ips = [] } = readCertificate(file?.text ?? '')?.sans ?? {}
   return [...dns, ...ips].map(canonicalAddress)
@@ -52,8 +52,8 @@ export const namesOfCertificate = (file: FileFact | ForeseenCertificate | undefi
  * Returns why a certificate that an earlier step will issue must be replaced again: a clause each if its
  * names or its subject are not the requested ones. Returns undefined for a real certificate.
  */
-export const whyReplaceForeseenCertificate = (
-  file: FileFact | ForeseenCertificate,
+export const whyReplaceForecastCertificate = (
+  file: FileFact | ForecastCertificate,
   request: Request,
   member: Member,
 ): readonly string[] | undefined => {

@@ -19,22 +19,30 @@ import { bringsMembersBack, type Plan } from '../plan.js'
 import { snapshotsMustWait } from '../release/raft-snapshots.js'
 import { membersIn } from '../stage.js'
 import { servedVersions } from '../state/versions.js'
-import { asInterim, finalStep, hasNoOwnWork, hasWork, interimStep, isIdle, type PlanFor } from '../step.js'
-import { type Waypoints, waypointsTo } from '../steps/waypoints.js'
+import {
+  asInterim,
+  finalStep,
+  hasNoOwnWork,
+  hasWork,
+  interimStep,
+  isIdle,
+  type PlanWithTarget,
+} from '../step.js'
+import { type TargetPath, targetPathTo } from '../steps/intermediate-targets.js'
 import { pendingTlsSteps, planTlsStep } from '../tls/steps.js'
 import {
-  NEW_TOKEN,
+  TOKEN_PLACEHOLDER,
   resolveRelease,
   unknownFlagFindings,
   withNewToken,
 } from '../unset-inputs/release-and-token.js'
-import { type ChangeInput, type Change, withFlagsKept } from './phase.js'
+import { type ChangeInput, type ChangePhase, withFlagsKept } from './phase.js'
 
 /**
- * If this restart is refused, the membership change goes first, because it may remove the obstacle. The
- * exception is a restart without which no new member could connect.
+ * Plans a rolling restart that must precede a membership change. If the restart is refused, the membership
+ * change goes first, because it may remove the obstacle, unless no new member could connect without it.
  */
-export const restartBeforeMembersChange: Change = (input) => {
+export const restartBeforeMembersChange: ChangePhase = (input) => {
   const { applicable, target, observed, addressChanges, moving } = input
   const change = membershipChange(applicable, withNewAddresses(observed, addressChanges))
   if (!change || !mustRestartFirst(target, observed, change, moving)) return undefined
@@ -45,26 +53,26 @@ export const restartBeforeMembersChange: Change = (input) => {
   return !isIdle(step) && isClosedToPeers(change.staying, observed) ? step : undefined
 }
 
-/** Members connect from their new addresses as soon as the first has moved. */
-export const certifyNewAddresses: Change = (input) => {
+/** Certificates come first, because members connect from their new addresses once the first one has moved. */
+export const issueCertificatesForNewAddresses: ChangePhase = (input) => {
   const uncertified = movedWithoutCertificate(input.observed, input.addressChanges)
   if (uncertified.length === 0) return undefined
   const step = planCluster(input)
   return isIdle(step) ? finalStep(refusalWithoutCertificate(uncertified), input.request) : asInterim(step)
 }
 
-/** Ends the search unless `enableTls` has work. If nothing is left to do, its step is empty. */
-export const bootstrapOrRoll: Change = (input) => {
+/** This is the last phase unless `enableTls` has work. If nothing is left to do, its step is empty. */
+export const bootstrapOrRestart: ChangePhase = (input) => {
   const { target, observed, moving } = input
   const step = planCluster(input)
   const needsTls = step.target.isFinal && pendingTlsSteps(target, observed).length > 0
   if (needsTls && isIdle(step)) return undefined
-  // Once all have moved, certificates may lose the addresses that led to the old ones.
-  const hasSources = moving.length > 0 && target.members.some(({ sources }) => sources)
-  return needsTls || hasSources ? asInterim(step) : step
+  // Once all members have moved, a further step may drop the old source addresses from the certificates.
+  const hasSourceAddresses = moving.length > 0 && target.members.some(({ sources }) => sources)
+  return needsTls || hasSourceAddresses ? asInterim(step) : step
 }
 
-export const enableTls: Change = (input) => {
+export const enableTls: ChangePhase = (input) => {
   const { target, observed, now } = input
   const [step] = pendingTlsSteps(target, observed)
   if (step === undefined) return undefined
@@ -75,9 +83,9 @@ export const enableTls: Change = (input) => {
 }
 
 /** Plans or refuses a bootstrap, or the next change of a cluster whose members stay the same. */
-const planCluster = (input: ChangeInput): PlanFor => {
-  const { target, moving, now, newToken = NEW_TOKEN } = input
-  const refuse = (plan: Plan): PlanFor => finalStep(plan, target)
+const planCluster = (input: ChangeInput): PlanWithTarget => {
+  const { target, moving, now, newToken = TOKEN_PLACEHOLDER } = input
+  const refuse = (plan: Plan): PlanWithTarget => finalStep(plan, target)
   const observed = withoutLeavingHosts(target, input.observed)
   const situation = classifySituation(target, observed)
   if (situation.kind === 'mixed') return refuse(blocked(situation.summary, { findings: situation.findings }))
@@ -96,11 +104,11 @@ const planCluster = (input: ChangeInput): PlanFor => {
       return refuse(blocked(`etcd ${version} would not start with etcd-args`, { findings }))
   }
   if (situation.kind === 'existing') {
-    const waypoints = waypointsTo({ ...withFlagsKept(target, input), release }, observed, now)
-    return { ...planNextWaypoint(waypoints, observed, { now, moved: moving }), logLines }
+    const targets = targetPathTo({ ...withFlagsKept(target, input), release }, observed, now)
+    return { ...planNextTarget(targets, observed, { now, moved: moving }), logLines }
   }
-  const notFresh = situation.kind === 'fresh' ? refusalOfBootstrap(target, input.observed) : undefined
-  if (notFresh) return refuse(notFresh)
+  const bootstrapRefusal = situation.kind === 'fresh' ? refusalOfBootstrap(target, input.observed) : undefined
+  if (bootstrapRefusal) return refuse(bootstrapRefusal)
   const withRealToken = withNewToken({ ...target, release }, newToken)
   const plan = planBootstrap({ ...target, release }, observed, { now, kind: situation.kind, withRealToken })
   return { ...finalStep(plan, withRealToken), logLines }
@@ -112,21 +120,22 @@ const withoutLeavingHosts = ({ members }: Desired, observed: Observed): Observed
 })
 
 /**
- * Plans the change to the first waypoint (a release or a CA step on the way to the inputs) that is not
- * reached yet, or to the last one if all are.
+ * Plans the change to the first target that is not reached yet, or to the last one if all are. The targets
+ * before the last are intermediate releases or steps of a CA rotation.
  */
-const planNextWaypoint = (all: Waypoints, observed: Observed, options: ChangeOptions): PlanFor => {
+const planNextTarget = (targets: TargetPath, observed: Observed, options: ChangeOptions): PlanWithTarget => {
   for (let index = 0; ; index++) {
-    const [desired, waypoints] = [all[index]!, all.slice(index + 1)]
-    const plan = planChange(desired, observed, options, waypoints)
+    const [desired, laterTargets] = [targets[index]!, targets.slice(index + 1)]
+    const plan = planChange(desired, observed, options, laterTargets)
     if (plan.kind === 'blocked') return finalStep(plan, desired)
-    // A waypoint that is reached still fetches the later releases.
+    // The plan for a target that is already reached still fetches the later releases.
     const stages = plan.stages.filter(({ kind }) => kind !== 'fetch')
-    if (hasNoOwnWork({ stages }) && waypoints.length > 0) continue
+    if (hasNoOwnWork({ stages }) && laterTargets.length > 0) continue
     if (bringsMembersBack(plan)) return interimStep(plan, desired)
-    // Replan after the roll: it may unblock pending raft snapshots.
-    const savesNext = membersIn(plan.stages, 'roll').length > 0 && snapshotsMustWait(desired, observed)
-    const isFinal = waypoints.length === 0 && !savesNext
-    return { plan, target: { ...desired, waypoints, isFinal }, logLines: [] }
+    // Plan again after the rolling restart, which may unblock pending raft snapshots.
+    const savesSnapshotsNext =
+      membersIn(plan.stages, 'roll').length > 0 && snapshotsMustWait(desired, observed)
+    const isFinal = laterTargets.length === 0 && !savesSnapshotsNext
+    return { plan, target: { ...desired, waypoints: laterTargets, isFinal }, logLines: [] }
   }
 }

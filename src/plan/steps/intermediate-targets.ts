@@ -1,12 +1,14 @@
+/** Lists the targets that a cluster passes through: intermediate releases, and the steps of a CA rotation. */
+
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState, TargetCertificates } from '../../cluster/target.js'
 import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
 import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { oldLogObstacle, HOPS } from '../../etcd/releases/upgrade-rules.js'
-import { hasOnlyLoggedV2Data, judgeUpgrade } from '../../etcd/releases/upgrade.js'
+import { hasOnlyLoggedV2Data, checkUpgrade } from '../../etcd/releases/upgrade.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
-import { runsWithTemporaryFlag } from '../release/raft-snapshots.js'
+import { hasTemporarySnapshotCount } from '../release/raft-snapshots.js'
 import { incompleteMemberListFindings, lowestServedVersion } from '../release/upgrade.js'
 import { servedVersion, servedVersions } from '../state/versions.js'
 
@@ -45,113 +47,118 @@ export const caChangeSteps = (
 const oldCas = (caPem: string, hosts: readonly HostObserved[], now: Date): string => {
   if (caPem === '') return ''
   const bundles = hosts.map(({ files }) => files.ca?.text ?? '')
-  const isShown = (ca: string): boolean =>
+  const isInUse = (ca: string): boolean =>
     hosts.some(({ files }) => isTrustedBy(files.peerCertificate?.text ?? '', ca))
   return otherCasInAll(bundles, caPem)
-    .filter(({ pem, notAfter }) => notAfter > now || isShown(pem))
+    .filter(({ pem, notAfter }) => notAfter > now || isInUse(pem))
     .map(({ pem }) => pem)
     .join('')
 }
 
-/** The stops on the way to what was asked for, which is the last one. */
-export type Waypoints = readonly [TargetState, ...TargetState[]]
+/** The intermediate targets in order, followed by the requested one. */
+export type TargetPath = readonly [TargetState, ...TargetState[]]
 
 /**
  * Returns the states that the cluster passes through, in order. Some may be reached already. If the CA
  * changes too, members trust both CAs from the first rolling restart on. The old CA is dropped last, on the
  * final release.
  */
-export const waypointsTo = (asked: TargetState, observed: Observed, now: Date): Waypoints => {
+export const targetPathTo = (request: TargetState, observed: Observed, now: Date): TargetPath => {
   const upgradesNone =
-    asked.stopAfter === 0 || (asked.stopAfter === 'all-but-one' && asked.members.length === 1)
-  const releases: Waypoints = upgradesNone
-    ? [asked]
+    request.stopAfter === 0 || (request.stopAfter === 'all-but-one' && request.members.length === 1)
+  const releases: TargetPath = upgradesNone
+    ? [request]
     : withTemporaryFlagRemoved(
-        withV2LogCleared(upgradePath(asked, observed), asked, observed),
-        asked,
+        withV2LogCleared(upgradePath(request, observed), request, observed),
+        request,
         observed,
       )
-  const caSteps = caChangeSteps(asked, observed.hosts, now)
+  const caSteps = caChangeSteps(request, observed.hosts, now)
   if (caSteps === undefined) return releases
   const [certificates, ...others] = caSteps
   const [first, ...between] = releases
   return [
     { ...first, certificates },
-    ...between.map((waypoint) => ({ ...waypoint, certificates })),
-    ...others.map((step) => ({ ...asked, certificates: step })),
+    ...between.map((target) => ({ ...target, certificates })),
+    ...others.map((step) => ({ ...request, certificates: step })),
   ]
 }
 
 /**
- * Returns the waypoints that etcd's rules require (etcd/releases/upgrade-rules.ts), with `asked` last; only
- * `asked` if no stop is needed or possible. If a member is down and cannot start on 3.6, the only stop is the
- * others' release.
+ * Returns the intermediate releases that etcd's rules require (etcd/releases/upgrade-rules.ts), followed by
+ * `request`. There are none if none is needed or possible. If a member is down and cannot start on 3.6, the
+ * only intermediate release is the one that the others run.
  */
-const upgradePath = (asked: TargetState, observed: Observed): Waypoints => {
-  const { version } = asked.release
+const upgradePath = (request: TargetState, observed: Observed): TargetPath => {
+  const { version } = request.release
   const from = observed.hosts.map((host) => ({
     member: host.member,
     version: servedVersion(host, observed.cluster),
   }))
   // A member that is down and cannot start on 3.6 is first started on the release of the others.
-  const back = incompleteMemberListFindings(asked, observed).length > 0 ? lowestServedVersion(observed) : ''
-  if (back !== '') return [{ ...asked, release: { ...asked.release, version: back } }, asked]
-  const direct = judgeUpgrade({ from, to: version, flags: [] })
+  const othersVersion =
+    incompleteMemberListFindings(request, observed).length > 0 ? lowestServedVersion(observed) : ''
+  if (othersVersion !== '')
+    return [{ ...request, release: { ...request.release, version: othersVersion } }, request]
+  const direct = checkUpgrade({ from, to: version, flags: [] })
   const [, next = version] = direct.ok ? [] : direct.path
-  // A member that is past the next stop would need a downgrade, which a person must decide on.
+  // A member that is past the next release would need a downgrade, which a person must decide on.
   const isAhead = from.some((member) => compareMinors(member.version, next) > 0)
-  if (direct.ok || isAhead || direct.path.at(-1) !== version) return [asked]
+  if (direct.ok || isAhead || direct.path.at(-1) !== version) return [request]
   const [first, ...others] = direct.path.slice(1, -1).map((release, index, between) => ({
-    ...asked,
-    release: { ...asked.release, version: release },
+    ...request,
+    release: { ...request.release, version: release },
     ...(needsFreshLog(release, between[index + 1] ?? version) && {
-      etcd: withFrequentRaftSnapshots(asked.etcd),
+      etcd: withFrequentRaftSnapshots(request.etcd),
     }),
   }))
-  return first === undefined ? [asked] : [first, ...others, asked]
+  return first === undefined ? [request] : [first, ...others, request]
 }
 
 /**
- * Adds a first stop on the running 3.5 release if the next one is 3.6 and the members have v2 requests in
- * their log. Its restarts make them save a raft snapshot, which 3.6 then starts from. The stop is not
+ * Adds a first target on the running 3.5 release if the next one is 3.6 and the members have v2 requests in
+ * their log. Its restarts make them save a raft snapshot, which 3.6 then starts from. The target is not
  * repeated if it had no effect.
  */
-const withV2LogCleared = (path: Waypoints, asked: TargetState, observed: Observed): Waypoints => {
+const withV2LogCleared = (path: TargetPath, request: TargetState, observed: Observed): TargetPath => {
   const running = observed.hosts.map((host) => servedVersion(host, observed.cluster))
   const version = running.find((one) => !isDowngrade(running, one)) ?? ''
   const isNeeded =
     hasOnlyLoggedV2Data(observed.upgrade?.v2 ?? []) &&
     minorOf(version) === '3.5' &&
     minorOf(path[0].release.version) === '3.6' &&
-    !observed.hosts.every(runsWithTemporaryFlag)
+    !observed.hosts.every(hasTemporarySnapshotCount)
   if (!isNeeded) return path
   const release = {
-    ...asked.release,
+    ...request.release,
     version,
     ...(running.every((one) => one === version) && { kept: true as const }),
   }
-  return [{ ...asked, release, etcd: withFrequentRaftSnapshots(asked.etcd) }, ...path]
+  return [{ ...request, release, etcd: withFrequentRaftSnapshots(request.etcd) }, ...path]
 }
 
 /**
- * Adds a stop that removes the temporary `--snapshot-count` before a staged upgrade. Otherwise each member
+ * Adds a target that removes the temporary `--snapshot-count` before a staged upgrade. Otherwise each member
  * loses that flag with its upgrade, so those that `stop-after` holds back would keep it for days.
  */
-const withTemporaryFlagRemoved = (path: Waypoints, asked: TargetState, observed: Observed): Waypoints => {
-  if (asked.stopAfter === undefined) return path
+const withTemporaryFlagRemoved = (path: TargetPath, request: TargetState, observed: Observed): TargetPath => {
+  if (request.stopAfter === undefined) return path
   const [first, ...others] = path
   const previous = path.at(-2)
-  const stopOn = (version: string): TargetState => ({ ...asked, release: { ...asked.release, version } })
+  const targetOn = (version: string): TargetState => ({
+    ...request,
+    release: { ...request.release, version },
+  })
   if (previous?.etcd.args.includes(SNAPSHOT_COUNT))
-    return [first, ...others.slice(0, -1), stopOn(previous.release.version), asked]
+    return [first, ...others.slice(0, -1), targetOn(previous.release.version), request]
   const [version = '', ...mixed] = servedVersions(observed)
   const isLeftOver =
     previous === undefined &&
     mixed.length === 0 &&
-    compareMinors(version, asked.release.version) < 0 &&
-    observed.hosts.some(runsWithTemporaryFlag) &&
+    compareMinors(version, request.release.version) < 0 &&
+    observed.hosts.some(hasTemporarySnapshotCount) &&
     !hasOnlyLoggedV2Data(observed.upgrade?.v2 ?? [])
-  return isLeftOver ? [stopOn(version), asked] : path
+  return isLeftOver ? [targetOn(version), request] : path
 }
 
 /**

@@ -23,10 +23,10 @@ export const isSecretVariable = (name: string): boolean => SECRET_VARIABLE.test(
  */
 export const redactValue = (name: string, value: string): string => {
   if (value === '') return value
-  if (name.startsWith('-')) return SECRET_FLAG.test(name) ? NOT_SHOWN : redactWords(value)
+  if (name.startsWith('-')) return SECRET_FLAG.test(name) ? NOT_SHOWN : redactText(value)
   const key = name.replace(/^\[[^\]]*\] /, '')
   if (SECRET_SETTING.test(key)) return NOT_SHOWN
-  return COMMAND.test(key) ? redactArguments(value) : redactWords(value)
+  return COMMAND.test(key) ? redactArguments(value) : redactText(value)
 }
 
 const redactArguments = (command: string): string => {
@@ -38,7 +38,7 @@ const redactArguments = (command: string): string => {
 /**
  * Hides logins in URLs, and the values of secret flags and variables, in a command line or any other text.
  */
-export const redactWords = (text: string): string =>
+export const redactText = (text: string): string =>
   text
     .replace(/:\/\/[^\s/@"']*@/g, `://${NOT_SHOWN}@`)
     .replace(
@@ -67,7 +67,7 @@ const PUBLIC_SETTINGS: readonly string[] = [
 export const redactConfigLines = (lines: string): string =>
   lines
     .split('\n')
-    .map((line) => (line === '' || hasOnlyPublicSettings(line) ? redactWords(line) : NOT_SHOWN))
+    .map((line) => (line === '' || hasOnlyPublicSettings(line) ? redactText(line) : NOT_SHOWN))
     .join('\n')
 
 const hasOnlyPublicSettings = (line: string): boolean => {
@@ -95,7 +95,7 @@ export const redactUnitLines = (lines: readonly string[]): readonly string[] => 
 }
 
 const redactContinuation = (key: string, value: string): string =>
-  SECRET_SETTING.test(key) || COMMAND.test(key) ? redactLine(value) : redactWords(value)
+  SECRET_SETTING.test(key) || COMMAND.test(key) ? redactLine(value) : redactText(value)
 
 const redactLine = (text: string): string =>
   text.trim() === '' ? text : text.slice(0, text.length - text.trimStart().length) + NOT_SHOWN

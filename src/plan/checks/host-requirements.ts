@@ -1,7 +1,7 @@
 /*
- * What a host must offer, and for which work. sh/facts/prerequisites.sh reads it with the other facts, and
- * docs/hosts.md states it. A host is asked only for what the planned work needs, so an old one keeps the
- * cluster that it has.
+ * The requirements that a host must meet for each task. sh/facts/prerequisites.sh reads them with the other
+ * facts, and docs/hosts.md lists them. Only the requirements of the planned tasks are checked, so an old host
+ * can keep running its cluster.
  */
 import { inSequence, shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
@@ -9,24 +9,24 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { parentOf } from '../../cluster/paths.js'
 import { nextStartVariables, variableForFlag } from '../../etcd/settings/environment.js'
 import { when } from '../findings.js'
-import type { Check, Work, WorkOnHost } from './space.js'
+import type { HostCheck, HostTask, WorkOnHost } from './space.js'
 
-/** A binary that some kind of work runs on a host. */
-interface ProgramNeed {
+/** A binary that some tasks run on a host. */
+interface RequiredBinary {
   /** Any one of them will do. */
-  readonly programs: readonly string[]
+  readonly binaries: readonly string[]
   /** The name to use in a message, if a binary of that name may be present and still be unsuitable. */
-  readonly named?: string
+  readonly label?: string
   readonly inPackage: string
   /** What it is needed to do. */
   readonly purpose: string
-  /** A restore also has the work `bootstrap` or `start`. */
-  readonly works: readonly Work[]
-  /** Absent: that work always needs it. */
-  readonly only?: (planned: WorkOnHost) => boolean
+  /** A restore also has the task `bootstrap` or `start`. */
+  readonly tasks: readonly HostTask[]
+  /** A further condition. If absent, these tasks always need the binary. */
+  readonly onlyIf?: (planned: WorkOnHost) => boolean
 }
 
-const CHANGES: readonly Work[] = ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct']
+const CHANGING_TASKS: readonly HostTask[] = ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct']
 
 const hasServiceUser = ({ desired }: WorkOnHost): boolean => desired.layout.serviceUser !== 'root'
 
@@ -34,83 +34,88 @@ const hasServiceUser = ({ desired }: WorkOnHost): boolean => desired.layout.serv
  * Mirrors the host scripts that fail if `set_run_as` does (sh/lib/as-user.sh). A layout change needs no check
  * here, because sh/inspect/member-files.sh requires setpriv before anything is planned.
  */
-const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, works }: WorkOnHost): boolean => {
-  if (works.has('restore') || works.has('cancel-restore') || works.has('rework')) return true
+const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, tasks }: WorkOnHost): boolean => {
+  if (tasks.has('restore') || tasks.has('cancel-restore') || tasks.has('rework')) return true
   // sh/inspect/sync-times.sh. Without a limit, the measurement is optional.
-  if (works.has('bootstrap') && maxFsyncMs !== undefined) return true
+  if (tasks.has('bootstrap') && maxFsyncMs !== undefined) return true
   if (layout.adopted) return false
   // sh/install/directories.sh, below a directory that root does not control.
   const { exposed = [] } = host
   return layout.inheritsDirectories === true && exposed.some(({ of }) => of === 'data' || of === 'wal')
 }
 
-export const PROGRAM_NEEDS: readonly ProgramNeed[] = [
+export const REQUIRED_BINARIES: readonly RequiredBinary[] = [
   {
-    programs: ['stat'],
-    named: 'stat with --printf',
+    binaries: ['stat'],
+    label: 'stat with --printf',
     inPackage: 'coreutils',
     purpose: 'check files',
-    works: CHANGES,
+    tasks: CHANGING_TASKS,
   },
-  { programs: ['awk'], inPackage: 'gawk', purpose: "read etcd's settings", works: CHANGES },
-  { programs: ['flock'], inPackage: 'util-linux', purpose: 'lock the host', works: [...CHANGES, 'backup'] },
+  { binaries: ['awk'], inPackage: 'gawk', purpose: "read etcd's settings", tasks: CHANGING_TASKS },
   {
-    programs: ['tar'],
-    named: 'tar with the options of GNU tar',
+    binaries: ['flock'],
+    inPackage: 'util-linux',
+    purpose: 'lock the host',
+    tasks: [...CHANGING_TASKS, 'backup'],
+  },
+  {
+    binaries: ['tar'],
+    label: 'tar with the options of GNU tar',
     inPackage: 'tar',
     purpose: 'unpack a release',
-    works: ['install'],
+    tasks: ['install'],
   },
-  { programs: ['gzip'], inPackage: 'gzip', purpose: 'unpack a release', works: ['install'] },
+  { binaries: ['gzip'], inPackage: 'gzip', purpose: 'unpack a release', tasks: ['install'] },
   {
-    programs: ['systemd-run'],
+    binaries: ['systemd-run'],
     inPackage: 'systemd',
     purpose: 'roll back a failed restart',
-    works: ['restart'],
+    tasks: ['restart'],
   },
   {
-    programs: ['useradd', 'adduser'],
+    binaries: ['useradd', 'adduser'],
     inPackage: 'shadow-utils (passwd on Debian)',
     purpose: 'create the service user',
-    works: ['bootstrap'],
-    only: (planned) => hasServiceUser(planned) && !planned.host.userExists,
+    tasks: ['bootstrap'],
+    onlyIf: (planned) => hasServiceUser(planned) && !planned.host.userExists,
   },
   {
-    programs: ['setpriv', 'runuser'],
+    binaries: ['setpriv', 'runuser'],
     inPackage: 'util-linux',
     purpose: 'work as the service user',
-    works: ['bootstrap', 'restart', 'correct', 'restore', 'cancel-restore', 'rework'],
-    only: (planned) => hasServiceUser(planned) && runsAsServiceUser(planned),
+    tasks: ['bootstrap', 'restart', 'correct', 'restore', 'cancel-restore', 'rework'],
+    onlyIf: (planned) => hasServiceUser(planned) && runsAsServiceUser(planned),
   },
-  { programs: ['setsid'], inPackage: 'util-linux', purpose: 'test the restored data', works: ['restore'] },
-  { programs: ['mountpoint'], inPackage: 'util-linux', purpose: 'rename old data', works: ['restore'] },
+  { binaries: ['setsid'], inPackage: 'util-linux', purpose: 'test the restored data', tasks: ['restore'] },
+  { binaries: ['mountpoint'], inPackage: 'util-linux', purpose: 'rename old data', tasks: ['restore'] },
 ]
 
-const programsCheck: Check = {
+const binariesCheck: HostCheck = {
   name: 'programs',
-  stops: [...CHANGES, 'backup', 'restore', 'cancel-restore', 'rework'],
+  blocks: [...CHANGING_TASKS, 'backup', 'restore', 'cancel-restore', 'rework'],
   find: (planned) =>
-    PROGRAM_NEEDS.filter(
-      ({ programs, works, only }) =>
-        programs.every((program) => planned.host.offers?.lacks.includes(program)) &&
-        works.some((work) => planned.works.has(work)) &&
-        (only?.(planned) ?? true),
-    ).map(({ programs, named = programs.join(' or '), inPackage, purpose }) => ({
+    REQUIRED_BINARIES.filter(
+      ({ binaries, tasks, onlyIf }) =>
+        binaries.every((binary) => planned.host.offers?.lacks.includes(binary)) &&
+        tasks.some((task) => planned.tasks.has(task)) &&
+        (onlyIf?.(planned) ?? true),
+    ).map(({ binaries, label = binaries.join(' or '), inPackage, purpose }) => ({
       kind: 'program-missing',
-      problem: `it has no ${named}, which is needed to ${purpose}`,
+      problem: `it has no ${label}, which is needed to ${purpose}`,
       next: `install the package ${inPackage} there`,
     })),
 }
 
 /**
- * Without etcdctl a running member would pass for one that is down, and could not give up its leadership. A
- * restore needs it on every host.
+ * Without etcdctl, a running member would appear to be down, and could not transfer its leadership. A restore
+ * needs etcdctl on every host.
  */
-const etcdctlCheck: Check = {
+const etcdctlCheck: HostCheck = {
   name: 'etcdctl for an adopted member',
-  stops: ['restart', 'restore'],
-  find: ({ host: { adopted, process, binaries }, works }) =>
-    adopted && !binaries.etcdctl && (works.has('restore') || process)
+  blocks: ['restart', 'restore'],
+  find: ({ host: { adopted, process, binaries }, tasks }) =>
+    adopted && !binaries.etcdctl && (tasks.has('restore') || process)
       ? [
           {
             kind: 'program-missing',
@@ -121,18 +126,18 @@ const etcdctlCheck: Check = {
       : [],
 }
 
-/** The lines of this action's unit that keep etcd from starting before some version of systemd. */
+/** The lines of this action's unit that need a minimum version of systemd. */
 export const SYSTEMD_NEEDS = {
-  // Before, the start times out at once.
+  // With an older systemd, the start times out at once.
   unit: { line: 'TimeoutStartSec=infinity', since: 229 },
-  // Before, the unknown group is skipped, so nearly every system call is forbidden.
+  // An older systemd skips the unknown group, so nearly every system call is forbidden.
   hardening: { line: 'SystemCallFilter=@system-service', since: 239 },
 } as const
 
 /** Checks that systemd can run this action's unit. A member that has run with a line may keep it. */
-const systemdVersionCheck: Check = {
+const systemdVersionCheck: HostCheck = {
   name: "systemd's version",
-  stops: ['bootstrap', 'restart'],
+  blocks: ['bootstrap', 'restart'],
   find: ({ desired: { layout, etcd }, host: { offers, service, hasMemberData } }) => {
     const version = offers?.systemd
     if (layout.adopted || version === undefined) return []
@@ -162,9 +167,9 @@ const UNSET_SINCE = 235
  * Checks that `etcd-args` can replace a setting that another tool gives as a variable. etcd rejects having
  * both, so the drop-in unsets the variable.
  */
-const unsetCheck: Check = {
+const unsetCheck: HostCheck = {
   name: 'systemd can unset a variable',
-  stops: ['restart'],
+  blocks: ['restart'],
   find: ({ desired: { layout, etcd }, host: { offers, environment } }) => {
     const version = offers?.systemd ?? UNSET_SINCE
     if (!layout.adopted || environment === undefined || version >= UNSET_SINCE) return []
@@ -183,9 +188,9 @@ const unsetCheck: Check = {
 }
 
 /** Checks that etcd 3.4 gets the variable without which it exits on arm64. This action's unit lacks it. */
-const arm64Check: Check = {
+const arm64Check: HostCheck = {
   name: 'etcd 3.4 on arm64',
-  stops: ['bootstrap'],
+  blocks: ['bootstrap'],
   find: ({ desired: { layout, release }, host: { machine, environment } }) =>
     when(
       !layout.adopted &&
@@ -205,15 +210,15 @@ const arm64Check: Check = {
  * their mode, because others use them too. Another tool's unit may have its own way to reach that tool's
  * files.
  */
-const closedFoldersCheck: Check = {
+const directoryAccessCheck: HostCheck = {
   name: 'the service user reaches its files',
-  stops: ['bootstrap', 'restart', 'install'],
-  find: ({ desired: { layout }, host: { offers }, works }) => {
+  blocks: ['bootstrap', 'restart', 'install'],
+  find: ({ desired: { layout }, host: { offers }, tasks }) => {
     // An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
     // service user.
-    const handedOver = layout.isLogInWalDir ? parentOf(layout.walDir) : ''
+    const walParent = layout.isLogInWalDir ? parentOf(layout.walDir) : ''
     const closed = (offers?.closed ?? []).filter(({ of, path }) =>
-      layout.adopted ? of === 'bin' && works.has('install') : path !== handedOver,
+      layout.adopted ? of === 'bin' && tasks.has('install') : path !== walParent,
     )
     return [...new Map(closed.map(({ path, how }) => [path, how]))]
       .sort(([a], [b]) => a.length - b.length)
@@ -234,7 +239,7 @@ const runsFromBinDir = ({ layout }: Desired, { process, binaries }: HostObserved
  * a service's domain from bin_t and usr_t. Any other type may come from the host's own policy, and is
  * accepted.
  */
-const NOT_FOR_PROGRAMS: ReadonlySet<string> = new Set([
+const NON_EXECUTABLE_TYPES: ReadonlySet<string> = new Set([
   'admin_home_t',
   'default_t',
   'home_root_t',
@@ -247,13 +252,13 @@ const NOT_FOR_PROGRAMS: ReadonlySet<string> = new Set([
   'var_t',
 ])
 
-const selinuxCheck: Check = {
+const selinuxCheck: HostCheck = {
   name: 'SELinux',
-  stops: ['bootstrap', 'install'],
+  blocks: ['bootstrap', 'install'],
   find: ({ desired, host }) => {
     const [type = '', { binDir }] = [host.offers?.selinuxType, desired.layout]
     const relabel = shell`install -d ${binDir} && semanage fcontext -a -t bin_t ${`${binDir}(/.*)?`} && restorecon -R ${binDir}`
-    return when(NOT_FOR_PROGRAMS.has(type) && !runsFromBinDir(desired, host), {
+    return when(NON_EXECUTABLE_TYPES.has(type) && !runsFromBinDir(desired, host), {
       kind: 'selinux-type',
       problem: `SELinux is enforcing, and systemd may not start binaries in ${binDir}, whose path has the type ${type}`,
       next: `choose a bin-dir below /opt or /usr/local, or run there: ${relabel}`,
@@ -265,22 +270,22 @@ const selinuxCheck: Check = {
  * Checks that a rule of fapolicyd allows `bin-dir`. Trusting a file cannot help, because each release is
  * first run in a directory with a new name. A restore creates that directory inside the nearest existing one.
  */
-const fapolicydCheck: Check = {
+const fapolicydCheck: HostCheck = {
   name: 'fapolicyd',
-  stops: ['install', 'restore'],
-  find: ({ desired, host, works }) => {
+  blocks: ['install', 'restore'],
+  find: ({ desired, host, tasks }) => {
     if (host.offers?.fapolicyd === undefined) return []
     const { binDir, nearest, allowed } = host.offers.fapolicyd
-    const allows = (folder: string): boolean => allowed.some((start) => `${folder}/`.startsWith(start))
+    const allows = (directory: string): boolean => allowed.some((start) => `${directory}/`.startsWith(start))
     const create = shell`install -d ${binDir}`
     const rule = `allow perm=any all : dir=${binDir}/`
     return [
-      ...when(works.has('install') && !allows(binDir), {
+      ...when(tasks.has('install') && !allows(binDir), {
         kind: 'fapolicyd-denies',
         problem: `fapolicyd is running, and has no rule that allows binaries in ${binDir}`,
         next: `run there: ${inSequence(create, shell`echo ${rule} >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`)}`,
       }),
-      ...when(works.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
+      ...when(tasks.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
         kind: 'fapolicyd-denies',
         problem: `${binDir} does not exist, so the snapshot would be tested in ${nearest}, where fapolicyd allows no binaries`,
         next: `run there: ${create}`,
@@ -289,13 +294,13 @@ const fapolicydCheck: Check = {
   },
 }
 
-export const NEEDS: readonly Check[] = [
-  programsCheck,
+export const REQUIREMENT_CHECKS: readonly HostCheck[] = [
+  binariesCheck,
   etcdctlCheck,
   systemdVersionCheck,
   unsetCheck,
   arm64Check,
-  closedFoldersCheck,
+  directoryAccessCheck,
   selinuxCheck,
   fapolicydCheck,
 ]
