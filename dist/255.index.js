@@ -7,13 +7,13 @@ exports.modules = {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ askClusterId; },
+/* harmony export */   W: function() { return /* binding */ queryClusterId; },
 /* harmony export */   m: function() { return /* binding */ readClusterId; }
 /* harmony export */ });
 /* harmony import */ var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47348);
 /* harmony import */ var _host_data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68160);
 /* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-/* harmony import */ var _ask_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(33309);
+/* harmony import */ var _query_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79096);
 /* harmony import */ var _discovered_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45464);
 
 
@@ -21,13 +21,13 @@ exports.modules = {
 
 
 const TIMEOUT_MS = 3000;
-const askClusterId = async (route) => {
-	const status = await (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
-	return status.ok ? status : (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH);
+const queryClusterId = async (route) => {
+	const status = await (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(route, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
+	return status.ok ? status : (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(route, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH);
 };
 const readClusterId = async (site, { clientUrl }) => {
 	const access = { endpoint: clientUrl, commandTimeoutMs: TIMEOUT_MS };
-	const answer = await askClusterId({ run: (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdctlOn */ .z$)(site), access }).catch(() => undefined);
+	const answer = await queryClusterId({ run: (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdctlOn */ .z$)(site), access }).catch(() => undefined);
 	if (answer?.ok)
 		return answer.value.clusterId;
 	const excerpts = (0,_discovered_js__WEBPACK_IMPORTED_MODULE_4__/* .hasLayout */ .Dn)(site) ? await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_1__/* .readDataExcerpts */ .XM)(site).catch(() => undefined) : undefined;
@@ -73,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 38467:
+/***/ 29395:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -2296,8 +2296,8 @@ var unfinished_turns = __webpack_require__(57341);
 var cluster_paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
-// EXTERNAL MODULE: ./src/host/refusal.ts
-var refusal = __webpack_require__(4978);
+// EXTERNAL MODULE: ./src/host/run-script.ts
+var run_script = __webpack_require__(15687);
 // EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/dependents.ts
@@ -2307,7 +2307,7 @@ var scripts = __webpack_require__(57568);
 
 const resumeDependents = async (site, { units, timeoutMs }) => {
 	const label = 'start the units that depend on etcd';
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label,
 		script: scripts.sh['resume-dependents'],
 		args: [
@@ -2318,7 +2318,7 @@ const resumeDependents = async (site, { units, timeoutMs }) => {
 		],
 		timeoutMs: timeoutMs + 30_000,
 	});
-	return (0,etcdctl/* linesIn */.hl)(stdout).map((line) => {
+	return (0,etcdctl/* nonEmptyLines */.yw)(stdout).map((line) => {
 		const [unit = '', state = ''] = line.split('\t');
 		return { unit, state };
 	});
@@ -2326,7 +2326,7 @@ const resumeDependents = async (site, { units, timeoutMs }) => {
 const forgetDependents = async (site) => {
 	const label = 'forget the units that depended on etcd';
 	const args = [`${cluster_paths/* STATE_DIR */.e$}/${site.layout.serviceName}`, site.layout.serviceName];
-	await (0,refusal/* runScript */.j3)(site, { label, script: scripts.sh['forget-dependents'], args, timeoutMs: 30_000 });
+	await (0,run_script/* runScript */.j3)(site, { label, script: scripts.sh['forget-dependents'], args, timeoutMs: 30_000 });
 };
 
 // EXTERNAL MODULE: ./src/plan/warnings/dependents.ts
@@ -2605,8 +2605,8 @@ const finishTurns = (items, context, afterEach) => {
 
 // EXTERNAL MODULE: ./src/host/restore.ts
 var host_restore = __webpack_require__(30132);
-// EXTERNAL MODULE: ./src/host/roll.ts
-var roll = __webpack_require__(33411);
+// EXTERNAL MODULE: ./src/host/staged-files.ts
+var staged_files = __webpack_require__(33296);
 // EXTERNAL MODULE: ./src/host/stored-snapshots.ts
 var stored_snapshots = __webpack_require__(219);
 // EXTERNAL MODULE: ./src/host/temporary.ts
@@ -2615,7 +2615,7 @@ var temporary = __webpack_require__(69097);
 var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/apply/context.ts
 var apply_context = __webpack_require__(98655);
-;// CONCATENATED MODULE: ./src/host/loaded.ts
+;// CONCATENATED MODULE: ./src/host/loaded-files.ts
 
 
 
@@ -2626,7 +2626,7 @@ const recordArguments = ({ layout: { serviceName } }, paths) => [
 	...paths,
 ];
 const recordLoadedFiles = async (site, paths) => {
-	await (0,refusal/* runScript */.j3)(site, {
+	await (0,run_script/* runScript */.j3)(site, {
 		label: 'record the checksums of the loaded files',
 		script: scripts.sh['record-loaded'],
 		args: recordArguments(site, paths),
@@ -2635,7 +2635,7 @@ const recordLoadedFiles = async (site, paths) => {
 };
 const finishBootstrap = async (site, paths) => {
 	const marker = (0,cluster_paths/* bootstrapMarkerPath */.iI)(site.layout.serviceName);
-	await (0,refusal/* runScript */.j3)(site, {
+	await (0,run_script/* runScript */.j3)(site, {
 		label: `remove ${marker} and record the loaded files`,
 		script: scripts.sh['finish-bootstrap'],
 		args: [marker, ...recordArguments(site, paths)],
@@ -2723,13 +2723,13 @@ const formatMs = (ms) => `${Number(ms.toPrecision(2))} ms`;
 ;// CONCATENATED MODULE: ./src/host/check-key-pair.ts
 
 
-const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, privateKeyPem }, scratch = `${cluster_paths/* SCRATCH_DIR_PREFIX */.Mq}-${site.layout.serviceName}`) => {
+const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, privateKeyPem }, tempDir = `${cluster_paths/* SCRATCH_DIR_PREFIX */.Mq}-${site.layout.serviceName}`) => {
 	const parts = [caPem, certificatePem, ...(privateKeyPem ? [privateKeyPem()] : [])].map((text) => Buffer.from(text));
 	const { code, stdout, stderr } = await site.run({
 		label: 'check the key and certificate with etcd',
 		script: scripts.sh['check-key-pair'],
 		args: [
-			scratch,
+			tempDir,
 			etcd,
 			etcd.replace(/etcd$/, 'etcdctl'),
 			site.layout.serviceUser,
@@ -2743,7 +2743,7 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
 		const why = stderr.trim().split('\n').at(-1) || `exit status ${code}`;
 		return { kind: 'untried', why };
 	}
-	return stdout.trim() === 'accepted' ? { kind: 'accepted' } : { kind: 'refused', said: stderr };
+	return stdout.trim() === 'accepted' ? { kind: 'accepted' } : { kind: 'refused', output: stderr };
 };
 
 ;// CONCATENATED MODULE: ./src/apply/release.ts
@@ -2760,7 +2760,7 @@ const sendRelease = async (context, host, isMissing = false) => {
 	const [{ layout }, { release }] = [site, desired];
 	const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version);
 	const location = { binDir: layout.binDir, version: release.version, sha256 };
-	if (!isMissing && (await (0,host_release/* releaseInstalled */.m8)(site, location)))
+	if (!isMissing && (await (0,host_release/* isReleaseInstalled */.A$)(site, location)))
 		debug(`${member.name}: etcd ${release.version} is already installed`);
 	else {
 		const timeoutMs = (0,cluster_sizes/* timeForBytes */.iR)(size, MIN_UPLOAD_RATE);
@@ -2813,7 +2813,7 @@ const requireEtcdAcceptsNewPair = async (context, host, pair, setup) => {
 		return say(`${member.name}: could not check whether etcd accepts its new certificate: ${result.why}`);
 	throw new src_failure/* Failure */.HR({
 		what: 'etcd rejects its new certificate',
-		where: (0,refusal/* describeHost */.Ys)(site),
+		where: (0,run_script/* describeHost */.Ys)(site),
 		why: result.why,
 		next: adviceOnNewPair(result.why),
 	});
@@ -2848,7 +2848,7 @@ const requireEtcdAcceptsCurrentPair = async (context, host, { release, caChanges
 		if (before.kind === 'accepted') {
 			throw new src_failure/* Failure */.HR({
 				what: `${etcd} rejects the member's current certificate`,
-				where: (0,refusal/* describeHost */.Ys)(site),
+				where: (0,run_script/* describeHost */.Ys)(site),
 				why: after.why,
 				state: 'no member was restarted for this change',
 				next: after.why.includes('not yet valid') ? CLOCK_ADVICE : CURRENT_PAIR_ADVICE,
@@ -2865,7 +2865,7 @@ const tryPair = async (site, pair, { release, caPem }) => {
 		return { kind: 'accepted', took: (0,format/* formatDuration */.a3)(performance.now() - start) };
 	if (result.kind === 'untried')
 		return result;
-	const why = (0,exit_reason/* whyKeyPairRejected */.Gh)(result.said);
+	const why = (0,exit_reason/* whyKeyPairRejected */.Gh)(result.output);
 	return why === ''
 		? { kind: 'untried', why: 'the temporary etcd did not answer' }
 		: { kind: 'rejected', why };
@@ -2873,8 +2873,8 @@ const tryPair = async (site, pair, { release, caPem }) => {
 
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
 var cluster_addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/ssh/port.ts
-var port = __webpack_require__(18143);
+// EXTERNAL MODULE: ./src/ssh/host-session.ts
+var host_session = __webpack_require__(87955);
 // EXTERNAL MODULE: ./src/ssh/tls.ts
 var tls = __webpack_require__(30979);
 // EXTERNAL MODULE: ./src/time/poll.ts
@@ -2949,7 +2949,7 @@ const correctAndCheckServing = async ({ member, site }, correct) => {
 	if (before === undefined)
 		return;
 	await served().catch((error) => {
-		if (error instanceof port/* OpenFailure */.B && error.kind !== 'refused')
+		if (error instanceof host_session/* OpenFailure */.B && error.kind !== 'refused')
 			return;
 		throw new src_failure/* Failure */.HR({
 			what: `${member.name} has accepted no new connections since its file modes and owners were corrected`,
@@ -2967,7 +2967,7 @@ const waitUntilActive = async (context, onActive) => {
 	const timeoutMs = timeToJoin(context);
 	let waiting = hosts;
 	const readState = async (host) => {
-		const state = await (0,host_service/* serviceState */.Lj)(host.site, { awaitsStart: true });
+		const state = await (0,host_service/* readServiceState */.zl)(host.site, { awaitsStart: true });
 		// An active member is reported even if another one is still starting, or has failed.
 		if (state.activeState === 'active')
 			onActive(host);
@@ -3184,16 +3184,16 @@ const PREPARATIONS = {
 var restore_record = __webpack_require__(71959);
 // EXTERNAL MODULE: ./src/plan/restore/cancel.ts
 var cancel = __webpack_require__(41826);
-// EXTERNAL MODULE: ./src/observe/ask.ts
-var ask = __webpack_require__(33309);
+// EXTERNAL MODULE: ./src/observe/query.ts
+var query = __webpack_require__(79096);
 // EXTERNAL MODULE: ./src/plan/recovery/stopped.ts
 var stopped = __webpack_require__(1666);
 // EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __webpack_require__(77030);
 // EXTERNAL MODULE: external "node:timers/promises"
 var promises_ = __webpack_require__(58500);
-// EXTERNAL MODULE: ./src/observe/loopback.ts
-var loopback = __webpack_require__(34567);
+// EXTERNAL MODULE: ./src/observe/metrics-client.ts
+var metrics_client = __webpack_require__(51149);
 ;// CONCATENATED MODULE: ./src/apply/query-member.ts
 
 
@@ -3215,18 +3215,18 @@ const QUICK_MS = 500;
 const readServiceState = ({ siteOf }, { name }) => {
 	const site = siteOf(name);
 	return answerInTime(site &&
-		(0,roll/* memberState */.m)(site, ANSWER_MS).then((value) => ({
+		(0,staged_files/* readMemberState */._u)(site, ANSWER_MS).then((value) => ({
 			ok: true,
 			value,
 		})));
 };
 const readMetrics = async (hosts, member) => {
 	const metrics = metricsClientFor(hosts, member);
-	return metrics && (0,loopback/* readMetricsPort */.V_)(metrics, COMMAND_MS, { withStart: true });
+	return metrics && (0,metrics_client/* readMetricsPort */.V_)(metrics, COMMAND_MS, { withStart: true });
 };
 const metricsClientFor = ({ siteOf, loopbackOf }, { name }) => {
 	const site = siteOf(name);
-	return site && (loopbackOf?.(name) ?? (0,loopback/* askLoopback */.Z1)(site));
+	return site && (loopbackOf?.(name) ?? (0,metrics_client/* metricsGetter */.bv)(site));
 };
 const checkReady = (hosts, member, status) => {
 	const isLearner = status.then((reported) => reported.ok && reported.value.isLearner);
@@ -3237,17 +3237,17 @@ const servesReads = async (hosts, member, isLearner) => {
 	const site = hosts.siteOf(member.name);
 	const metrics = metricsClientFor(hosts, member);
 	if (!site || !metrics) {
-		const health = await queryFromOtherHosts(hosts, member, ask/* HEALTH */.Pg);
+		const health = await queryFromOtherHosts(hosts, member, query/* HEALTH */.Pg);
 		return health.ok && readSucceeded(health.value);
 	}
-	const ready = await (0,loopback/* isReady */.i_)(metrics, COMMAND_MS);
+	const ready = await (0,metrics_client/* isReady */.i_)(metrics, COMMAND_MS);
 	if (ready !== undefined)
 		return ready;
 	if (await Promise.race([isClientPortClosed(site, member), (0,promises_.setTimeout)(COMMAND_MS, false, UNREF)]))
 		return false;
 	if (await Promise.race([isLearner, (0,promises_.setTimeout)(QUICK_MS, false, UNREF)]))
 		return false;
-	const health = await runEtcdctlFrom(hosts, member, member, ask/* HEALTH */.Pg);
+	const health = await runEtcdctlFrom(hosts, member, member, query/* HEALTH */.Pg);
 	return health.ok && readSucceeded(health.value);
 };
 const readSucceeded = ({ healthy, error }) => healthy || error.startsWith('Active Alarm');
@@ -3269,11 +3269,11 @@ const gatewayOrEtcdctl = async (byGateway, byEtcdctl) => {
 const statusByEtcdctl = async (hosts, member) => {
 	const site = hosts.siteOf(member.name);
 	if (!site)
-		return queryFromOtherHosts(hosts, member, ask/* STATUS */.XQ);
+		return queryFromOtherHosts(hosts, member, query/* STATUS */.XQ);
 	const isClosed = await Promise.race([isClientPortClosed(site, member), (0,promises_.setTimeout)(COMMAND_MS, undefined, UNREF)]);
 	if (isClosed)
 		return { ok: false, reason: `nothing listens on ${member.clientUrl}` };
-	const queryFrom = (from) => runEtcdctlFrom(hosts, from, member, ask/* STATUS */.XQ);
+	const queryFrom = (from) => runEtcdctlFrom(hosts, from, member, query/* STATUS */.XQ);
 	const { members } = hosts;
 	const index = members.indexOf(member);
 	const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) => hosts.siteOf(name));
@@ -3298,7 +3298,7 @@ const isClientPortClosed = async (site, { address, clientUrl }) => {
 		return false;
 	}
 	catch (error) {
-		return error instanceof port/* OpenFailure */.B && error.kind === 'refused';
+		return error instanceof host_session/* OpenFailure */.B && error.kind === 'refused';
 	}
 };
 const readMemberList = async (hosts, readiness) => {
@@ -3313,7 +3313,7 @@ const readMemberList = async (hosts, readiness) => {
 		if (!source)
 			return (0,raft_members/* mostCompleteList */.ds)(lists);
 		queried.add(source);
-		const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(source.name)?.members(COMMAND_MS), () => runEtcdctlFrom(hosts, source, source, ask/* MEMBERS */.kH));
+		const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(source.name)?.members(COMMAND_MS), () => runEtcdctlFrom(hosts, source, source, query/* MEMBERS */.kH));
 		// If a member seems never to have started, another member's list may be more complete.
 		if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
 			return listed.value;
@@ -3321,10 +3321,10 @@ const readMemberList = async (hosts, readiness) => {
 			lists.push(listed.value);
 	}
 };
-const runEtcdctlFrom = ({ siteOf }, from, to, { command, read }) => {
+const runEtcdctlFrom = ({ siteOf }, from, to, { command, parse }) => {
 	const site = siteOf(from.name);
 	const { argv } = command({ endpoint: to.clientUrl, commandTimeoutMs: COMMAND_MS });
-	return answerInTime(site && (0,etcdctl/* etcdctlOn */.z$)(site)(argv, PROCESS_MS).then((result) => read(result, to.clientUrl)));
+	return answerInTime(site && (0,etcdctl/* etcdctlOn */.z$)(site)(argv, PROCESS_MS).then((result) => parse(result, to.clientUrl)));
 };
 const answerInTime = async (engine) => {
 	if (!engine)
@@ -3412,7 +3412,7 @@ const waitUntilServing = async (context, starting, startErrors) => {
 const readStartState = async (host, startError) => {
 	if (startError !== undefined)
 		return { host, state: 'ended', why: startError };
-	const service = await (0,host_service/* serviceState */.Lj)(host.site);
+	const service = await (0,host_service/* readServiceState */.zl)(host.site);
 	const { activeState, subState, result } = service;
 	return hasEnded(service)
 		? {
@@ -3433,7 +3433,7 @@ const servingHosts = async ({ observed, hosts: all }, hosts) => {
 			? site
 			: (all.find((host) => (0,state_hosts/* hostOf */.w4)(observed, host.member).binaries.etcdctl)?.site ?? site);
 		const access = { endpoint: member.clientUrl, commandTimeoutMs: start_ANSWER_MS };
-		const answer = await (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(queryFrom), access }, ask/* HEALTH */.Pg);
+		const answer = await (0,query/* queryEndpoint */._L)({ run: (0,etcdctl/* etcdctlOn */.z$)(queryFrom), access }, query/* HEALTH */.Pg);
 		return answer.ok && readSucceeded(answer.value);
 	}));
 	return hosts.filter((_, index) => serve[index]);
@@ -3519,7 +3519,7 @@ const rollBackToOldCluster = async (context, hosts) => {
 	const { desired, signal, warn } = context;
 	const inTurn = newStartQueue(context);
 	await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => {
-		await inTurn(host.site, () => (0,host_restore/* putOldDataBack */.ag)(host.site, host.former, { keepsRecord: true }));
+		await inTurn(host.site, () => (0,host_restore/* rollBackRestore */.jR)(host.site, host.former, { keepsRecord: true }));
 		void context.audit(host, roll_history/* RESTORE_CANCELLED_ENTRY */.go);
 	}), { signal });
 	await waitForOldMembers(context, hosts.filter(({ former }) => former.wasRunning));
@@ -3530,12 +3530,12 @@ const rollBackToOldCluster = async (context, hosts) => {
 			warn(`after-member did not complete for ${member.name}: ${(0,src_failure/* errorSentence */.O8)(reason)}`);
 		});
 	}
-	await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => void (await (0,host_restore/* putOldDataBack */.ag)(host.site, { ...host.former, wasRunning: false }))), { signal });
+	await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => void (await (0,host_restore/* rollBackRestore */.jR)(host.site, { ...host.former, wasRunning: false }))), { signal });
 };
 const cancel_restore_POLL_INTERVAL_MS = 200;
 const waitForOldMembers = async (context, started) => {
 	const isSettled = async (host) => {
-		const { activeState, subState } = await (0,host_service/* serviceState */.Lj)(host.site);
+		const { activeState, subState } = await (0,host_service/* readServiceState */.zl)(host.site);
 		if (activeState === 'activating')
 			return subState.startsWith('auto-restart');
 		if (activeState !== 'active')
@@ -4233,10 +4233,10 @@ var as_member = __webpack_require__(2831);
 
 
 
-const stagePairsInPlace = async (site, rights, pairs, roots = roll/* ROOTS */.GH) => {
-	const state = (0,roll/* rollStateDir */.OL)(site.layout, roots);
+const stageReplacementPairs = async (site, etcdProcess, pairs, roots = staged_files/* HOST_DIRS */.wL) => {
+	const stateDir = (0,staged_files/* memberStateDir */.lH)(site.layout, roots);
 	const file = (name, content) => ({
-		path: `${state}/next/${name}`,
+		path: `${stateDir}/next/${name}`,
 		mode: '600',
 		owner: 'root',
 		group: 'root',
@@ -4249,15 +4249,15 @@ const stagePairsInPlace = async (site, rights, pairs, roots = roll/* ROOTS */.GH
 		]),
 		file('pairs', pairs.map((pair) => `${pair.role}\t${pair.keyPath}\t${pair.certificatePath}\n`).join('')),
 	]);
-	await (0,refusal/* runScript */.j3)(site, {
+	await (0,run_script/* runScript */.j3)(site, {
 		label: 'check the paths of its key and certificate',
 		script: scripts.sh['check-pairs'],
-		args: [state, ...(0,as_member/* processArguments */.mh)(rights)],
+		args: [stateDir, ...(0,as_member/* processArguments */.mh)(etcdProcess)],
 		timeoutMs: 90_000,
 		what: 'cannot replace its key and certificate',
 		state: 'the running member is untouched',
 		failures: ({ stderr }) => ({
-			...(0,roll/* lockFailures */.x2)(state),
+			...(0,staged_files/* lockFailures */.x2)(stateDir),
 			21: {
 				why: stderr.trim().split('\n')[0] || 'one of them is not a regular file',
 				next: 'correct that, or set layout to own',
@@ -4287,12 +4287,12 @@ const issueNewPairs = async (context, { member, site }) => {
 	return { server: pair, peer: pair };
 };
 const stageAdoptedPairs = async (context, { member, site }) => {
-	const runAs = (0,as_member/* toolkitOf */.IR)(site)?.process ?? site.discovery?.process;
+	const runAs = (0,as_member/* clientToolsOf */.KS)(site)?.process ?? site.discovery?.process;
 	if (runAs === undefined)
 		throw new Error(`the user of ${member.name} is not known`);
 	const pairs = await issueAdoptedPairs(context, member);
 	const distinct = new Map(pairs.map((pair) => [`${pair.keyPath}\t${pair.certificatePath}`, pair]));
-	await stagePairsInPlace(site, runAs, [...distinct.values()]);
+	await stageReplacementPairs(site, runAs, [...distinct.values()]);
 };
 
 // EXTERNAL MODULE: ./src/etcd/storage/database.ts
@@ -4363,9 +4363,9 @@ const requireTestRestoreMatches = async (snapshot) => {
 	// The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
 	// it has compacted to (observe/data.ts), but it can always hash its newest one.
 	const known = age === 'right' ? await hashAt(revision) : undefined;
-	const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(ask/* NEWEST */.RX);
+	const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(query/* LATEST_REVISION */.gC);
 	const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision);
-	const [member, at] = isNewest ? [newest, ask/* NEWEST */.RX] : [known, revision];
+	const [member, at] = isNewest ? [newest, query/* LATEST_REVISION */.gC] : [known, revision];
 	if (!member.ok)
 		throw fail(`its member returned no hash of its keys: ${member.reason}`, src_failure/* RETRY */.p6);
 	const { compactRevision } = member.value;
@@ -4396,10 +4396,10 @@ const requireTestRestoreMatches = async (snapshot) => {
 			next: 'run again, and run health, which compares all members',
 			nextRun: (0,src_failure/* advisedRun */.oF)('health'),
 		});
-	return at === ask/* NEWEST */.RX ? scratch.revision : revision;
+	return at === query/* LATEST_REVISION */.gC ? scratch.revision : revision;
 };
 const restoreDifference = (member, scratch, at) => {
-	if (at === ask/* NEWEST */.RX && member.revision !== scratch.revision) {
+	if (at === query/* LATEST_REVISION */.gC && member.revision !== scratch.revision) {
 		return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`;
 	}
 	if (member.compactRevision !== scratch.compactRevision) {
@@ -4418,7 +4418,7 @@ const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
 		throw fail('cannot check the snapshot against the data of its member', answer.reason, src_failure/* RETRY */.p6);
 	};
 	const compacted = async () => {
-		const result = await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, ask/* NEWEST */.RX));
+		const result = await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, query/* LATEST_REVISION */.gC));
 		return valueOrThrow((0,replies/* hashKvAnswer */.qj)(result, access.endpoint)).compactRevision;
 	};
 	const age = await checkSnapshotRevision(revision, {
@@ -4470,7 +4470,7 @@ const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, 
 			state: UNTOUCHED,
 			...((0,snapshots/* isDamagedSnapshotError */.M2)(answer.reason)
 				? { next: DAMAGED_ADVICE, kinds: [DAMAGED_KIND] }
-				: ((0,refusal/* explainStderr */.IV)(answer.reason)?.step ?? (0,src_failure/* retryAfter */.P9)('check the disk and the journal there'))),
+				: ((0,run_script/* explainStderr */.IV)(answer.reason)?.step ?? (0,src_failure/* retryAfter */.P9)('check the disk and the journal there'))),
 		});
 	};
 	try {
@@ -4657,7 +4657,7 @@ const saveRaftSnapshots = async (items, context) => {
 	await waitForClusterVersion(context, targets, before);
 	let enabling = false;
 	try {
-		await Promise.all(targets.map(({ site }) => (0,files/* writeDowngradeNote */.tV)(site)));
+		await Promise.all(targets.map(({ site }) => (0,files/* writeDowngradeMarker */.ZU)(site)));
 		enabling = true;
 		await enableBriefly(targets[0], before);
 		await waitForEachMember(context, targets, {
@@ -4698,7 +4698,7 @@ const withDataInUse = ({ observed }, site) => {
 	return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site;
 };
 const removeDowngradeMarkers = async ({ signal }, hosts) => {
-	const done = Promise.all(hosts.map(({ site }) => (0,files/* removeDowngradeNote */.OO)(site)));
+	const done = Promise.all(hosts.map(({ site }) => (0,files/* removeDowngradeMarker */.a7)(site)));
 	await ((0,abort/* mustHurry */.AA)(signal) ? (0,abort/* waitAtMost */._R)(done, MARKERS_AFTER_CANCEL_MS) : done);
 };
 const requireStatusBeforeSave = async (target) => {
@@ -4763,7 +4763,7 @@ const lowerStorageVersion = async (items, context) => {
 	};
 	try {
 		if (!isByHand)
-			await Promise.all(members.map(({ site }) => (0,files/* writeDowngradeNote */.tV)(site)));
+			await Promise.all(members.map(({ site }) => (0,files/* writeDowngradeMarker */.ZU)(site)));
 		await waitForEachMember(context, members, {
 			what: `not every member has prepared its data for etcd ${minor}`,
 			doing: `waiting for the storage version ${minor} on`,
@@ -4844,22 +4844,22 @@ const awaitEndByLeader = async (context, members, isUniform) => {
 	});
 };
 
-;// CONCATENATED MODULE: ./src/host/hand-over.ts
+;// CONCATENATED MODULE: ./src/host/unit-migration.ts
 
 
 
 
-const stageHandOver = async (site, { from, unit, obsolete }, roots = roll/* ROOTS */.GH) => {
+const stageUnitMigration = async (site, { from, unit, obsolete }, roots = staged_files/* HOST_DIRS */.wL) => {
 	const to = site.layout;
 	const file = (name, lines) => ({
-		path: `${(0,roll/* rollStateDir */.OL)(to, roots)}/${name}`,
+		path: `${(0,staged_files/* memberStateDir */.lH)(to, roots)}/${name}`,
 		mode: '600',
 		owner: 'root',
 		group: 'root',
 		content: `${lines.join('\n')}\n`,
 	});
-	const places = [roots.unitDir, to.dataDir, to.walDir, (0,cluster_paths/* tlsFilePaths */.kT)(to).serverKey];
-	await (0,roll/* stageNext */.cT)(site, {}, roots);
+	const paths = [roots.unitDir, to.dataDir, to.walDir, (0,cluster_paths/* tlsFilePaths */.kT)(to).serverKey];
+	await (0,staged_files/* stageNext */.cT)(site, {}, roots);
 	await (0,files/* putFiles */.po)(site, [
 		file('next/new-unit', [unit.trimEnd()]),
 		file('next/hand-over', [
@@ -4867,7 +4867,7 @@ const stageHandOver = async (site, { from, unit, obsolete }, roots = roll/* ROOT
 			from.serviceUser,
 			to.serviceName,
 			to.serviceUser,
-			...places,
+			...paths,
 			...obsolete,
 		]),
 		...(from.serviceName === to.serviceName
@@ -4919,7 +4919,7 @@ const stageNewLayout = async ({ desired, observed }, { member, site, unit }) => 
 		throw new Error(`${member.name} has no layout to leave`);
 	const flags = ((0,parse_unit/* parseExecStart */.z2)(unit().settled) ?? []).slice(1);
 	await (0,host_release/* tryFlags */.VI)(site, { binary: etcdBinary(layout), version: release.version, flags });
-	await stageHandOver(site, {
+	await stageUnitMigration(site, {
 		from: host.adopted.layout,
 		unit: unit().settled,
 		obsolete: (0,old_unit/* obsoleteFiles */.jR)(host, layout),
@@ -4930,7 +4930,7 @@ const stageNewLayout = async ({ desired, observed }, { member, site, unit }) => 
 var external_node_fs_promises_ = __webpack_require__(51455);
 // EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-;// CONCATENATED MODULE: ./src/host/read-ahead.ts
+;// CONCATENATED MODULE: ./src/host/preload-database.ts
 
 const MAX_SECONDS = 60;
 const preloadDatabase = (site) => site
@@ -4958,9 +4958,9 @@ const preloadDatabase = (site) => site
 
 
 const STATUS_TIMEOUT_MS = 3000;
-const memberQueriesAt = ({ name, clientUrl }, site) => ({
+const memberQueries = ({ name, clientUrl }, site) => ({
 	name,
-	status: async () => ask/* STATUS */.XQ.read(await (0,etcdctl/* runEtcdctl */.Rk)(site, ask/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: STATUS_TIMEOUT_MS })), clientUrl),
+	status: async () => query/* STATUS */.XQ.parse(await (0,etcdctl/* runEtcdctl */.Rk)(site, query/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: STATUS_TIMEOUT_MS })), clientUrl),
 	hash: async (revision, status) => {
 		if (site.member === name && (0,divergence/* hashPaceFor */.FG)([status]) === 'one by one')
 			await preloadDatabase(site);
@@ -4970,28 +4970,28 @@ const memberQueriesAt = ({ name, clientUrl }, site) => ({
 });
 const queriesForUnreached = (cluster, reached, site) => cluster.members
 	.filter((row) => !reached.some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)))
-	.flatMap(({ name, clientUrls: [clientUrl] }) => clientUrl === undefined ? [] : memberQueriesAt({ name, clientUrl }, site));
-const answeringFirst = (witnesses, cluster) => {
+	.flatMap(({ name, clientUrls: [clientUrl] }) => clientUrl === undefined ? [] : memberQueries({ name, clientUrl }, site));
+const answeringFirst = (members, cluster) => {
 	const answered = ({ name }) => cluster?.statuses?.some(({ member }) => member === name) === true;
-	return [...witnesses.filter(answered), ...witnesses.filter((witness) => !answered(witness))];
+	return [...members.filter(answered), ...members.filter((peer) => !answered(peer))];
 };
 const TRIES = 5;
-const PROOFS = 2;
+const REQUIRED_MISMATCHES = 2;
 const PAUSE_MS = 500;
 const compareSnapshotSource = async (source, others, { voters, pauseMs = PAUSE_MS }) => {
 	if (others.length === 0)
 		return unknownComparison(voters > 1 ? 'no other member can be queried' : 'there is no other member');
-	let differed;
-	for (let tries = 1, proofs = 0;; tries++) {
-		const { compared, mayPass } = await compareOnce(source, others, voters, pauseMs);
+	let lastMismatch;
+	for (let tries = 1, mismatches = 0;; tries++) {
+		const { compared, isTransient } = await compareOnce(source, others, voters, pauseMs);
 		if (compared.kind === 'same')
 			return compared;
 		if (compared.kind === 'differ')
-			differed = compared;
-		const isSettled = compared.kind === 'differ' ? ++proofs === PROOFS : !mayPass;
+			lastMismatch = compared;
+		const isSettled = compared.kind === 'differ' ? ++mismatches === REQUIRED_MISMATCHES : !isTransient;
 		// A difference that could not be checked again is not dismissed.
 		if (isSettled || tries === TRIES)
-			return differed ?? compared;
+			return lastMismatch ?? compared;
 		await (0,promises_.setTimeout)(pauseMs);
 	}
 };
@@ -5001,32 +5001,33 @@ const compareOnce = async (source, others, voters, pauseMs) => {
 	const own = await source.status();
 	if (!own.ok)
 		return { compared: unknownComparison(`${source.name}: ${own.reason}`) };
-	const first = await source.hash(ask/* NEWEST */.RX, own.value);
+	const first = await source.hash(query/* LATEST_REVISION */.gC, own.value);
 	if (!first.ok)
 		return { compared: unknownComparison(`${source.name}: ${first.reason}`) };
 	const { revision, compactRevision, hash } = first.value;
 	const { version } = own.value;
 	// At its compact revision a member returns a hash that it has cached, which hides later damage.
-	const at = revision === compactRevision ? ask/* NEWEST */.RX : revision;
+	const at = revision === compactRevision ? query/* LATEST_REVISION */.gC : revision;
 	const hashes = [{ name: source.name, version, hash, compactRevision }];
 	const reasons = [];
-	let mayPass = false;
-	for await (const { witness, status } of otherVotersLeaderLast(others, own.value, reasons)) {
-		const { name } = witness;
-		let answer = await witness.hash(at, status);
+	let isTransient = false;
+	for await (const { peer, status } of otherVotersLeaderLast(others, own.value, reasons)) {
+		const { name } = peer;
+		let answer = await peer.hash(at, status);
 		for (let tries = 1; !answer.ok && BEHIND.test(answer.reason) && tries < TRIES; tries++) {
 			await (0,promises_.setTimeout)(pauseMs);
-			answer = await witness.hash(at, status);
+			answer = await peer.hash(at, status);
 		}
 		if (!answer.ok) {
 			reasons.push(`${name}: ${answer.reason}`);
-			mayPass ||= COMPACTED.test(answer.reason);
+			isTransient ||= COMPACTED.test(answer.reason);
 			continue;
 		}
 		const theirs = answer.value;
-		if (theirs.compactRevision !== compactRevision || (at === ask/* NEWEST */.RX && theirs.revision !== revision)) {
+		if (theirs.compactRevision !== compactRevision ||
+			(at === query/* LATEST_REVISION */.gC && theirs.revision !== revision)) {
 			reasons.push(`${name} is at another revision or compaction`);
-			mayPass = true;
+			isTransient = true;
 		}
 		else if (status.version !== version && !hashes.some((known) => known.hash === theirs.hash)) {
 			reasons.push(`${name} runs etcd ${status.version}, which may hash differently than ${version}`);
@@ -5041,7 +5042,7 @@ const compareOnce = async (source, others, voters, pauseMs) => {
 		}
 	}
 	if (hashes.length === 1)
-		return { compared: unknownComparison(reasons.join('; ')), mayPass };
+		return { compared: unknownComparison(reasons.join('; ')), isTransient };
 	return {
 		compared: {
 			kind: 'differ',
@@ -5052,19 +5053,19 @@ const compareOnce = async (source, others, voters, pauseMs) => {
 async function* otherVotersLeaderLast(others, source, reasons) {
 	const seen = new Set([source.memberId]);
 	const leaders = [];
-	for (const witness of others) {
-		const answer = await witness.status();
+	for (const peer of others) {
+		const answer = await peer.status();
 		if (!answer.ok) {
-			reasons.push(`${witness.name}: ${answer.reason}`);
+			reasons.push(`${peer.name}: ${answer.reason}`);
 			continue;
 		}
 		const status = answer.value;
 		if (status.clusterId !== source.clusterId || status.isLearner || seen.has(status.memberId))
-			reasons.push(`${witness.name} is not another voter of this cluster`);
+			reasons.push(`${peer.name} is not another voter of this cluster`);
 		else if (status.memberId === source.leader)
-			leaders.push({ witness, status });
+			leaders.push({ peer, status });
 		else
-			yield { witness, status };
+			yield { peer, status };
 		seen.add(status.memberId);
 	}
 	yield* leaders;
@@ -5107,7 +5108,7 @@ const requireSameDataAsOthers = async ({ desired, observed, hosts, plan }, { mem
 	const witnesses = [
 		...hosts
 			.filter(({ member }) => !joining.includes(member.name))
-			.map(({ currentMember, site }) => memberQueriesAt(currentMember, site)),
+			.map(({ currentMember, site }) => memberQueries(currentMember, site)),
 		...(cluster ? queriesForUnreached(cluster, reached, sourceSite) : []),
 	];
 	const others = witnesses.filter((witness) => witness.name !== name);
@@ -5195,7 +5196,7 @@ const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live
 		size,
 		onProgress,
 		warn,
-		seal: isEncrypted ? encrypt : undefined,
+		encrypt: isEncrypted ? encrypt : undefined,
 	});
 	live.clear(snapshot_PROGRESS_KEY);
 	say(`copied to ${copy}${isEncrypted ? ', encrypted' : ''}`);
@@ -5277,7 +5278,7 @@ const newCertificateCheck = (options) => async (name, { peers, serves }) => {
 		}
 	}
 	catch (error) {
-		if (!(error instanceof port/* OpenFailure */.B) || error.kind !== 'prohibited')
+		if (!(error instanceof host_session/* OpenFailure */.B) || error.kind !== 'prohibited')
 			throw error;
 		options.say(`${name}: its SSH server does not allow forwarding, so its new certificate is checked only with etcdctl on its host, not from its peers`);
 	}
@@ -5296,7 +5297,7 @@ const expectHttpOk = async (from, at, as, who) => {
 };
 const connectionFailure = (who, why, cause) => new src_failure/* Failure */.HR({ what: `a new connection for ${who} failed`, why, cause });
 const explainConnectionError = (connecting, who) => connecting.catch((error) => {
-	throw error instanceof port/* OpenFailure */.B && error.kind === 'prohibited'
+	throw error instanceof host_session/* OpenFailure */.B && error.kind === 'prohibited'
 		? error
 		: connectionFailure(who, (0,src_failure/* errorClause */.Y7)(error), error);
 });
@@ -5308,10 +5309,10 @@ const renewPairs = async (items, context, restarted) => {
 	const renewing = (0,apply_context/* hostsOfItems */.hP)(context, items);
 	const stageOne = async (host) => {
 		if (host.site.layout.adopted)
-			return (0,roll/* stageNext */.cT)(host.site, {}).then(() => stageAdoptedPairs(context, host));
+			return (0,staged_files/* stageNext */.cT)(host.site, {}).then(() => stageAdoptedPairs(context, host));
 		const pair = await materials.certificateFor(host.member);
 		await requireEtcdAcceptsNewPair(context, host, pair, { caPem: caOf(host.member.name) });
-		await (0,roll/* stageNext */.cT)(host.site, { pair });
+		await (0,staged_files/* stageNext */.cT)(host.site, { pair });
 	};
 	await (0,apply_context/* awaitAllThenThrowFirst */.DP)(renewing.map((host) => (0,apply_context/* logDuration */.NQ)(context, host, 'new certificate staged', () => stageOne(host))));
 	const verify = newCertificateCheck({
@@ -5411,7 +5412,7 @@ const stageFiles = async (context, host, parts, release) => {
 		...(parts.includes('ca') ? { ca: desired.certificates.caPem } : {}),
 		...(pair ? { pair } : {}),
 	};
-	await (0,roll/* stageNext */.cT)(site, next);
+	await (0,staged_files/* stageNext */.cT)(site, next);
 	if (inPlace)
 		await stageAdoptedPairs(context, host);
 };
@@ -5546,12 +5547,12 @@ var host_history = __webpack_require__(59938);
 
 
 
-const pastRevision = async (session, member) => {
-	const { noted, pages } = await (0,host_history/* readOldRevisionSources */.xx)(session, member);
+const readPastRevision = async (session, member) => {
+	const { recorded, pages } = await (0,host_history/* readOldRevisionSources */.xx)(session, member);
 	const meta = (0,database/* readDatabase */.SY)(pages)('meta');
 	const compacted = meta?.get('scheduledCompactRev');
 	const inData = meta && String(compacted && compacted.length >= 8 ? compacted.readBigInt64BE(0) : 1n);
-	return (0,restore_record/* highestKnownRevision */.XM)([noted, inData]);
+	return (0,restore_record/* highestKnownRevision */.XM)([recorded, inData]);
 };
 
 ;// CONCATENATED MODULE: ./src/apply/stages/destroy.ts
@@ -5572,7 +5573,7 @@ const runDestroyStepOnHosts = (items, context, state, work) => {
 	return (0,apply_context/* onAllHosts */.ko)(hosts, `${state}, and the same inputs continue from there`, report, context.signal);
 };
 const shutDownMembers = (items, context) => runDestroyStepOnHosts(items, context, 'some members may be stopped, this run has not touched any data', async ({ home }, { site }, id) => {
-	await (0,destroy/* shutDownMember */.bh)(site, home, id, await pastRevision(site, { ...home, clusterId: id }));
+	await (0,destroy/* shutDownMember */.bh)(site, home, id, await readPastRevision(site, { ...home, clusterId: id }));
 	return `${home.serviceName}.service is stopped and disabled`;
 });
 const disposeOfAllData = (items, context) => runDestroyStepOnHosts(items, context, 'all members were stopped', async (item, { site }, clusterId) => {
@@ -5664,18 +5665,18 @@ var snapshot_file = __webpack_require__(38177);
 
 
 const clusterKeys = (site, access) => {
-	// Without its last two words, the command is only the program and the flags for the connection.
-	const etcdctl = (0,scratch_member/* dataEtcdctl */.oV)(site, (0,as_member/* commandAt */.N1)(site, (0,api_etcdctl/* endpointStatus */.WR)(access).argv.slice(0, -2)));
+	// Removing `endpoint status` leaves only the binary and the connection flags.
+	const etcdctl = (0,scratch_member/* dataEtcdctl */.oV)(site, (0,as_member/* commandOnHost */.$$)(site, (0,api_etcdctl/* endpointStatus */.WR)(access).argv.slice(0, -2)));
 	return {
 		name: 'the cluster',
-		where: (0,refusal/* describeHost */.Ys)(site),
-		etcdctl: (words, stdin = '') => etcdctl(words, (0,as_member/* passwordLine */.A6)(site) + stdin),
+		where: (0,run_script/* describeHost */.Ys)(site),
+		etcdctl: (args, stdin = '') => etcdctl(args, (0,as_member/* passwordLine */.A6)(site) + stdin),
 		revision: '0',
 		isLocal: false,
 		maxRanges: MAX_OPERATIONS,
 	};
 };
-const outputOf = ({ name, where }, result) => {
+const stdoutOrThrow = ({ name, where }, result) => {
 	if (result.code === 0)
 		return result.stdout;
 	const why = (0,src_text/* visibleLine */.P8)((0,replies/* etcdctlError */.W3)(result));
@@ -5686,31 +5687,31 @@ const outputOf = ({ name, where }, result) => {
 		...(0,status_answers/* stepOnAuthenticationError */.e2)(why),
 	});
 };
-const endpointRow = async (store, words, parse) => {
-	const [row] = parse(outputOf(store, await store.etcdctl(['endpoint', ...words])));
+const queryEndpointRow = async (store, args, parse) => {
+	const [row] = parse(stdoutOrThrow(store, await store.etcdctl(['endpoint', ...args])));
 	if (row !== undefined)
 		return row;
-	throw new src_failure/* Failure */.HR({ what: `${store.name} did not return its ${words[0]}`, where: store.where });
+	throw new src_failure/* Failure */.HR({ what: `${store.name} did not return its ${args[0]}`, where: store.where });
 };
-const statusOf = (store) => endpointRow(store, ['status'], replies/* parseEndpointStatus */.Nf);
-const leasesIn = async (store) => new Set(parseLeases(outputOf(store, await store.etcdctl(['lease', 'list']))));
-const readPages = async (store, ranges, how) => {
-	const requests = ranges.map((range) => ({ ...store, ...range, ...how }));
+const readStoreStatus = (store) => queryEndpointRow(store, ['status'], replies/* parseEndpointStatus */.Nf);
+const listLeases = async (store) => new Set(parseLeases(stdoutOrThrow(store, await store.etcdctl(['lease', 'list']))));
+const readPages = async (store, ranges, options) => {
+	const requests = ranges.map((range) => ({ ...store, ...range, ...options }));
 	const result = await store.etcdctl(['txn'], pageTransaction(requests));
 	const { length: bytes } = result.stdout;
 	if (bytes >= scratch_member/* MAX_ANSWER_BYTES */.gB)
 		return undefined;
 	if (ranges.length === 1 || !isTransactionTooLarge(result.stderr))
-		return { pages: parsePages(outputOf(store, result), ranges.length), bytes };
+		return { pages: parsePages(stdoutOrThrow(store, result), ranges.length), bytes };
 	const half = Math.ceil(ranges.length / 2);
-	const first = await readPages(store, ranges.slice(0, half), how);
-	const second = first && (await readPages(store, ranges.slice(half), how));
+	const first = await readPages(store, ranges.slice(0, half), options);
+	const second = first && (await readPages(store, ranges.slice(half), options));
 	return first && second && { pages: [...first.pages, ...second.pages], bytes: first.bytes + second.bytes };
 };
-const countKeysIn = async (store, ranges) => {
+const countKeysInRanges = async (store, ranges) => {
 	const totals = [];
-	for (let at = 0; at < ranges.length; at += store.maxRanges) {
-		const read = await readPages(store, ranges.slice(at, at + store.maxRanges), {
+	for (let start = 0; start < ranges.length; start += store.maxRanges) {
+		const read = await readPages(store, ranges.slice(start, start + store.maxRanges), {
 			limit: 1,
 			withValues: false,
 		});
@@ -5720,8 +5721,8 @@ const countKeysIn = async (store, ranges) => {
 	}
 	return totals;
 };
-const countKeys = async (store) => (await countKeysIn(store, [keys_keys/* ALL_KEYS */.nX]))[0];
-const SCRATCH_OPERATIONS = 4096;
+const countKeys = async (store) => (await countKeysInRanges(store, [keys_keys/* ALL_KEYS */.nX]))[0];
+const SNAPSHOT_MAX_TXN_OPS = 4096;
 const examineSnapshotEtcd = async (session, { etcdctl, status, pages, bump }) => {
 	const bucket = (0,database/* readDatabase */.SY)(pages);
 	const compacted = bucket('meta')?.get('scheduledCompactRev');
@@ -5730,21 +5731,24 @@ const examineSnapshotEtcd = async (session, { etcdctl, status, pages, bump }) =>
 	// removed the last change, and an empty store is at revision 1 (server/storage/mvcc/kvstore.go, restore).
 	const lastChange = BigInt((0,storage_data/* parseSnapshotStatus */.C7)(status).revision);
 	const revision = String([lastChange, compactRevision, 1n].reduce((a, b) => (a > b ? a : b)));
-	const served = bump === '0' ? revision : String(lastChange + BigInt(bump));
-	const where = (0,refusal/* describeHost */.Ys)(session);
+	const servedRevision = bump === '0' ? revision : String(lastChange + BigInt(bump));
+	const where = (0,run_script/* describeHost */.Ys)(session);
 	const keys = {
 		name: 'the snapshot',
 		where,
 		etcdctl,
-		revision: served,
+		revision: servedRevision,
 		isLocal: true,
-		maxRanges: SCRATCH_OPERATIONS,
+		maxRanges: SNAPSHOT_MAX_TXN_OPS,
 	};
-	const hashAt = (at) => endpointRow(keys, ['hashkv', `--rev=${at}`], replies/* parseEndpointHashKv */.CM);
-	const [leases, { dbSize, dbSizeInUse, errors }] = await Promise.all([leasesIn(keys), statusOf(keys)]);
+	const hashAt = (at) => queryEndpointRow(keys, ['hashkv', `--rev=${at}`], replies/* parseEndpointHashKv */.CM);
+	const [leases, { dbSize, dbSizeInUse, errors }] = await Promise.all([
+		listLeases(keys),
+		readStoreStatus(keys),
+	]);
 	const [{ hash }, total] = await Promise.all([
-		// Older releases refuse to hash at the revision of a compaction, but accept "the newest".
-		hashAt(served).catch(() => hashAt('0').then((row) => (row.revision === served ? row : { hash: '' }))),
+		// Older releases refuse to hash at the compact revision, but accept 0, which means the latest revision.
+		hashAt(servedRevision).catch(() => hashAt('0').then((row) => (row.revision === servedRevision ? row : { hash: '' }))),
 		countKeys(keys),
 	]);
 	const contents = {
@@ -5770,34 +5774,34 @@ const fittingRanges = (ranges, limit) => {
 	const end = ranges.findIndex(({ total }) => (sum += total) > limit);
 	return end < 0 ? ranges : ranges.slice(0, Math.max(end, 1));
 };
-async function* keysIn(store, reading) {
-	const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = reading;
-	const left = ranges.map((range) => ({ ...range, total: Infinity }));
-	for (let limit = Math.min(FIRST_PAGE_KEYS, maxKeys); left.length > 0;) {
-		const isCounted = left[0].total < Infinity;
-		const next = left.slice(0, store.maxRanges);
-		const asked = isCounted ? fittingRanges(next, limit) : next.slice(0, limit);
-		const share = isCounted ? limit : Math.floor(limit / asked.length);
-		const read = await readPages(store, asked, { limit: share, withValues });
+async function* scanKeys(store, options) {
+	const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = options;
+	const remaining = ranges.map((range) => ({ ...range, total: Infinity }));
+	for (let limit = Math.min(FIRST_PAGE_KEYS, maxKeys); remaining.length > 0;) {
+		const isCounted = remaining[0].total < Infinity;
+		const next = remaining.slice(0, store.maxRanges);
+		const batch = isCounted ? fittingRanges(next, limit) : next.slice(0, limit);
+		const keysPerRange = isCounted ? limit : Math.floor(limit / batch.length);
+		const read = await readPages(store, batch, { limit: keysPerRange, withValues });
 		if (read === undefined) {
 			if (limit === 1)
 				throw valueTooLargeFailure(store);
 			limit = Math.ceil(limit / 16);
 			continue;
 		}
-		for (const [at, { total }] of read.pages.entries())
-			left[at].total = total;
+		for (const [index, { total }] of read.pages.entries())
+			remaining[index].total = total;
 		for (const { keys, hasMore, total } of read.pages) {
 			yield* keys;
-			const range = left.shift();
+			const range = remaining.shift();
 			const last = keys.at(-1);
 			if (!hasMore || last === undefined)
 				continue;
-			left.unshift({ ...range, from: `${last.key}\0`, total: total - keys.length });
+			remaining.unshift({ ...range, from: `${last.key}\0`, total: total - keys.length });
 			break;
 		}
-		const number = read.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1;
-		limit = Math.min(maxKeys, 8 * limit, Math.ceil((number * PAGE_BYTES) / read.bytes));
+		const keyCount = read.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1;
+		limit = Math.min(maxKeys, 8 * limit, Math.ceil((keyCount * PAGE_BYTES) / read.bytes));
 	}
 }
 const valueTooLargeFailure = ({ name, where }) => new src_failure/* Failure */.HR({ what: `cannot read the keys of ${name}`, where, why: 'a value has 12 MiB or more' });
@@ -5820,7 +5824,7 @@ async function* readPutBatches(snapshot, surveys) {
 		.map((survey) => [...survey.writes.keys()])
 		.map((keys) => ({ from: keys[0], to: `${keys.at(-1)}\0` }));
 	let [batch, bytes] = [[], 0];
-	for await (const saved of keysIn(snapshot, { ranges, withValues: true })) {
+	for await (const saved of scanKeys(snapshot, { ranges, withValues: true })) {
 		const ifRevision = writes.get(saved.key);
 		if (ifRevision === undefined)
 			continue;
@@ -5907,7 +5911,7 @@ var observe_raft_members = __webpack_require__(87503);
 var connections = __webpack_require__(29403);
 // EXTERNAL MODULE: ./src/host/turn-marker.ts
 var turn_marker = __webpack_require__(66538);
-;// CONCATENATED MODULE: ./src/host/revert.ts
+;// CONCATENATED MODULE: ./src/host/rollback-timer.ts
 
 
 
@@ -5916,36 +5920,36 @@ var turn_marker = __webpack_require__(66538);
 
 
 const SEE_JOURNAL = `see the journal of that host (${(0,advised_command/* shell */.vf) `journalctl -t etcd-deploy`})`;
-const armRevert = async (site, seconds, roots = roll/* ROOTS */.GH) => {
+const armRollbackTimer = async (site, seconds, roots = staged_files/* HOST_DIRS */.wL) => {
 	const { layout } = site;
-	const state = (0,roll/* rollStateDir */.OL)(layout, roots);
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
-		...stateFolderCommand('set the rollback timer', scripts.sh['start-rollback-timer'], [
-			state,
+	const stateDir = (0,staged_files/* memberStateDir */.lH)(layout, roots);
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
+		...stateDirCommand('set the rollback timer', scripts.sh['start-rollback-timer'], [
+			stateDir,
 			layout.serviceName,
-			(0,roll/* revertUnit */.vr)(layout.serviceName),
+			(0,staged_files/* rollbackUnitName */._4)(layout.serviceName),
 			String(seconds),
 			layout.binDir,
 			cluster_paths/* RELEASE_STORE */._,
 			roots.unitDir,
 			scripts.sh.rollback,
-			...(0,roll/* rolledFiles */.Wl)(layout, roots).flatMap(({ name, path }) => [name, path]),
+			...(0,staged_files/* replaceableFiles */.C5)(layout, roots).flatMap(({ name, path }) => [name, path]),
 		]),
 		state: 'the member was not touched',
 		failures: {
-			...(0,roll/* lockFailures */.x2)(state),
+			...(0,staged_files/* lockFailures */.x2)(stateDir),
 			21: { why: 'an earlier change is still being rolled back', next: SEE_JOURNAL },
 			23: { why: 'the host has no systemd-run', next: 'install the full systemd package there' },
 		},
 	});
 	return Number(stdout.trim()) || 0;
 };
-const disarmRevert = async (site, line = '', roots = roll/* ROOTS */.GH, turn) => {
-	const args = [...revertArguments(site.layout, roots), line, turn ? (0,turn_marker/* turnMarkerText */.PI)(turn) : ''];
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
-		...stateFolderCommand('confirm the change', scripts.sh['confirm-change'], args),
+const disarmRollbackTimer = async (site, auditText = '', roots = staged_files/* HOST_DIRS */.wL, turn) => {
+	const args = [...rollbackArguments(site.layout, roots), auditText, turn ? (0,turn_marker/* turnMarkerText */.PI)(turn) : ''];
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
+		...stateDirCommand('confirm the change', scripts.sh['confirm-change'], args),
 		failures: {
-			...(0,roll/* lockFailures */.x2)((0,roll/* rollStateDir */.OL)(site.layout, roots)),
+			...(0,staged_files/* lockFailures */.x2)((0,staged_files/* memberStateDir */.lH)(site.layout, roots)),
 			21: {
 				why: 'it was not confirmed in time, and the host is already rolling it back',
 				next: SEE_JOURNAL,
@@ -5954,19 +5958,19 @@ const disarmRevert = async (site, line = '', roots = roll/* ROOTS */.GH, turn) =
 	});
 	return stdout.trim() === 'reverted' ? 'reverted' : 'confirmed';
 };
-const revertNow = async (site, roots = roll/* ROOTS */.GH) => {
+const rollBackNow = async (site, roots = staged_files/* HOST_DIRS */.wL) => {
 	const { layout } = site;
-	const state = (0,roll/* rollStateDir */.OL)(layout, roots);
-	const args = [...revertArguments(layout, roots), layout.serviceName];
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
-		...stateFolderCommand('roll back the change', scripts.sh['roll-back-now'], args),
+	const stateDir = (0,staged_files/* memberStateDir */.lH)(layout, roots);
+	const args = [...rollbackArguments(layout, roots), layout.serviceName];
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
+		...stateDirCommand('roll back the change', scripts.sh['roll-back-now'], args),
 		timeoutMs: 180_000,
-		state: `the previous files are kept in ${state}/previous`,
+		state: `the previous files are kept in ${stateDir}/previous`,
 		failures: ({ stderr }) => ({
-			...(0,roll/* lockFailures */.x2)(state),
+			...(0,staged_files/* lockFailures */.x2)(stateDir),
 			21: {
 				why: stderr.trim().split('\n').slice(-3).join(' / ') || 'its script ended with an error',
-				next: `fix that error: the host keeps retrying by itself (${(0,advised_command/* shell */.vf) `systemctl status ${(0,roll/* revertUnit */.vr)(layout.serviceName)}-again`})`,
+				next: `fix that error: the host keeps retrying by itself (${(0,advised_command/* shell */.vf) `systemctl status ${(0,staged_files/* rollbackUnitName */._4)(layout.serviceName)}-again`})`,
 			},
 		}),
 	});
@@ -5974,19 +5978,19 @@ const revertNow = async (site, roots = roll/* ROOTS */.GH) => {
 	if (outcome === 'confirmed') {
 		throw new src_failure/* Failure */.HR({
 			what: 'cannot roll back the change',
-			where: (0,refusal/* describeHost */.Ys)(site),
+			where: (0,run_script/* describeHost */.Ys)(site),
 			why: 'it was already confirmed',
 			state: 'the member keeps the change',
 		});
 	}
 	return outcome === 'reverted' ? 'reverted' : 'none';
 };
-const revertArguments = (layout, roots) => [
-	(0,roll/* rollStateDir */.OL)(layout, roots),
-	(0,roll/* revertUnit */.vr)(layout.serviceName),
+const rollbackArguments = (layout, roots) => [
+	(0,staged_files/* memberStateDir */.lH)(layout, roots),
+	(0,staged_files/* rollbackUnitName */._4)(layout.serviceName),
 	roots.unitDir,
 ];
-const stateFolderCommand = (label, script, args) => ({
+const stateDirCommand = (label, script, args) => ({
 	label,
 	script,
 	args,
@@ -6018,7 +6022,7 @@ var in_force = __webpack_require__(87357);
 
 
 const baselinePath = ({ layout }) => `${cluster_paths/* STATE_DIR */.e$}/${layout.serviceName}/health-before`;
-const runBaselineScript = (site, action, stdin) => (0,refusal/* runScript */.j3)(site, {
+const runBaselineScript = (site, action, stdin) => (0,run_script/* runScript */.j3)(site, {
 	label: `${action} the health baseline`,
 	script: scripts.sh['health-baseline'],
 	args: [action, baselinePath(site)],
@@ -6239,7 +6243,7 @@ const requireRoomOn = async (site, { name, clientUrl }) => {
 	const status = await readStatusOn(site, { endpoint: clientUrl });
 	if (!status.ok)
 		throw defragmentFailure(name, status.reason);
-	const dataDir = (0,host_site/* dataDirAt */.Nk)(site);
+	const dataDir = (0,host_site/* siteDataDir */.H1)(site);
 	const need = (0,cluster_sizes/* spaceForDefragment */.Zn)(status.value.dbSizeInUse);
 	const free = await (0,host_snapshot/* queryFreeSpace */.BO)(site, dataDir);
 	if (free < need) {
@@ -6251,7 +6255,7 @@ const defragmentOn = async (site, { name, clientUrl }, { timeoutMs, wake }) => {
 	const answer = (0,replies/* toAnswer */.Gl)(await (0,abort/* untilAborted */.Eu)((0,etcdctl/* runEtcdctl */.Rk)(site, command), wake), () => undefined);
 	if (!answer.ok)
 		throw defragmentFailure(name, answer.reason, (0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason));
-	const unsynced = await syncDatabase(site, (0,host_site/* dataDirAt */.Nk)(site));
+	const unsynced = await syncDatabase(site, (0,host_site/* siteDataDir */.H1)(site));
 	return (unsynced &&
 		`${name}: its new database file could not be synced into place (${unsynced}); run sync on that host, so that a power failure cannot bring the old one back`);
 };
@@ -6332,13 +6336,13 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 	const oldAddresses = new Map(places.map((member) => [member.name, member]));
 	const onRestarted = (name) => {
 		oldAddresses.delete(name);
-		loopbackOf(name)?.renew();
+		loopbackOf(name)?.reconnect();
 	};
 	const onRolledBack = (name) => {
 		const atOldAddress = places.find((member) => member.name === name);
 		if (atOldAddress)
 			oldAddresses.set(name, atOldAddress);
-		loopbackOf(name)?.renew();
+		loopbackOf(name)?.reconnect();
 	};
 	const currentMembers = () => members.map((member) => oldAddresses.get(member.name) ?? member);
 	const memberOf = (name) => {
@@ -6359,9 +6363,9 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 		// Gateways connect to the desired addresses, so they cannot reach a member at its old one.
 		gatewayOf: (name) => (oldAddresses.has(name) ? undefined : gatewayOf(name)),
 		siteOf: (name) => byName.get(name),
-		loopbackOf: (name) => loopbackOf(name)?.ask,
+		loopbackOf: (name) => loopbackOf(name)?.get,
 	};
-	const queriesOf = (name) => memberQueriesAt(memberOf(name), siteOf(name));
+	const queriesOf = (name) => memberQueries(memberOf(name), siteOf(name));
 	const dataQueries = {
 		statuses: (queried) => Promise.all(queried.map(({ name }) => queriesOf(name).status())),
 		hashes: (queried, revision) => Promise.all(queried.map(({ name, status }) => queriesOf(name).hash(revision, status))),
@@ -6372,22 +6376,22 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 		observe: (closely) => observeOverSsh({ ...targets, members: currentMembers() }, closely),
 		hashKv: (revision, pace, queried) => (0,observe_data/* compareHashes */.i0)(queried, dataQueries, { revision, pace }),
 		moveLeader: (from, to) => moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
-		arm: (name, seconds) => armRevert(siteOf(name), Math.ceil(seconds)),
-		swap: (name) => (0,roll/* swapStaged */.Ev)(siteOf(name)),
+		arm: (name, seconds) => armRollbackTimer(siteOf(name), Math.ceil(seconds)),
+		swap: (name) => (0,staged_files/* swapStaged */.Ev)(siteOf(name)),
 		restart: (name) => (0,host_service/* restartService */.PE)(siteOf(name)).finally(() => onRestarted(name)),
 		noteRestart: onRestarted,
 		disarm: async (name, journalEntry, turn) => {
 			const site = siteOf(name);
 			const line = journalEntry === undefined ? '' : (0,host_service/* auditLine */.kk)(site, auditEntry(journalEntry));
-			const outcome = await disarmRevert(site, line, roll/* ROOTS */.GH, turn);
+			const outcome = await disarmRollbackTimer(site, line, staged_files/* HOST_DIRS */.wL, turn);
 			if (outcome === 'reverted')
 				onRolledBack(name);
 			return outcome;
 		},
 		rollBack: async (name) => {
-			await revertNow(siteOf(name)).finally(() => onRolledBack(name));
+			await rollBackNow(siteOf(name)).finally(() => onRolledBack(name));
 		},
-		inspectUnconfirmed: (name) => (0,roll/* readUnconfirmedChange */.vW)(siteOf(name)),
+		inspectUnconfirmed: (name) => (0,staged_files/* readUnconfirmedChange */.vW)(siteOf(name)),
 		requireRoomToDefragment: (name) => requireRoomOn(siteOf(name), memberOf(name)),
 		defragment: async (name, timeoutMs, wake) => {
 			const warning = await defragmentOn(siteOf(name), memberOf(name), { timeoutMs, wake });
@@ -6398,10 +6402,10 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 		startNewMember: (name) => (0,host_service/* enableAndStart */.xq)(siteOf(name)),
 		promote: (_, id, coordinator) => editorVia(coordinator).promote(id),
 		updatePeerUrls: (id, peerUrl, coordinator) => editorVia(coordinator).readdress(id, peerUrl),
-		connectedPeers: (name) => (0,connections/* countLastingSources */.k)(siteOf(name), (0,cluster_member/* portOf */.HM)(memberOf(name).peerUrl)),
+		connectedPeers: (name) => (0,connections/* countConnectedAddresses */.N)(siteOf(name), (0,cluster_member/* portOf */.HM)(memberOf(name).peerUrl)),
 		remove: (id, coordinator) => editorVia(coordinator).remove(id),
 		compareMembership: async (name, version, listed) => {
-			const seen = await (0,observe_raft_members/* askRaftMembers */.ov)(siteOf(name), version);
+			const seen = await (0,observe_raft_members/* queryRaftMembers */.vW)(siteOf(name), version);
 			const found = (0,raft_members/* findRaftMismatch */.bb)(name, seen, listed);
 			return found?.works === 'no' ? found.says : undefined;
 		},
@@ -6440,7 +6444,7 @@ const completeStoredMemberLists = async (items, context) => {
 	for (const member of listed)
 		await membership.rewrite(member);
 	const isComplete = async ({ site }) => {
-		const { rows } = await (0,observe_raft_members/* memberRowsOn */.rg)(site);
+		const { rows } = await (0,observe_raft_members/* observeMemberRows */.WG)(site);
 		// A database that cannot be read right now has received the same updates as the others.
 		return rows.length === 0 || (0,raft_members/* sameMembers */.Od)(rows, listed);
 	};
@@ -6751,11 +6755,11 @@ const updatePeerUrls = async (items, context) => {
 
 
 
-const parseOldFolders = (stdout) => `\n${stdout}`
+const parseOldDirectories = (stdout) => `\n${stdout}`
 	.split('\nfolder\t')
 	.slice(1)
 	.map((part) => {
-	const [first = '', ...lines] = (0,etcdctl/* linesIn */.hl)(part);
+	const [first = '', ...lines] = (0,etcdctl/* nonEmptyLines */.yw)(part);
 	const [path, kibibytes, mark] = first.split('\t');
 	const rows = (name) => lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []));
 	return {
@@ -6767,20 +6771,20 @@ const parseOldFolders = (stdout) => `\n${stdout}`
 		lastKeys: rows('last').map((hex) => Buffer.from(hex, 'hex')),
 	};
 });
-const listOldFolders = async (session, { serviceName, folders }, stateDir = cluster_paths/* STATE_DIR */.e$) => {
+const listOldDirectories = async (session, { serviceName, folders: directories, }, stateDir = cluster_paths/* STATE_DIR */.e$) => {
 	const label = 'list the old data directories';
-	const { stdout } = await (0,refusal/* runScript */.j3)(session, {
+	const { stdout } = await (0,run_script/* runScript */.j3)(session, {
 		label,
 		script: scripts.sh['list-old-data'],
-		args: [`${stateDir}/${serviceName}`, ...folders],
+		args: [`${stateDir}/${serviceName}`, ...directories],
 		timeoutMs: 300_000,
-		mostBytes: 64 * 1024 * 1024,
+		maxBytes: 64 * 1024 * 1024,
 	});
-	return parseOldFolders(stdout);
+	return parseOldDirectories(stdout);
 };
-const removeOldFolder = async (session, { serviceName, path }, stateDir = cluster_paths/* STATE_DIR */.e$) => {
+const removeOldDirectory = async (session, { serviceName, path }, stateDir = cluster_paths/* STATE_DIR */.e$) => {
 	const command = { script: scripts.sh['remove-old-data'], args: [`${stateDir}/${serviceName}`, path] };
-	await (0,refusal/* runScript */.j3)(session, {
+	await (0,run_script/* runScript */.j3)(session, {
 		label: 'delete old data',
 		...command,
 		timeoutMs: 600_000,
@@ -6800,7 +6804,7 @@ const removeOldData = (items, context) => {
 	const remove = async (host) => {
 		const { member, serviceName, paths } = items[hosts.indexOf(host)];
 		for (const path of paths) {
-			await removeOldFolder(host.site, { serviceName, path });
+			await removeOldDirectory(host.site, { serviceName, path });
 			context.say(`${member}: deleted ${path}`);
 			await context.audit(host, `deleted ${path}, because of remove-old-data`);
 		}
@@ -6820,22 +6824,31 @@ const removeOldData = (items, context) => {
 const STOP_MS = 100_000;
 const TIMER_SLACK_MS = 30_000;
 const timeForMove = ({ copyMs, startMs }) => STOP_MS + copyMs + startMs;
-const moveData = async (site, move, roots = roll/* ROOTS */.GH) => {
+const moveData = async (site, move, roots = staged_files/* HOST_DIRS */.wL) => {
 	const { serviceName, serviceUser } = site.layout;
-	const state = (0,roll/* rollStateDir */.OL)(site.layout, roots);
+	const stateDir = (0,staged_files/* memberStateDir */.lH)(site.layout, roots);
 	const content = `${serviceUser}\n${(0,format/* fileTimestamp */.NQ)(move.at)}\n`;
-	await (0,roll/* stageNext */.cT)(site, { unit: move.unit }, roots);
-	await (0,files/* putFiles */.po)(site, [{ path: `${state}/next/moves`, mode: '600', owner: 'root', group: 'root', content }]);
-	await armRevert(site, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots);
+	await (0,staged_files/* stageNext */.cT)(site, { unit: move.unit }, roots);
+	await (0,files/* putFiles */.po)(site, [
+		{ path: `${stateDir}/next/moves`, mode: '600', owner: 'root', group: 'root', content },
+	]);
+	await armRollbackTimer(site, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots);
 	const seconds = String(Math.ceil(move.startMs / 1000));
 	const next = `see the last lines of its journal (${(0,advised_command/* shell */.vf) `journalctl -u ${serviceName}`}) in the log and fix the reported error`;
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label: 'move the data of the member',
 		script: scripts.sh['move-data'],
-		args: [state, (0,roll/* revertUnit */.vr)(serviceName), roots.unitDir, serviceName, seconds, ...move.moves.flat()],
+		args: [
+			stateDir,
+			(0,staged_files/* rollbackUnitName */._4)(serviceName),
+			roots.unitDir,
+			serviceName,
+			seconds,
+			...move.moves.flat(),
+		],
 		timeoutMs: timeForMove(move),
 		failures: {
-			...(0,roll/* lockFailures */.x2)(state),
+			...(0,staged_files/* lockFailures */.x2)(stateDir),
 			21: { why: 'the rollback timer is not running' },
 			23: { why: 'etcd did not start in the new directories', next },
 			24: {
@@ -6844,22 +6857,22 @@ const moveData = async (site, move, roots = roll/* ROOTS */.GH) => {
 			},
 		},
 	});
-	return (0,etcdctl/* linesIn */.hl)(stdout);
+	return (0,etcdctl/* nonEmptyLines */.yw)(stdout);
 };
-const settleMove = async (site, limits, roots = roll/* ROOTS */.GH) => {
+const settleMove = async (site, limits, roots = staged_files/* HOST_DIRS */.wL) => {
 	const { layout } = site;
-	const state = (0,roll/* rollStateDir */.OL)(layout, roots);
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+	const stateDir = (0,staged_files/* memberStateDir */.lH)(layout, roots);
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label: 'finish or roll back the move of the data',
 		script: scripts.sh['roll-back-now'],
-		args: [state, (0,roll/* revertUnit */.vr)(layout.serviceName), roots.unitDir, layout.serviceName],
+		args: [stateDir, (0,staged_files/* rollbackUnitName */._4)(layout.serviceName), roots.unitDir, layout.serviceName],
 		timeoutMs: 2 * timeForMove(limits),
 		failures: {
-			...(0,roll/* lockFailures */.x2)(state),
+			...(0,staged_files/* lockFailures */.x2)(stateDir),
 			21: {
 				why: 'the data could not be brought back to its old directory',
 				next: `fix what ${(0,advised_command/* shell */.vf) `journalctl -t etcd-deploy`} reports on that host, such as a disk that is full or not mounted; if ` +
-					`the disk with the data is permanently lost, delete ${state}/previous/move-* to have the member replaced`,
+					`the disk with the data is permanently lost, delete ${stateDir}/previous/move-* to have the member replaced`,
 			},
 		},
 	});
@@ -7088,10 +7101,10 @@ const bootArguments = ({ layout: { serviceName }, root = '' }, operation) => [
 	serviceName,
 	operation,
 ];
-const harmlessRows = (stdout) => (0,etcdctl/* linesIn */.hl)(stdout).map((line) => line.split('\t').map((field) => (0,src_text/* visibleLine */.P8)(field)));
-const NEEDS = ['yes', 'no'];
-const STARTS = ['manual', 'transient'];
-const FLEETING = [
+const sanitizedRows = (stdout) => (0,etcdctl/* nonEmptyLines */.yw)(stdout).map((line) => line.split('\t').map((field) => (0,src_text/* visibleLine */.P8)(field)));
+const NEED_ANSWERS = ['yes', 'no'];
+const START_MODES = ['manual', 'transient'];
+const NON_PERSISTENT_KINDS = [
 	'memory',
 	'temporary',
 	'unlisted',
@@ -7100,7 +7113,7 @@ const FLEETING = [
 	'passphrase',
 ];
 const readBootFacts = async (site, operation, paths) => {
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label: `read what a ${operation} needs`,
 		script: scripts.sh['restart-facts'],
 		args: [
@@ -7112,7 +7125,7 @@ const readBootFacts = async (site, operation, paths) => {
 		],
 		timeoutMs: 120_000,
 	});
-	const rows = harmlessRows(stdout);
+	const rows = sanitizedRows(stdout);
 	const all = (key) => rows.flatMap(([first, ...fields]) => (first === key ? [fields] : []));
 	const [[bootId = '', system] = []] = all('boot');
 	const [[note], [need], [route]] = [all('note'), all('need'), all('route')];
@@ -7130,22 +7143,22 @@ const readBootFacts = async (site, operation, paths) => {
 		...(all('holds').length > 0 && { holdsData: true }),
 		...(all('writing').length > 0 && { isWritingDatabase: true }),
 		...(need && {
-			need: { answer: NEEDS.find((one) => one === need[0]) ?? 'unknown', reason: need[1] ?? '' },
+			need: { answer: NEED_ANSWERS.find((one) => one === need[0]) ?? 'unknown', reason: need[1] ?? '' },
 		}),
 		fleeting: all('fleeting').map(([kind, path = '', place = '']) => ({
-			kind: FLEETING.find((one) => one === kind) ?? 'unknown',
+			kind: NON_PERSISTENT_KINDS.find((one) => one === kind) ?? 'unknown',
 			path,
 			place,
 		})),
 		services: all('service').map(([unit = '', start]) => ({
 			unit,
-			start: STARTS.find((one) => one === start) ?? 'boot',
+			start: START_MODES.find((one) => one === start) ?? 'boot',
 		})),
 		...(route && { route: { from: route[0] ?? '', to: route[1] ?? '' } }),
 	};
 };
 const openTurn = async (site, operation) => {
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label: `record the ${operation}`,
 		script: scripts.sh['begin-restart'],
 		args: bootArguments(site, operation),
@@ -7160,10 +7173,10 @@ const requestReboot = async (site, bootId, entry) => {
 		.run({ label: 'reboot the host', script: scripts.sh.reboot, args, timeoutMs: 15_000 })
 		.catch(() => undefined);
 	if (result?.code === NOT_REBOOTING)
-		throw (0,refusal/* commandFailure */._I)(site, 'it refuses to reboot', result);
+		throw (0,run_script/* commandFailure */._I)(site, 'it refuses to reboot', result);
 };
 const readBootState = async (site) => {
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label: 'read the boot ID',
 		script: scripts.sh['boot-state'],
 		args: bootArguments(site, 'reboot'),
@@ -7173,16 +7186,16 @@ const readBootState = async (site) => {
 	return { bootId, isBooting: service !== 'active' && !['running', 'degraded'].includes(system) };
 };
 const closeTurn = async (site, operation, timeoutMs) => {
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label: `record the end of the ${operation}`,
 		script: scripts.sh['finish-restart'],
 		args: [...bootArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
 		timeoutMs: timeoutMs + 60_000,
 	});
-	return harmlessRows(stdout).map(([unit = '', state = '']) => ({ unit, state }));
+	return sanitizedRows(stdout).map(([unit = '', state = '']) => ({ unit, state }));
 };
-const forgetTurn = async (site, operation) => {
-	await (0,refusal/* runScript */.j3)(site, {
+const deleteRestartMarker = async (site, operation) => {
+	await (0,run_script/* runScript */.j3)(site, {
 		label: `delete the marker file of the ${operation}`,
 		script: scripts.sh['remove-restart-progress'],
 		args: bootArguments(site, operation),
@@ -7191,7 +7204,7 @@ const forgetTurn = async (site, operation) => {
 };
 const thawService = async (site) => {
 	const { serviceName } = site.layout;
-	await (0,refusal/* runScript */.j3)(site, {
+	await (0,run_script/* runScript */.j3)(site, {
 		label: `resume ${serviceName}`,
 		script: scripts.sh['thaw-service'],
 		args: [serviceName],
@@ -7269,7 +7282,7 @@ const rebootAndWait = async (site, reboot) => {
 		kinds: ['host-not-back'],
 	});
 };
-const isPermanentFailure = (error) => (0,connect_failure/* showsOtherHostKey */.mD)(error) ||
+const isPermanentFailure = (error) => (0,connect_failure/* isHostKeyFailure */.st)(error) ||
 	(0,sudo_failure/* isSudoPasswordRejected */.BV)(error) ||
 	(error instanceof src_failure/* Failure */.HR && error.facts.kinds?.includes('lock-taken') === true);
 const lockAgain = async (locks, signal) => {
@@ -7399,7 +7412,7 @@ const restartInTurn = async (items, context) => {
 		throw error;
 	}
 };
-const forgetTurns = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'all members are done, and the cluster is healthy', ({ site }) => forgetTurn(site, context.operation), context.signal);
+const forgetTurns = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'all members are done, and the cluster is healthy', ({ site }) => deleteRestartMarker(site, context.operation), context.signal);
 const thawMembers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'no member was restarted', async (host) => {
 	await thawService(host.site);
 	await context.audit(host, 'resumed its suspended process');
@@ -7689,19 +7702,19 @@ var external_node_http2_ = __webpack_require__(32467);
 var external_node_tls_ = __webpack_require__(41692);
 ;// CONCATENATED MODULE: ./src/host/restore-leases.ts
 /*
- * Revokes many leases in a closed member over one forwarded connection. etcdctl needs a process for each
- * lease, which for thousands takes minutes in which no client is served.
+ * Revokes many leases in a restored member over one forwarded connection. etcdctl needs a process for each
+ * lease, so thousands of leases would take minutes, during which no client is served.
  */
 
 
 
 
 
-const SILENCE_MS = 30_000;
+const IDLE_TIMEOUT_MS = 30_000;
 const PARALLEL_REQUESTS = 128;
 const revokeRequest = (id) => {
 	let rest = BigInt.asUintN(64, id.startsWith('-') ? -BigInt(`0x${id.slice(1)}`) : BigInt(`0x${id}`));
-	// Its only field has the number 1, and is written in groups of seven bits, the lowest first.
+	// A protobuf message whose only field has the number 1, and is encoded as a varint.
 	const message = [0x08];
 	for (; rest > 0x7fn; rest >>= 7n)
 		message.push(Number(rest & 0x7fn) | 0x80);
@@ -7720,24 +7733,29 @@ const sendLeaseRevoke = (client, id) => new Promise((resolve, reject) => {
 const revokeOverConnection = async (site, [ca, cert, key], ids, signal) => {
 	const label = 'read the port of the new member';
 	const args = [`${cluster_paths/* STATE_DIR */.e$}/${site.layout.serviceName}/restore-port`];
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, { label, script: scripts.sh['print-file'], args, timeoutMs: SILENCE_MS });
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
+		label,
+		script: scripts.sh['print-file'],
+		args,
+		timeoutMs: IDLE_TIMEOUT_MS,
+	});
 	const [host, port] = ['127.0.0.1', Number(stdout)];
-	const socket = await site.openTcp(host, port, SILENCE_MS);
+	const socket = await site.openTcp(host, port, IDLE_TIMEOUT_MS);
 	const client = (0,external_node_http2_.connect)(`https://${host}:${port}`, {
 		createConnection: () => (0,external_node_tls_.connect)({ socket, host, ca, cert, key, ALPNProtocols: ['h2'] }),
 	});
 	// The requests fail with the error of their connection.
 	client.on('error', () => undefined);
-	client.setTimeout(SILENCE_MS, () => client.destroy(new Error('the member stopped answering')));
-	const left = ids.values();
-	const revokeInTurn = async () => {
-		for (const id of left) {
+	client.setTimeout(IDLE_TIMEOUT_MS, () => client.destroy(new Error('the member stopped answering')));
+	const remaining = ids.values();
+	const revokeRemaining = async () => {
+		for (const id of remaining) {
 			signal.throwIfAborted();
 			await sendLeaseRevoke(client, id);
 		}
 	};
 	try {
-		await Promise.all(Array.from({ length: PARALLEL_REQUESTS }, revokeInTurn));
+		await Promise.all(Array.from({ length: PARALLEL_REQUESTS }, revokeRemaining));
 	}
 	finally {
 		client.destroy();
@@ -7786,7 +7804,7 @@ const withAllScopes = async (items, scope, work) => {
 
 
 
-const verifyRestoredMembers = (start) => withAllScopes(start.members, (restored, whileRunning) => (0,host_restore/* whileClosed */.uF)(restored.site, trialStartCommand(restored, start.record.version), whileRunning), async () => {
+const verifyRestoredMembers = (start) => withAllScopes(start.members, (restored, whileRunning) => (0,host_restore/* withIsolatedMember */.Ss)(restored.site, trialStartCommand(restored, start.record.version), whileRunning), async () => {
 	// No client is served meanwhile, so requests that do not depend on each other are sent together.
 	const serving = start.members.map((restored) => waitForRestoredStatus(start, restored));
 	const hashing = start.members.map(async (restored, index) => {
@@ -7831,8 +7849,8 @@ const trialStartCommand = ({ member, observed, binaries }, version) => {
 };
 const restoreCheckFailure = (why, where, step = (0,src_failure/* retryAfter */.P9)('check the disks of the hosts (dmesg)')) => new src_failure/* Failure */.HR({ what: 'the restored members failed their check', where, why, ...step });
 const queryRestoredMember = async (restored, args, parse, ms) => {
-	const result = await (0,host_restore/* askClosedMember */.QT)(restored.site, [restored.binaries.etcdctl, ...args], ms);
-	if (result.code !== host_restore/* CLOSED_EXITED */.rU)
+	const result = await (0,host_restore/* queryIsolatedMember */.om)(restored.site, [restored.binaries.etcdctl, ...args], ms);
+	if (result.code !== host_restore/* EXIT_ETCD_STOPPED */.wc)
 		return (0,replies/* toAnswer */.Gl)(result, parse);
 	throw restoreCheckFailure(`etcd exited: ${(0,exit_reason/* mainLoggedError */.IT)(result.stderr) || 'it logged no reason'}`, restored.member.name, (0,src_failure/* retryAfter */.P9)('fix that'));
 };
@@ -7902,7 +7920,7 @@ const clearDowngradeAndAlarms = async (start, statuses) => {
 		throw restoreCheckFailure(`without its history the database still holds ${(0,cluster_sizes/* inMebibytes */.Ko)(size)}, and the quota is ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}`, undefined, (0,src_failure/* retryWithOtherInputs */.OC)('raise --quota-backend-bytes'));
 	say(`the database holds ${(0,cluster_sizes/* inMebibytes */.Ko)(size)}, and all alarms are disarmed`);
 };
-const listLeases = async (start) => {
+const trial_start_listLeases = async (start) => {
 	// A member lists leases from its local state, so this linearizable read first makes it catch up.
 	await requireAllRestoredAnswers(start, ['get', PROBE_KEY], String);
 	return [...new Set((await requireAllRestoredAnswers(start, ['lease', 'list'], parseLeases)).flat())];
@@ -7922,7 +7940,7 @@ const revokeLeasesFromAllHosts = async ({ members }, ids) => {
 };
 const revokeLeases = async (start) => {
 	const { members, pems, say, signal } = start;
-	const all = await listLeases(start);
+	const all = await trial_start_listLeases(start);
 	if (all.length === 0)
 		return say('there is no lease to revoke');
 	await revokeOverConnection(members[0].site, pems(), all, signal).catch((error) => {
@@ -7930,10 +7948,10 @@ const revokeLeases = async (start) => {
 			throw error;
 		say(`leases are revoked with etcdctl, which is slow if there are many: ${(0,src_failure/* errorClause */.Y7)(error)}`);
 	});
-	let remaining = await listLeases(start);
+	let remaining = await trial_start_listLeases(start);
 	if (remaining.length > 0) {
 		const lastError = await revokeLeasesFromAllHosts(start, remaining);
-		remaining = await listLeases(start);
+		remaining = await trial_start_listLeases(start);
 		const why = `${remaining.length} of ${(0,src_text/* count */.U9)(all.length, 'lease')} could not be revoked: ${lastError}`;
 		if (remaining.length > 0)
 			throw restoreCheckFailure(why, undefined, src_failure/* RETRY */.p6);
@@ -8013,7 +8031,7 @@ const restoreBinDirOn = async (context, host) => {
 	return (0,host_release/* releasePath */.bD)({ binDir, version, sha256 });
 };
 const restoreBinariesOn = async (context, host) => {
-	const toolkit = (0,as_member/* toolkitOf */.IR)(host.site);
+	const toolkit = (0,as_member/* clientToolsOf */.KS)(host.site);
 	if (toolkit) {
 		const { etcd, etcdctl, etcdutl } = toolkit.programs;
 		return { etcd, etcdctl, tool: etcdutl || etcdctl };
@@ -8104,7 +8122,7 @@ const moveAllOldDataAside = async (items, context) => {
 	await awaitOnEachHost(context, hosts, async (host) => {
 		const { member, site } = host;
 		const record = restoreRecordFor(context, member.name, 'begun');
-		const stdout = await (0,host_restore/* setOldDataAside */.Qx)(site, record, (await restoreBinariesOn(context, host)).tool, (0,cluster_sizes/* timeForDatabase */.eH)(LARGEST_DATABASE));
+		const stdout = await (0,host_restore/* moveOldDataAside */.Xu)(site, record, (await restoreBinariesOn(context, host)).tool, (0,cluster_sizes/* timeForDatabase */.eH)(LARGEST_DATABASE));
 		const status = (0,replies/* toAnswer */.Gl)({ code: 0, stdout, stderr: '' }, storage_data/* parseSnapshotStatus */.C7);
 		const revision = status.ok ? status.value.revision : undefined;
 		restore.record = {
@@ -8159,7 +8177,7 @@ const startRestoredMembers = async (items, context) => {
 			: host.site.layout.adopted && opened.wasRunning
 				? 'start'
 				: 'enable';
-		await inTurn(host.site, () => (0,host_restore/* openRestored */.xx)(host.site, opened, how));
+		await inTurn(host.site, () => (0,host_restore/* activateRestoredData */.U0)(host.site, opened, how));
 		void context.audit(host, `${roll_history/* RESTORED_ENTRY */.AZ} ${record.snapshot.name} as cluster ${record.clusterId}`);
 	});
 	// If members are missing, the plan has no health check, and the others may lack a quorum.
@@ -8200,7 +8218,7 @@ const undoRestore = async (context, error) => {
 	const inTurn = newStartQueue(context);
 	await Promise.all(cleanupSites.map((site) => {
 		const { member: name } = site;
-		const restoreOldData = () => (0,host_restore/* putOldDataBack */.ag)(site, restoreRecordFor(context, name, 'begun'));
+		const restoreOldData = () => (0,host_restore/* rollBackRestore */.jR)(site, restoreRecordFor(context, name, 'begun'));
 		return (hasBegun ? inTurn(site, restoreOldData) : restoreOldData()).catch((reason) => {
 			stuck.push(name);
 			warn((0,src_failure/* errorSentence */.O8)(reason));
@@ -8283,47 +8301,50 @@ var gateway = __webpack_require__(59594);
 
 
 
-const TRIED = 'etcd-deploy-trial';
-const keyBelow = (prefix) => (0,keys_keys/* prefixRange */.EE)(`${prefix}${TRIED}`).from;
-const trialsOf = (user, all) => {
+const TEST_KEY_SUFFIX = 'etcd-deploy-trial';
+const testKey = (prefix) => (0,keys_keys/* prefixRange */.EE)(`${prefix}${TEST_KEY_SUFFIX}`).from;
+const accessChecksFor = (user, all) => {
 	if (user.isRoot)
-		return [{ what: 'use the permissions of the role root', isAllowed: true }];
-	const prefixesFor = (right) => user.grants.filter((grant) => (0,users/* grantsAccess */.C8)(grant, right)).map(({ prefix }) => prefix);
-	const elsewhere = [...[user, ...all].flatMap(({ grants }) => grants.map(({ prefix }) => prefix)), '/', '~'];
-	const denied = (right) => {
-		const allowed = prefixesFor(right);
-		const prefix = elsewhere.find((one) => !allowed.some((own) => `${one}${TRIED}`.startsWith(own)));
+		return [{ action: 'use the permissions of the role root', isAllowed: true }];
+	const prefixesFor = (permission) => user.grants.filter((grant) => (0,users/* grantsAccess */.C8)(grant, permission)).map(({ prefix }) => prefix);
+	const candidates = [...[user, ...all].flatMap(({ grants }) => grants.map(({ prefix }) => prefix)), '/', '~'];
+	const denied = (permission) => {
+		const allowed = prefixesFor(permission);
+		const prefix = candidates.find((candidate) => !allowed.some((own) => `${candidate}${TEST_KEY_SUFFIX}`.startsWith(own)));
 		if (prefix === undefined)
 			return [];
-		const tried = [keyBelow(prefix)];
-		const keys = right === 'read' ? { reads: tried, deletes: [] } : { reads: [], deletes: tried };
-		return [{ what: `${right} ${(0,keys_keys/* showPrefix */.a0)(`${prefix}${TRIED}`)}`, isAllowed: false, keys }];
+		const testKeys = [testKey(prefix)];
+		const keys = permission === 'read' ? { reads: testKeys, deletes: [] } : { reads: [], deletes: testKeys };
+		return [{ action: `${permission} ${(0,keys_keys/* showPrefix */.a0)(`${prefix}${TEST_KEY_SUFFIX}`)}`, isAllowed: false, keys }];
 	};
-	const keys = { reads: prefixesFor('read').map(keyBelow), deletes: prefixesFor('write').map(keyBelow) };
-	return [{ what: 'use its keys', isAllowed: true, keys }, ...denied('read'), ...denied('write')];
+	const keys = { reads: prefixesFor('read').map(testKey), deletes: prefixesFor('write').map(testKey) };
+	return [{ action: 'use its keys', isAllowed: true, keys }, ...denied('read'), ...denied('write')];
 };
-const faultOfTrial = ({ what, isAllowed }, error) => {
+const accessProblem = ({ action, isAllowed }, error) => {
 	if (error === undefined)
-		return isAllowed ? undefined : `can ${what}, which should be denied`;
+		return isAllowed ? undefined : `can ${action}, which should be denied`;
 	if (isAllowed)
-		return `cannot ${what}: ${error}`;
-	return (0,status_answers/* authenticationRefusal */.dz)(error)?.cause === 'no-role' ? undefined : `cannot try to ${what}: ${error}`;
+		return `cannot ${action}: ${error}`;
+	return (0,status_answers/* authenticationRefusal */.dz)(error)?.cause === 'no-role' ? undefined : `cannot try to ${action}: ${error}`;
 };
-const tryLogins = async (at, credentials, caPem) => {
+const testLogins = async (target, credentials, caPem) => {
 	const all = credentials.map(({ user }) => user);
-	const trials = credentials.map((credential) => ({ ...credential, trials: trialsOf(credential.user, all) }));
-	const problems = await tryOverGrpc(at, trials).catch((error) => [(0,src_failure/* errorClause */.Y7)(error)]);
-	return problems.length > 0 ? { problems } : tryOverGateway(at, trials, caPem);
+	const checks = credentials.map((credential) => ({
+		...credential,
+		trials: accessChecksFor(credential.user, all),
+	}));
+	const problems = await testOverGrpc(target, checks).catch((error) => [(0,src_failure/* errorClause */.Y7)(error)]);
+	return problems.length > 0 ? { problems } : testOverGateway(target, checks, caPem);
 };
-const tryOverGrpc = async ({ member, site }, users) => {
-	const calls = users.flatMap(({ user, password, pair, trials }) => trials.map(({ keys }) => ({
-		words: keys ? ['txn'] : ['user', 'list'],
+const testOverGrpc = async ({ member, site }, users) => {
+	const calls = users.flatMap(({ user, password, pair, trials: checks }) => checks.map(({ keys }) => ({
+		args: keys ? ['txn'] : ['user', 'list'],
 		input: keys ? permissionTestTransaction(keys) : '',
 		...(password ? { login: { user: user.name, password } } : { pair }),
-		harmless: '',
+		toleratedError: '',
 	})));
-	// These go through raft, so the member has applied the changes before any user tries.
-	const own = [{ words: ['user', 'list'] }, { words: ['auth', 'status'] }];
+	// These calls go through raft, so the member has applied the changes before any user is tested.
+	const own = [{ args: ['user', 'list'] }, { args: ['auth', 'status'] }];
 	const where = { label: 'test the logins', endpoint: member.clientUrl };
 	const [listed, status, ...rest] = await (0,host_users/* runEtcdctlCalls */.A8)(site, where, [...own, ...calls]);
 	if (!status)
@@ -8331,18 +8352,18 @@ const tryOverGrpc = async ({ member, site }, users) => {
 	const isOn = (0,replies/* toAnswer */.Gl)(status, api_users/* parseAuthStatus */.Ih);
 	if (!isOn.ok || !isOn.value)
 		return [isOn.ok ? 'authentication is off' : isOn.reason];
-	return users.flatMap(({ user, password, trials }) => {
-		const faults = trials.flatMap((trial) => {
+	return users.flatMap(({ user, password, trials: checks }) => {
+		const problems = checks.flatMap((check) => {
 			const result = rest.shift();
 			const error = result === undefined ? 'etcdctl did not run' : result.code === 0 ? undefined : (0,replies/* etcdctlError */.W3)(result);
-			return faultOfTrial(trial, error) ?? [];
+			return accessProblem(check, error) ?? [];
 		});
-		return faults
+		return problems
 			.slice(0, 1)
-			.map((fault) => `${user.name}, with ${password ? 'its password' : 'a certificate'}, ${fault}`);
+			.map((problem) => `${user.name}, with ${password ? 'its password' : 'a certificate'}, ${problem}`);
 	});
 };
-const gatewayRequestOf = ({ keys }) => {
+const toGatewayRequest = ({ keys }) => {
 	if (!keys)
 		return ['/v3/auth/user/list', {}];
 	const range = (key) => ({ key: Buffer.from(key, 'latin1').toString('base64') });
@@ -8352,10 +8373,10 @@ const gatewayRequestOf = ({ keys }) => {
 		{ success, failure: keys.deletes.map((key) => ({ request_delete_range: range(key) })) },
 	];
 };
-const tryOverGateway = async ({ member, site }, users, ca) => {
+const testOverGateway = async ({ member, site }, users, ca) => {
 	const problems = [];
-	let lendsName = false;
-	for (const { user, password, pair, trials } of users) {
+	let servesWithoutLogin = false;
+	for (const { user, password, pair, trials: checks } of users) {
 		if (!password)
 			continue;
 		const tls = { ca, ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }) };
@@ -8363,25 +8384,25 @@ const tryOverGateway = async ({ member, site }, users, ca) => {
 		const agent = (0,forward/* forwardedAgent */.cH)(site, address, (0,cluster_member/* portOf */.HM)(clientUrl), clientUrl.startsWith('https:') ? tls : undefined);
 		const post = (0,gateway/* gatewayPost */.pZ)(agent, clientUrl, undefined, { user: user.name, password });
 		try {
-			for (const trial of trials) {
-				const error = await post(...gatewayRequestOf(trial)).then(() => undefined, src_failure/* errorClause */.Y7);
+			for (const check of checks) {
+				const error = await post(...toGatewayRequest(check)).then(() => undefined, src_failure/* errorClause */.Y7);
 				if (error !== undefined && !(0,status_answers/* authenticationRefusal */.dz)(error))
-					return { problems, gatewayUntried: error };
-				const fault = faultOfTrial(trial, error);
-				if (fault === undefined)
+					return { problems, gatewaySkipReason: error };
+				const problem = accessProblem(check, error);
+				if (problem === undefined)
 					continue;
-				problems.push(`${user.name}, at the JSON gateway, ${fault}`);
+				problems.push(`${user.name}, at the JSON gateway, ${problem}`);
 				break;
 			}
-			// This has no token, and no Accept header (plan/users/gateway-identity.ts).
-			if (!user.isRoot && !lendsName)
-				lendsName = await (0,gateway/* gatewayPost */.pZ)(agent, clientUrl)(...gatewayRequestOf(trials[0])).then(() => true, () => false);
+			// This request has no token and no Accept header (plan/users/gateway-identity.ts).
+			if (!user.isRoot && !servesWithoutLogin)
+				servesWithoutLogin = await (0,gateway/* gatewayPost */.pZ)(agent, clientUrl)(...toGatewayRequest(checks[0])).then(() => true, () => false);
 		}
 		finally {
 			agent.destroy();
 		}
 	}
-	return { problems, ...(lendsName && { lendsName }) };
+	return { problems, ...(servesWithoutLogin && { servesWithoutLogin }) };
 };
 
 ;// CONCATENATED MODULE: ./src/apply/stages/users.ts
@@ -8403,36 +8424,39 @@ const callsForUserChange = (change, password) => {
 	const { user, account, addsRole, grants, revokes, gains, loses } = change;
 	const role = (0,users/* roleOfUser */.dV)(user);
 	const withPassword = (verb) => ({
-		words: ['user', verb, '--interactive=false', '--', user],
+		args: ['user', verb, '--interactive=false', '--', user],
 		input: `${password}\n`,
-		harmless: 'already exists',
+		toleratedError: 'already exists',
 	});
 	const accountCalls = {
-		add: [{ words: ['user', 'add', '--no-password', '--', user], harmless: 'already exists' }],
+		add: [{ args: ['user', 'add', '--no-password', '--', user], toleratedError: 'already exists' }],
 		'add-with-password': [withPassword('add')],
 		password: [withPassword('passwd')],
 		replace: [
-			{ words: ['user', 'delete', '--', user], harmless: 'user name not found' },
+			{ args: ['user', 'delete', '--', user], toleratedError: 'user name not found' },
 			withPassword('add'),
 		],
 	};
 	return [
-		...(addsRole ? [{ words: ['role', 'add', '--', role], harmless: 'already exists' }] : []),
-		...grants.map((grant) => ({ words: (0,api_users/* grantArgs */.mi)(role, grant) })),
+		...(addsRole ? [{ args: ['role', 'add', '--', role], toleratedError: 'already exists' }] : []),
+		...grants.map((grant) => ({ args: (0,api_users/* grantArgs */.mi)(role, grant) })),
 		...(account ? accountCalls[account] : []),
-		...gains.map((gained) => ({ words: ['user', 'grant-role', '--', user, gained] })),
-		...revokes.map((range) => ({ words: (0,api_users/* revokeArgs */.ke)(role, range), harmless: 'not granted' })),
-		...loses.map((lost) => ({ words: ['user', 'revoke-role', '--', user, lost], harmless: 'not granted' })),
+		...gains.map((gained) => ({ args: ['user', 'grant-role', '--', user, gained] })),
+		...revokes.map((range) => ({ args: (0,api_users/* revokeArgs */.ke)(role, range), toleratedError: 'not granted' })),
+		...loses.map((lost) => ({
+			args: ['user', 'revoke-role', '--', user, lost],
+			toleratedError: 'not granted',
+		})),
 	];
 };
 const runUserCalls = async ({ site, currentMember }, label, calls) => {
 	const results = await (0,host_users/* runEtcdctlCalls */.A8)(site, { label, endpoint: currentMember.clientUrl }, calls);
-	calls.forEach(({ words, harmless }, at) => {
+	calls.forEach(({ args, toleratedError }, at) => {
 		const result = results[at];
-		if (result?.code === 0 || (harmless !== undefined && result?.stderr.includes(harmless)))
+		if (result?.code === 0 || (toleratedError !== undefined && result?.stderr.includes(toleratedError)))
 			return;
-		const why = `etcdctl ${words.slice(0, 2).join(' ')}: ${result ? (0,replies/* etcdctlError */.W3)(result) : 'it did not run'}`;
-		throw new src_failure/* Failure */.HR({ what: `cannot ${label}`, where: (0,refusal/* describeHost */.Ys)(site), why });
+		const why = `etcdctl ${args.slice(0, 2).join(' ')}: ${result ? (0,replies/* etcdctlError */.W3)(result) : 'it did not run'}`;
+		throw new src_failure/* Failure */.HR({ what: `cannot ${label}`, where: (0,run_script/* describeHost */.Ys)(site), why });
 	});
 };
 const withCleanupSite = ({ cleanupSites }, host) => ({
@@ -8450,7 +8474,7 @@ const changeUsers = async (items, context) => {
 	};
 	try {
 		if (context.observed.users?.isOn && (0,stage/* membersIn */.Jp)(context.plan.stages, 'logins').length > 0)
-			await (0,files/* writeUsersNote */.UR)(host.site);
+			await (0,files/* writeUsersMarker */.MU)(host.site);
 		await runUserCalls(host, 'change the users', items.flatMap((item) => callsForUserChange(item, passwordOf(item))));
 	}
 	catch (error) {
@@ -8460,7 +8484,7 @@ const changeUsers = async (items, context) => {
 	context.say(`${(0,src_text/* count */.U9)(items.length, 'user')} set up: ${names}`);
 	await context.audit(host, `set up users of etcd: ${names}`);
 };
-const DISABLE = { words: ['auth', 'disable'] };
+const DISABLE = { args: ['auth', 'disable'] };
 const SECONDS_FOR_USER = 5;
 const timerSeconds = ({ desired, credentials }) => Math.ceil(desired.health.timeoutMs / 1000) + SECONDS_FOR_USER * credentials.length;
 const switchAuthentication = async (items, context) => {
@@ -8473,7 +8497,7 @@ const switchAuthentication = async (items, context) => {
 	const [endpoint, seconds] = [host.currentMember.clientUrl, timerSeconds(context)];
 	const clusterId = context.observed.cluster?.clusterId ?? (await readClusterId(host));
 	try {
-		await (0,host_users/* switchOnWithTimer */.LF)(host.site, { endpoint, clusterId, seconds });
+		await (0,host_users/* enableAuthWithTimer */.FK)(host.site, { endpoint, clusterId, seconds });
 	}
 	catch (error) {
 		throw (0,apply_context/* withState */.Q2)(error, await rollBackAndDescribe(context, host));
@@ -8483,27 +8507,27 @@ const switchAuthentication = async (items, context) => {
 };
 const readClusterId = async ({ site, currentMember }) => {
 	const where = { label: 'read the ID of the cluster', endpoint: currentMember.clientUrl };
-	const [result] = await (0,host_users/* runEtcdctlCalls */.A8)(site, where, [{ words: ['member', 'list'] }]);
+	const [result] = await (0,host_users/* runEtcdctlCalls */.A8)(site, where, [{ args: ['member', 'list'] }]);
 	const answer = result && (0,replies/* toAnswer */.Gl)(result, replies/* parseMemberList */.Gv);
 	if (answer?.ok)
 		return answer.value.clusterId;
 	const state = 'authentication is still off';
-	throw new src_failure/* Failure */.HR({ what: `cannot ${where.label}`, where: (0,refusal/* describeHost */.Ys)(site), why: answer?.reason, state });
+	throw new src_failure/* Failure */.HR({ what: `cannot ${where.label}`, where: (0,run_script/* describeHost */.Ys)(site), why: answer?.reason, state });
 };
 const rollBackAuthentication = async (context, host) => {
 	const { site } = withCleanupSite(context, host);
-	if (await (0,host_users/* endSwitch */.Kt)(site, 'undo'))
+	if (await (0,host_users/* endAuthTimer */.nz)(site, 'undo'))
 		return;
 	await Promise.any(context.hosts.map((any) => runUserCalls(withCleanupSite(context, any), 'disable authentication', [DISABLE]))).catch(({ errors }) => {
 		const next = 'bring the members back if they are down, and set etcd-user and etcd-password as the earlier run did';
 		throw errors[0] instanceof src_failure/* Failure */.HR ? errors[0].withFacts({ next }) : errors[0];
 	});
-	await (0,host_users/* endSwitch */.Kt)(site, 'forget');
+	await (0,host_users/* endAuthTimer */.nz)(site, 'forget');
 };
 const rollBackAndDescribe = (context, host) => rollBackAuthentication(context, host).then(() => 'authentication is off again, and the users stay', (error) => `authentication may still be on (${(0,src_failure/* errorClause */.Y7)(error)}), until the timer on ${host.member.name} or the next deploy disables it`);
 const rollBackUnverifiedAuthentication = async (items, context) => {
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
-		await (item.isOutdated ? (0,host_users/* endSwitch */.Kt)(host.site, 'forget') : rollBackAuthentication(context, host));
+		await (item.isOutdated ? (0,host_users/* endAuthTimer */.nz)(host.site, 'forget') : rollBackAuthentication(context, host));
 		if (!item.isOutdated)
 			context.notice('authentication is off again: an earlier run did not verify the logins');
 	}
@@ -8515,11 +8539,11 @@ const requireLogins = async (hosts, context) => {
 	const tried = await Promise.all(hosts.map(async ({ currentMember: member, site }) => {
 		let tries = 0;
 		// A second attempt covers a leader election.
-		const result = await (0,poll/* pollUntil */.g)(() => tryLogins({ member, site }, credentials, caPem), ({ problems }) => problems.length === 0 || ++tries === 2, { timeoutMs: Infinity, everyMs: 1000, signal });
+		const result = await (0,poll/* pollUntil */.g)(() => testLogins({ member, site }, credentials, caPem), ({ problems }) => problems.length === 0 || ++tries === 2, { timeoutMs: Infinity, everyMs: 1000, signal });
 		return { name: member.name, ...result };
 	}));
 	signal.throwIfAborted();
-	const bypassable = tried.flatMap(({ name, lendsName }) => lendsName ? { where: name, what: SERVES_WITHOUT_LOGIN } : []);
+	const bypassable = tried.flatMap(({ name, servesWithoutLogin }) => servesWithoutLogin ? { where: name, what: SERVES_WITHOUT_LOGIN } : []);
 	const failed = [
 		...tried.flatMap(({ name, problems }) => problems.map((what) => ({ where: name, what }))),
 		// A cluster that already allowed this bypass must still be able to change its passwords.
@@ -8534,10 +8558,10 @@ const requireLogins = async (hosts, context) => {
 			kinds: ['login-failed'],
 		});
 	}
-	const untried = tried.filter(({ gatewayUntried }) => gatewayUntried !== undefined);
+	const untried = tried.filter(({ gatewaySkipReason }) => gatewaySkipReason !== undefined);
 	if (untried.length > 0) {
 		const names = untried.map(({ name }) => name).join(', ');
-		context.warn(`passwords were not tested at the JSON gateway of ${names}, only over gRPC: ${untried[0].gatewayUntried}`);
+		context.warn(`passwords were not tested at the JSON gateway of ${names}, only over gRPC: ${untried[0].gatewaySkipReason}`);
 	}
 	const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ');
 	for (const { where, what } of bypassable)
@@ -8562,17 +8586,17 @@ const verifyLogins = async (items, context) => {
 		...observed.hosts.flatMap(({ member, unprovenUsers }) => (unprovenUsers ? member : [])),
 		...(timer ? [] : (0,stage/* membersIn */.Jp)(plan.stages, 'users')),
 	];
-	await Promise.all(hostsIn(marked).map(({ site }) => (0,files/* removeUsersNote */.Br)(site)));
+	await Promise.all(hostsIn(marked).map(({ site }) => (0,files/* removeUsersMarker */.xE)(site)));
 };
 const confirmAuthentication = async (context, host) => {
-	const isInTime = await (0,host_users/* endSwitch */.Kt)(withCleanupSite(context, host).site, 'confirm').catch((error) => {
+	const isInTime = await (0,host_users/* endAuthTimer */.nz)(withCleanupSite(context, host).site, 'confirm').catch((error) => {
 		throw (0,apply_context/* withState */.Q2)(error, 'all logins work, but the timer may still disable authentication');
 	});
 	if (isInTime)
 		return context.audit(host, 'switched authentication on');
 	throw new src_failure/* Failure */.HR({
 		what: `the logins were not verified within ${(0,format/* formatDuration */.a3)(timerSeconds(context) * 1000)}`,
-		where: (0,refusal/* describeHost */.Ys)(host.site),
+		where: (0,run_script/* describeHost */.Ys)(host.site),
 		state: await rollBackAndDescribe(context, host),
 		...(0,src_failure/* retryWithOtherInputs */.OC)('raise health-timeout'),
 	});
@@ -8615,7 +8639,7 @@ const clearStagedOnFailure = async ({ cleanupSites, signal }, work) => {
 		return await work();
 	}
 	catch (error) {
-		const clearing = Promise.allSettled(cleanupSites.map((site) => (0,roll/* clearStaged */.Qf)(site)));
+		const clearing = Promise.allSettled(cleanupSites.map((site) => (0,staged_files/* clearStaged */.Qf)(site)));
 		await ((0,abort/* mustHurry */.AA)(signal) ? (0,abort/* waitAtMost */._R)(clearing, CLEANUP_AFTER_CANCEL_MS) : clearing);
 		throw error;
 	}
@@ -8707,9 +8731,9 @@ const removeAbandonedFiles = async ({ desired, observed, cleanupSites, }) => {
 		// A step that moves a member has the new layout, but the leftovers may be in the old one.
 		const layouts = [site.layout, ...(host?.destination && host.adopted ? [host.adopted.layout] : [])];
 		const removeFiles = async () => {
-			await (0,roll/* clearStaged */.Qf)(site).catch(() => { });
+			await (0,staged_files/* clearStaged */.Qf)(site).catch(() => { });
 			for (const layout of layouts)
-				await (0,temporary/* removeTemporary */.c)({ ...site, layout }, desired.snapshot.dir);
+				await (0,temporary/* removeTemporaryFiles */.v)({ ...site, layout }, desired.snapshot.dir);
 		};
 		return [
 			...(host?.abandoned || host?.destination?.abandoned ? [removeFiles()] : []),
@@ -9577,7 +9601,7 @@ const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [],
 	const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member));
 	const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, all);
 	const gateways = (0,gateway/* openGateways */.KZ)(desired, cleanupSites, tls);
-	const loopbacks = new Map(cleanupSites.map((site) => [site.member, (0,loopback/* keptLoopback */.cv)(site)]));
+	const loopbacks = new Map(cleanupSites.map((site) => [site.member, (0,metrics_client/* keepAliveClient */.KB)(site)]));
 	const probe = prepared ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, places }));
 	const writeProbe = probe?.writeProbe;
 	const recorder = rolloutListener(run, writeProbe, task);
@@ -9738,13 +9762,13 @@ var old_data = __webpack_require__(23703);
 
 
 
-const oldDataOn = async (session, ...where) => {
-	const folders = (await listOldFolders(session, ...where)).filter(({ path }) => (0,old_data/* oldDataTime */.XQ)(path) !== '');
-	const endingOf = ({ path }) => path.slice((0,old_data/* formerPath */.n2)(path).length);
-	return folders.map((folder) => {
-		const { path, size, isShared } = folder;
+const listOldData = async (session, ...where) => {
+	const directories = (await listOldDirectories(session, ...where)).filter(({ path }) => (0,old_data/* oldDataTime */.XQ)(path) !== '');
+	const suffixOf = ({ path }) => path.slice((0,old_data/* formerPath */.n2)(path).length);
+	return directories.map((directory) => {
+		const { path, size, isShared } = directory;
 		// With wal-dir, the cluster ID is in another directory that has the same suffix.
-		const logs = [folder, ...folders.filter((other) => endingOf(other) === endingOf(folder))];
+		const logs = [directory, ...directories.filter((other) => suffixOf(other) === suffixOf(directory))];
 		return {
 			member: session.member,
 			name: path.slice(path.lastIndexOf('/') + 1),
@@ -9752,13 +9776,13 @@ const oldDataOn = async (session, ...where) => {
 			time: (0,old_data/* oldDataTime */.XQ)(path),
 			size,
 			clusterId: logs.flatMap(({ logHead }) => (0,wal/* walIdentity */.h8)(logHead)?.clusterId ?? [])[0] ?? '',
-			...revisionAndIndexOf(folder),
+			...lastRevisionAndIndex(directory),
 			...(isShared && { isShared }),
 		};
 	});
 };
 const revisionOfDatabaseKey = (key) => key?.[0] === 0 && key.toString('latin1', 8, 9) === '_' ? key.readBigUInt64BE(0) : 1n;
-const revisionAndIndexOf = ({ pages, lastKeys }) => {
+const lastRevisionAndIndex = ({ pages, lastKeys }) => {
 	const bucket = (0,database/* readDatabase */.SY)(pages);
 	const meta = bucket('meta');
 	if (meta === undefined)
@@ -10048,7 +10072,7 @@ const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, start
 		const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName);
 		const own = choice.kind === 'found' ? choice.etcds[index] : named;
 		const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, own, all);
-		const listed = await oldDataOn(session, { serviceName, folders: [...locations.folders, ...dataDirs] });
+		const listed = await listOldData(session, { serviceName, folders: [...locations.folders, ...dataDirs] });
 		const found = listed.map((one) => foreign.includes((0,old_data/* formerPath */.n2)(one.path)) ? { ...one, isShared: true } : one);
 		// Only old data of the service that the run has locked may be deleted.
 		const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName);
@@ -10102,7 +10126,7 @@ var change = __webpack_require__(58699);
 
 
 const evaluateEndpoints = (answers, clusterId) => {
-	const health = (0,evaluate/* judgeClusterHealth */.or)(answers, { members: undefined, maxLatencyMs: undefined, clusterId });
+	const health = (0,evaluate/* evaluateAnswers */.l6)(answers, { members: undefined, maxLatencyMs: undefined, clusterId });
 	const endpoints = health.endpoints.map((one) => ({ ...one, name: one.name || one.endpoint }));
 	const statuses = answers.endpoints.flatMap(({ status }, index) => {
 		if (!status.ok)
@@ -10162,7 +10186,7 @@ const endpointFindings = ({ verdict, cluster, denial }, hasSource) => {
 		problem,
 		next,
 	});
-	const advice = (0,health_advice/* healthAdvice */.z8)(verdict, { askedFrom: 'runner' });
+	const advice = (0,health_advice/* healthAdvice */.z8)(verdict, { queriedFrom: 'runner' });
 	return [
 		...verdict.problems.flatMap(({ kind, text }) => {
 			if (kind === 'cluster')
@@ -10644,13 +10668,13 @@ const backupFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, a
 	await run.group('Take the snapshot', () => withUnlinkedFile(tools.tempDir, (path) => streamSnapshot(run, { ...tools, readSnapshot, path }, seen, source)));
 });
 const observeEndpoints = async ({ inputs: { desired } }, run) => {
-	const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), from: [run] };
+	const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), runners: [run] };
 	const answers = await (0,health_probe/* probeHealth */.v_)(probe);
 	const first = evaluateEndpoints(answers, desired.health.expectClusterId);
 	const { endpoint } = sourceEndpoint(first) ?? {};
 	if (endpoint === undefined || first.cluster.clusterId === '')
 		return first;
-	const denial = await (0,ask/* probeRootAccess */.z6)(run, endpoint);
+	const denial = await (0,query/* probeRootAccess */.z6)(run, endpoint);
 	if (denial !== undefined)
 		return { ...first, denial };
 	const { divergence } = await (0,observe_data/* compareData */.E5)((0,health_probe/* comparableMembers */.Y7)(answers), (0,health_probe/* dataQueries */.jG)(probe, answers));
@@ -10670,8 +10694,8 @@ const observeEndpoints = async ({ inputs: { desired } }, run) => {
 };
 const dataSourceAt = (run, { name, endpoint }) => ({
 	name,
-	status: () => (0,ask/* askEndpoint */.Nn)({ run, access: { endpoint } }, ask/* STATUS */.XQ),
-	hash: (revision, { dbSize }) => (0,ask/* runAndParse */._P)(run, (0,api_etcdctl/* endpointHashKv */.jd)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) }, revision), (result) => (0,replies/* hashKvAnswer */.qj)(result, endpoint)),
+	status: () => (0,query/* queryEndpoint */._L)({ run, access: { endpoint } }, query/* STATUS */.XQ),
+	hash: (revision, { dbSize }) => (0,query/* runAndParse */._P)(run, (0,api_etcdctl/* endpointHashKv */.jd)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) }, revision), (result) => (0,replies/* hashKvAnswer */.qj)(result, endpoint)),
 });
 const NO_FILE = 'no member was touched, and no file was left on this machine';
 const requireSpaceFor = (run, dir, size) => (0,host_snapshot/* requireRunnerSpace */.MB)(dir, size).catch((cause) => {
@@ -10708,7 +10732,7 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 	};
 	run.live.set(`receiving the snapshot of ${name}, whose database has ${(0,format/* formatByteProgress */.d9)(dbSize, undefined)}`);
 	const save = (0,api_etcdctl/* snapshotSave */.ol)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(dbSize, MIN_SAVE_RATE) }, path);
-	await valueOrThrow('cannot save a snapshot', (0,ask/* runAndParse */._P)(etcdctl, save, (result) => (0,replies/* toAnswer */.Gl)(result, String)));
+	await valueOrThrow('cannot save a snapshot', (0,query/* runAndParse */._P)(etcdctl, save, (result) => (0,replies/* toAnswer */.Gl)(result, String)));
 	const witness = dataSourceAt(etcdctl, source);
 	const after = await valueOrThrow(NOT_COMPARED, witness.status());
 	if (after.memberId !== source.memberId)
@@ -10725,11 +10749,11 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 		throw fail('cannot verify the snapshot on this machine', mismatch, {
 			next: 'set hosts instead of endpoints',
 		});
-	const { revision } = await valueOrThrow('the snapshot cannot be read back', (0,ask/* runAndParse */._P)(readSnapshot, (0,storage_data/* snapshotStatus */.xL)(version, path), (result) => (0,replies/* toAnswer */.Gl)(result, storage_data/* parseSnapshotStatus */.C7)));
+	const { revision } = await valueOrThrow('the snapshot cannot be read back', (0,query/* runAndParse */._P)(readSnapshot, (0,storage_data/* snapshotStatus */.xL)(version, path), (result) => (0,replies/* toAnswer */.Gl)(result, storage_data/* parseSnapshotStatus */.C7)));
 	const age = await checkSnapshotRevision(revision, {
 		before: cluster.statuses.find(({ member }) => member === name).revision,
 		after: after.revision,
-		compacted: async () => (await valueOrThrow(NOT_COMPARED, witness.hash(ask/* NEWEST */.RX, after))).compactRevision,
+		compacted: async () => (await valueOrThrow(NOT_COMPARED, witness.hash(query/* LATEST_REVISION */.gC, after))).compactRevision,
 	});
 	if (typeof age === 'object')
 		throw fail('the snapshot does not match the data of its member', age.wrong);
@@ -10775,7 +10799,7 @@ const storeSnapshot = async ({ inputs: { desired }, ci, live, signal }, path, { 
 			to,
 			sha256,
 			size,
-			seal: isEncrypted ? (plain) => (0,runner_files/* encryptStream */.UO)(encryptTo, plain) : undefined,
+			encrypt: isEncrypted ? (plain) => (0,runner_files/* encryptStream */.UO)(encryptTo, plain) : undefined,
 			warn: (message) => ci.warning(message),
 			onProgress: (bytes) => live.set(`writing ${to}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`),
 		}, 
@@ -10838,10 +10862,10 @@ const withSourceCompared = async (run, sites, observed) => {
 	if (agreeing && cluster.divergence?.shownBy === 'hashes')
 		return { ...observed, source: { kind: 'same', members: agreeing } };
 	const others = [
-		...reached.filter((one) => one !== source).map(({ member, site }) => memberQueriesAt(member, site)),
+		...reached.filter((one) => one !== source).map(({ member, site }) => memberQueries(member, site)),
 		...queriesForUnreached(cluster, reached.map(({ member }) => member), source.site),
 	].filter((other) => agreeing?.includes(other.name) ?? true);
-	const compared = await compareSnapshotSource(memberQueriesAt(source.member, source.site), answeringFirst(others, cluster), { voters: (0,status_answers/* countVoters */.Tu)(cluster.members) });
+	const compared = await compareSnapshotSource(memberQueries(source.member, source.site), answeringFirst(others, cluster), { voters: (0,status_answers/* countVoters */.Tu)(cluster.members) });
 	if (compared.kind !== 'differ')
 		return { ...observed, source: compared };
 	const diverged = { ...cluster, divergence: compared.divergence };
@@ -11009,8 +11033,8 @@ const planAndDestroy = async (run, located, opened) => {
 
 // EXTERNAL MODULE: ./src/health/causes.ts
 var causes = __webpack_require__(93504);
-// EXTERNAL MODULE: ./src/health/wording.ts
-var wording = __webpack_require__(76010);
+// EXTERNAL MODULE: ./src/health/format.ts
+var health_format = __webpack_require__(69627);
 // EXTERNAL MODULE: ./src/observe/cluster-id.ts
 var cluster_id = __webpack_require__(5654);
 // EXTERNAL MODULE: ./src/etcd/api/vital-signs.ts
@@ -11374,7 +11398,7 @@ const unknownMember = ({ name }, why) => ({
 	why,
 	...vital_signs/* DEFAULT_TIMEOUTS */.Rh,
 });
-const examinedByMetrics = ({ role, version = '', dbSize = 0, dbSizeInUse = 0, quota = 0, compactedAgoMs, speed, }) => ({
+const figuresFromMetrics = ({ role, version = '', dbSize = 0, dbSizeInUse = 0, quota = 0, compactedAgoMs, speed, }) => ({
 	role,
 	version,
 	dbSize,
@@ -11383,7 +11407,7 @@ const examinedByMetrics = ({ role, version = '', dbSize = 0, dbSizeInUse = 0, qu
 	...(compactedAgoMs !== undefined && { compactedAgoMs }),
 	speed,
 });
-const examinedByStatus = (status) => {
+const figuresFromStatus = (status) => {
 	if (!status.ok) {
 		if ((0,status_answers/* authenticationRefusal */.dz)(status.reason))
 			return { role: 'running' };
@@ -11400,14 +11424,16 @@ const examineMember = (member, status, { host, metrics, settings, quota } = {}) 
 	const retention = setting('auto-compaction-retention');
 	const mode = setting('auto-compaction-mode') || 'periodic';
 	// A bare number means hours.
-	const kept = mode === 'periodic' && Number(retention) ? `${retention}h` : retention;
+	const retentionWithUnit = mode === 'periodic' && Number(retention) ? `${retention}h` : retention;
 	return {
 		name: member.name,
 		...(quota !== undefined && { quota }),
-		...(metrics?.ok ? examinedByMetrics(metrics.value) : examinedByStatus(status)),
+		...(metrics?.ok ? figuresFromMetrics(metrics.value) : figuresFromStatus(status)),
 		...(freeBytes !== undefined && { diskFreeBytes: freeBytes }),
 		...(0,vital_signs/* timeoutsInSettings */.pP)(settings ?? []),
-		...(settings && { autoCompaction: /[1-9]/.test(retention) ? (0,src_text/* visibleLine */.P8)(`${mode} ${kept}`, 40) : '' }),
+		...(settings && {
+			autoCompaction: /[1-9]/.test(retention) ? (0,src_text/* visibleLine */.P8)(`${mode} ${retentionWithUnit}`, 40) : '',
+		}),
 	};
 };
 const LARGE_DATABASE = 8 * 1024 ** 3;
@@ -11515,10 +11541,10 @@ const readOneDatabase = async (run, sites, members) => {
 	const syncMs = ({ speed }) => speed?.logSyncs.window.medianMs ?? 0;
 	const ranked = members.toSorted((a, b) => ROLE_PREFERENCE.indexOf(a.role) - ROLE_PREFERENCE.indexOf(b.role) || syncMs(a) - syncMs(b));
 	for (const member of ranked) {
-		const site = sites.find((one) => one.member === member.name && (0,host_site/* dataDirAt */.Nk)(one) !== '');
+		const site = sites.find((one) => one.member === member.name && (0,host_site/* siteDataDir */.H1)(one) !== '');
 		if (site === undefined)
 			continue;
-		const answer = await measureDatabase(site, member, (rows) => run.live.set(`${member.name}: ${(0,wording/* withCommas */.rX)(rows)} revisions read`));
+		const answer = await measureDatabase(site, member, (rows) => run.live.set(`${member.name}: ${(0,health_format/* withCommas */.rX)(rows)} revisions read`));
 		run.signal.throwIfAborted();
 		if (!answer.ok) {
 			reasons.push(`${member.name}: ${answer.reason}`);
@@ -11662,7 +11688,7 @@ async function* pairKeys(savedKeys, liveKeys) {
 }
 const MAX_COMPARED_BYTES = 32 * 1024 * 1024;
 const LOADED_BYTES = 32 * 1024 * 1024;
-const keysPerPage = (number, bytes) => Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((number * LOADED_BYTES) / (bytes + 1))));
+const keysPerPage = (keyCount, bytes) => Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((keyCount * LOADED_BYTES) / (bytes + 1))));
 const countSnapshotClients = async ({ contents, keys }, version, counter) => {
 	const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes);
 	// Since 3.7 etcd takes keys without values from its index, which knows no leases, unless it must sort them
@@ -11682,7 +11708,7 @@ const countSnapshotClients = async ({ contents, keys }, version, counter) => {
 		for (const { key, lease } of await withLeases(page.splice(0)))
 			counter.add(key, lease !== '');
 	};
-	for await (const key of keysIn(keys, { ranges: [keys_keys/* ALL_KEYS */.nX], withValues: false, maxKeys }))
+	for await (const key of scanKeys(keys, { ranges: [keys_keys/* ALL_KEYS */.nX], withValues: false, maxKeys }))
 		if (page.push(key) === maxKeys)
 			await countPage();
 	await countPage();
@@ -11690,10 +11716,10 @@ const countSnapshotClients = async ({ contents, keys }, version, counter) => {
 const countRestoreLoss = async ({ contents, keys }, site, access, onGone) => {
 	try {
 		const cluster = { ...clusterKeys(site, access), isLocal: true };
-		const [status, total] = await Promise.all([statusOf(cluster), countKeys(cluster)]);
+		const [status, total] = await Promise.all([readStoreStatus(cluster), countKeys(cluster)]);
 		const liveBytes = status.dbSizeInUse || status.dbSize;
 		const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES;
-		const read = (store, number, bytes) => keysIn(store, { ranges: [keys_keys/* ALL_KEYS */.nX], withValues, maxKeys: keysPerPage(number, bytes) });
+		const read = (store, keyCount, bytes) => scanKeys(store, { ranges: [keys_keys/* ALL_KEYS */.nX], withValues, maxKeys: keysPerPage(keyCount, bytes) });
 		const isSame = (a, b) => withValues
 			? a.value === b.value
 			: a.modRevision === b.modRevision && a.createRevision === b.createRevision;
@@ -11729,13 +11755,13 @@ const newTally = (prefix) => ({
 	hash: (0,external_node_crypto_.createHash)('sha256'),
 });
 const surveyPrefixes = async ({ snapshot, cluster }, prefixes, { overwrite, leases }) => {
-	let alive;
+	let liveLeases;
 	const stateOf = async (saved, live) => {
 		if (saved.value === live?.value)
 			return 'same';
 		if (live && !overwrite)
 			return 'different';
-		if (saved.lease !== '' && !(alive ??= await leasesIn(cluster)).has(saved.lease))
+		if (saved.lease !== '' && !(liveLeases ??= await listLeases(cluster)).has(saved.lease))
 			return 'expired';
 		// A live lease does not show that the key is wanted: a client keeps its lease when it releases a lock.
 		if (leases !== 'keep' && (saved.lease || live?.lease))
@@ -11743,12 +11769,12 @@ const surveyPrefixes = async ({ snapshot, cluster }, prefixes, { overwrite, leas
 		return live ? 'different' : 'missing';
 	};
 	const tallies = prefixes.map(newTally).sort((a, b) => (a.range.from < b.range.from ? -1 : 1));
-	const reading = { ranges: tallies.map(({ range }) => range), withValues: true };
-	let at = 0;
-	for await (const { saved, live } of pairKeys(keysIn(snapshot, reading), keysIn(cluster, reading))) {
-		while (!(saved ?? live).key.startsWith(tallies[at].range.from))
-			at++;
-		const tally = tallies[at];
+	const readOptions = { ranges: tallies.map(({ range }) => range), withValues: true };
+	let index = 0;
+	for await (const { saved, live } of pairKeys(scanKeys(snapshot, readOptions), scanKeys(cluster, readOptions))) {
+		while (!(saved ?? live).key.startsWith(tallies[index].range.from))
+			index++;
+		const tally = tallies[index];
 		if (saved === undefined) {
 			tally.added++;
 			continue;
@@ -11763,7 +11789,7 @@ const surveyPrefixes = async ({ snapshot, cluster }, prefixes, { overwrite, leas
 		// The digest is published, so it covers no value: a short one could be guessed from it.
 		tally.hash.update(JSON.stringify([saved.key, ifRevision]));
 	}
-	return tallies.map(({ hash, ...found }) => ({ ...found, sha256: hash.digest('hex') }));
+	return tallies.map(({ hash, ...survey }) => ({ ...survey, sha256: hash.digest('hex') }));
 };
 
 // EXTERNAL MODULE: ./src/plan/guards/unfinished-restore.ts
@@ -11939,24 +11965,24 @@ const scratch_MIN_UPLOAD_RATE = 50_000;
 const withScratchMember = async (run, site, { binaries, ...snapshot }, work) => {
 	const materials = makeMaterials(run);
 	const pair = await materials.scratchPair();
-	const open = (toolkit) => (0,scratch_member/* withScratchEtcd */.De)(site, { ...snapshot, toolkit, pair }, async (etcd) => work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }));
+	const open = (toolkit) => (0,scratch_member/* withScratchEtcd */.De)(site, { ...snapshot, clientTools: toolkit, pair }, async (etcd) => work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }));
 	const { binDir } = site.layout;
 	if (binaries === 'installed')
 		return open(installedClientTools(site));
 	if ('folder' in binaries)
-		return open((0,scratch_member/* toolkitIn */.eN)(binaries.folder));
+		return open((0,scratch_member/* unprivilegedTools */.AA)(binaries.folder));
 	const { machine, version } = binaries;
 	const { path: archive, ...facts } = await materials.archiveFor(machine, version);
 	const release = { ...facts, archive, binDir, version, timeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(facts.size, scratch_MIN_UPLOAD_RATE) };
-	return (0,scratch_member/* withScratchRelease */.sI)(site, release, (folder) => open((0,scratch_member/* toolkitIn */.eN)(folder)));
+	return (0,scratch_member/* withScratchRelease */.sI)(site, release, (folder) => open((0,scratch_member/* unprivilegedTools */.AA)(folder)));
 };
 const installedClientTools = (site) => {
-	const toolkit = site.discovery?.toolkit ?? (0,scratch_member/* toolkitIn */.eN)(site.layout.binDir);
+	const toolkit = site.discovery?.toolkit ?? (0,scratch_member/* unprivilegedTools */.AA)(site.layout.binDir);
 	if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '')
 		return toolkit;
 	throw new src_failure/* Failure */.HR({
 		what: 'cannot open the snapshot in a temporary etcd',
-		where: (0,refusal/* describeHost */.Ys)(site),
+		where: (0,run_script/* describeHost */.Ys)(site),
 		why: typeof toolkit === 'string' ? toolkit : 'the etcd binary was not found',
 		next: 'set bin-dir to the directory with etcd, etcdctl and etcdutl',
 	});
@@ -12262,7 +12288,7 @@ const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
 	// The user of etcd controls the path to old data, so that is copied first.
 	if (snapshot.member === site.member && !snapshot.isOldData)
 		return open(snapshot.path);
-	return (0,scratch_member/* withScratchFolder */.pk)(site, async (folder) => {
+	return (0,scratch_member/* withScratchDir */.Cc)(site, async (folder) => {
 		const path = `${folder}/snapshot.db`;
 		await run.group('Send the snapshot', () => source.deliver([{ session: site, path }]));
 		return open(path);
@@ -12271,7 +12297,7 @@ const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
 const compareRequestedKeys = async (stores, request) => {
 	const { keys, unclear = [] } = request;
 	const candidates = (0,keys_prefixes/* candidatePrefixes */.O)(unclear);
-	const totals = await countKeysIn(stores.snapshot, candidates.map(keys_keys/* prefixRange */.EE));
+	const totals = await countKeysInRanges(stores.snapshot, candidates.map(keys_keys/* prefixRange */.EE));
 	const withKeys = new Set(candidates.filter((_, at) => totals[at] > 0));
 	const { prefixes, questions } = (0,keys_prefixes/* resolvePrefixes */.z)(keys, unclear, (prefix) => withKeys.has(prefix));
 	const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, (0,keys_keys/* widestPrefixes */.Hj)(prefixes), request);
@@ -13111,12 +13137,12 @@ const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
 	const [traces, since, destroyedRevision, access] = await Promise.all([
 		(0,host_restore/* readRestoreTraces */.Zb)(site),
 		restored &&
-			(0,host_history/* sinceRestore */.FA)(site, {
+			(0,host_history/* readTimeSinceRestore */.cx)(site, {
 				...restored,
 				serviceName: site.layout.serviceName,
 				snapshotDir: desired.snapshot.dir,
 			}),
-		destroyed && pastRevision(site, destroyed),
+		destroyed && readPastRevision(site, destroyed),
 		// A restore is the fix for a damaged database, so it must work even if this read fails.
 		hasMemberData ? (0,data/* readMemberRows */.eb)(site).then(database/* authenticationInDatabase */.hj, () => undefined) : undefined,
 	]);
@@ -13183,7 +13209,7 @@ const beginRestore = async (seen, choose) => {
 	refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt));
 	const { members, mode } = situation.desired;
 	const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length);
-	await withAllScopes(receivers, scratch_member/* withScratchFolder */.pk, async (dirs) => {
+	await withAllScopes(receivers, scratch_member/* withScratchDir */.Cc, async (dirs) => {
 		const copies = receivers.map((session, index) => ({ session, path: `${dirs[index]}/snapshot.db` }));
 		const verified = await run.group('Test the snapshot in a temporary etcd', () => testSnapshotBeforeRestore(situation, source, copies[0]).catch((error) => {
 			throw (0,apply_context/* withState */.Q2)(error, unchangedStateOfRestore(situation));
@@ -13284,4 +13310,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1b9fec5a14c5b6c31c6399145875a8011def6ddf1918643124aad96a9a20dce5') throw new Error('etcd-deploy was updated during this run; run it again');

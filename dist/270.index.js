@@ -8347,17 +8347,17 @@ const ignoreInGit = async (directory, patterns, warn) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ae: function() { return /* binding */ adviceOnNoLeader; },
 /* harmony export */   CF: function() { return /* binding */ SLOW_LOGIN; },
-/* harmony export */   JU: function() { return /* binding */ adviceOnTls; },
+/* harmony export */   JZ: function() { return /* binding */ slownessAdvice; },
 /* harmony export */   Jk: function() { return /* binding */ distinctProblems; },
-/* harmony export */   N3: function() { return /* binding */ diagnoseSlowness; },
+/* harmony export */   OD: function() { return /* binding */ isBlockedByAuthentication; },
+/* harmony export */   Rr: function() { return /* binding */ noLeaderAdvice; },
 /* harmony export */   Rw: function() { return /* binding */ memberToBlame; },
+/* harmony export */   SD: function() { return /* binding */ tlsAdvice; },
 /* harmony export */   Z3: function() { return /* binding */ alarmWarnings; },
 /* harmony export */   b: function() { return /* binding */ raisedAlarms; },
-/* harmony export */   ed: function() { return /* binding */ cannotBeJudged; },
-/* harmony export */   l0: function() { return /* binding */ worksWithOldMembers; },
-/* harmony export */   pR: function() { return /* binding */ adviceOnDownMembers; },
+/* harmony export */   ch: function() { return /* binding */ downMembersAdvice; },
+/* harmony export */   qV: function() { return /* binding */ hasOutdatedRaftConfig; },
 /* harmony export */   vh: function() { return /* binding */ SLOW_LOGIN_STEP; },
 /* harmony export */   wf: function() { return /* binding */ healthNextStep; },
 /* harmony export */   z8: function() { return /* binding */ healthAdvice; }
@@ -8382,77 +8382,83 @@ const raisedAlarms = ({ endpoints, members, alarms = [] }) => {
 	return [...own, ...others.map((entry) => ({ by: raiserName(entry), ...entry }))];
 };
 const firstDownEndpoint = ({ endpoints }) => endpoints.find(({ down }) => down);
-const memberWithOldRaft = ({ atOdds }) => atOdds?.find(({ works }) => works === 'no')?.member;
-const worksWithOldMembers = (verdict) => memberWithOldRaft(verdict) !== undefined;
-const memberToBlame = (verdict) => memberWithOldRaft(verdict) ?? firstDownEndpoint(verdict)?.name;
-const cannotBeJudged = ({ endpoints, problems }) => endpoints.some(({ healthy }) => healthy)
+const memberWithOutdatedRaft = ({ atOdds }) => atOdds?.find(({ works }) => works === 'no')?.member;
+const hasOutdatedRaftConfig = (verdict) => memberWithOutdatedRaft(verdict) !== undefined;
+const memberToBlame = (verdict) => memberWithOutdatedRaft(verdict) ?? firstDownEndpoint(verdict)?.name;
+const isBlockedByAuthentication = ({ endpoints, problems }) => endpoints.some(({ healthy }) => healthy)
 	? problems.length > 0 && problems.every(({ text }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .isLockedOut */ .Ne)(text))
 	: endpoints.some(({ error }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .isLockedOut */ .Ne)(error));
 const distinctProblems = (problems) => {
 	const causes = problems.map(({ text }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .isLockedOut */ .Ne)(text) && (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(text)?.cause);
-	return problems.filter((_, at) => !causes[at] || causes.indexOf(causes[at]) === at);
+	return problems.filter((_, index) => !causes[index] || causes.indexOf(causes[index]) === index);
 };
 const SLOW_LOGIN = 'did not finish the login in time';
 const SLOW_LOGIN_ADVICE = 'a login needs CPU time for the password hash, and a write by a quorum: check the load on that host and --bcrypt-cost, and run the diagnose operation; a client certificate instead of etcd-password needs no login';
 const SLOW_LOGIN_STEP = { next: SLOW_LOGIN_ADVICE, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .advisedRun */ .oF)('diagnose') };
-const adviceOnNoLeader = (othersHaveLeader) => othersHaveLeader
+const noLeaderAdvice = (othersHaveLeader) => othersHaveLeader
 	? 'the others have a leader, so check the peer port of that member: firewalls, its certificate and the MTU'
 	: 'start the members that are down, and check the peer port between the others';
-const adviceOnDownMembers = (problems, { askedFrom, endpoints }) => {
+const downMembersAdvice = (problems, { queriedFrom, endpoints }) => {
 	const down = problems.filter(({ kind }) => kind === 'down');
 	if (down.length > 0 && down.every(({ symptom }) => symptom === 'slow-login'))
 		return SLOW_LOGIN_STEP;
 	const leaderless = problems.filter(({ symptom }) => symptom === 'no-leader');
 	// A member that reports this is running, so its service is not the problem.
 	if (down.length > 0 && leaderless.length >= down.length)
-		return { next: adviceOnNoLeader(endpoints.some(({ isLeader }) => isLeader)) };
-	const areOff = down.map(({ symptom }) => symptom === 'host-unreachable');
-	const onJournals = 'check systemctl status and journalctl of the';
-	if (askedFrom === 'runner')
+		return { next: noLeaderAdvice(endpoints.some(({ isLeader }) => isLeader)) };
+	const unreachable = down.map(({ symptom }) => symptom === 'host-unreachable');
+	const checkJournals = 'check systemctl status and journalctl of the';
+	if (queriedFrom === 'runner')
 		return {
-			next: `${onJournals} members named here, and check that their hosts are up and that no firewall blocks the client port`,
+			next: `${checkJournals} members named here, and check that their hosts are up and that no firewall blocks the client port`,
 		};
-	if (!areOff.includes(true))
-		return { next: `${onJournals} members named here` };
-	const onHosts = 'check that each host that could not run the check is powered on and reachable';
-	return { next: areOff.includes(false) ? `${onHosts}; ${onJournals} other members named here` : onHosts };
+	if (!unreachable.includes(true))
+		return { next: `${checkJournals} members named here` };
+	const checkHosts = 'check that each host that could not run the check is powered on and reachable';
+	return {
+		next: unreachable.includes(false)
+			? `${checkHosts}; ${checkJournals} other members named here`
+			: checkHosts,
+	};
 };
-const adviceOnTls = ({ askedFrom, endpoints }) => {
-	if (askedFrom === 'hosts')
+const tlsAdvice = ({ queriedFrom, endpoints }) => {
+	if (queriedFrom === 'hosts')
 		return 'check the certificates in ca-dir of the members named here';
 	return endpoints.some(({ healthy }) => healthy)
 		? 'TLS works with other endpoints, so check the certificate, key and CA of the members named here, and whether etcd can read those files'
 		: 'check that ca-cert, client-cert and client-key belong to this cluster';
 };
-const diagnoseSlowness = (around = (clause) => clause) => ({
-	next: around('the diagnose operation shows whether a disk or the network is too slow'),
+const slownessAdvice = (embed = (clause) => clause) => ({
+	next: embed('the diagnose operation shows whether a disk or the network is too slow'),
 	nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .advisedRun */ .oF)('diagnose'),
-	nextInDiagnosis: around('check the figures of the disks and the network in this diagnosis'),
+	nextInDiagnosis: embed('check the figures of the disks and the network in this diagnosis'),
 });
 const rootCauseAdvice = ({ findings }) => {
 	const causes = findings.filter(({ isRootCause }) => isRootCause);
-	const firstOf = (member) => causes.find(({ members }) => members.includes(member));
-	const first = causes.filter((cause, index) => index === 0 || cause.members.length === 0 || cause.members.some((member) => firstOf(member) === cause));
+	const firstCauseFor = (member) => causes.find(({ members }) => members.includes(member));
+	const first = causes.filter((cause, index) => index === 0 ||
+		cause.members.length === 0 ||
+		cause.members.some((member) => firstCauseFor(member) === cause));
 	return (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .joinSteps */ .c9)(first);
 };
-const healthNextStep = (verdict, { askedFrom }) => {
+const healthNextStep = (verdict, { queriedFrom }) => {
 	if (verdict.divergence !== undefined)
 		return _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .DIVERGED_STEP */ .oJ;
-	if (worksWithOldMembers(verdict))
+	if (hasOutdatedRaftConfig(verdict))
 		return _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__/* .OUTDATED_LIST_STEP */ .dk;
 	const hasProblem = (kind) => verdict.problems.some((problem) => problem.kind === kind);
 	const alarms = raisedAlarms(verdict).map(({ alarm }) => alarm);
-	const onLogin = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .stepOnAuthenticationError */ .e2)((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .problemTexts */ .iy)(verdict.problems).join('\n'));
-	if (onLogin !== undefined)
-		return onLogin;
-	const onRootCauses = rootCauseAdvice(verdict);
-	if (onRootCauses.next !== '')
-		return onRootCauses;
-	const surroundings = { askedFrom, endpoints: verdict.endpoints };
+	const loginStep = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .stepOnAuthenticationError */ .e2)((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .problemTexts */ .iy)(verdict.problems).join('\n'));
+	if (loginStep !== undefined)
+		return loginStep;
+	const rootCauseStep = rootCauseAdvice(verdict);
+	if (rootCauseStep.next !== '')
+		return rootCauseStep;
+	const context = { queriedFrom: queriedFrom, endpoints: verdict.endpoints };
 	if (hasProblem('tls'))
-		return { next: adviceOnTls(surroundings) };
+		return { next: tlsAdvice(context) };
 	if (hasProblem('down'))
-		return adviceOnDownMembers(verdict.problems, surroundings);
+		return downMembersAdvice(verdict.problems, context);
 	const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name));
 	if (alarm !== undefined)
 		return (0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .alarmStep */ .UF)(alarm);
@@ -8490,7 +8496,7 @@ const alarmWarnings = (verdict, lastAdvice) => raisedAlarms(verdict).map((raised
 /* harmony import */ var _rules_database_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90225);
 /* harmony import */ var _rules_leader_changes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(17117);
 /* harmony import */ var _rules_slow_disk_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77551);
-/* harmony import */ var _wording_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(76010);
+/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(69627);
 
 
 
@@ -8506,7 +8512,7 @@ const alarmWarnings = (verdict, lastAdvice) => raisedAlarms(verdict).map((raised
 const HOUR_MS = 3_600_000;
 const ROW_OVERHEAD = 50;
 const MAX_PAGE_FACTOR = 2.5;
-const namesOfMembers = (members) => members.map(({ name }) => name);
+const memberNames = (members) => members.map(({ name }) => name);
 const percentOf = (part, whole) => `${Math.round((100 * part) / (whole || 1))} %`;
 const describePrefix = ({ prefix, isRest }) => prefix === '' ? `(${isRest ? 'other' : 'all'} keys)` : `${prefix}${isRest ? ' (the rest)' : ''}`;
 const diagnosisKind = ({ kind, alarm }) => {
@@ -8528,20 +8534,22 @@ const asCause = (finding) => {
 		next: nextInDiagnosis ?? next,
 	};
 };
-const outageCauses = ({ members, alarms }, found, isNamed) => {
-	const reported = (kind, name) => found.find((one) => one.kind === kind && one.members.includes(name))?.cause;
-	const isLeaderless = ({ name, role }) => role === 'no leader' || reported('no-leader', name) !== undefined;
+const outageCauses = ({ members, alarms }, healthCauses, hasRootCause) => {
+	const reportedCause = (kind, name) => healthCauses.find((cause) => cause.kind === kind && cause.members.includes(name))?.cause;
+	const isLeaderless = ({ name, role }) => role === 'no leader' || reportedCause('no-leader', name) !== undefined;
 	const hasLeader = members.some(({ role }) => role === 'leader');
-	const isSilent = ({ role }) => role === 'down' || role === 'unknown';
+	const isUnresponsive = ({ role }) => role === 'down' || role === 'unknown';
 	return [
-		...(0,_metrics_js__WEBPACK_IMPORTED_MODULE_6__/* .findingAmong */ .aP)(members, (one) => isLeaderless(one) && 'it runs, but sees no leader', (names) => ({
+		...(0,_metrics_js__WEBPACK_IMPORTED_MODULE_6__/* .combinedFinding */ .XC)(members, (member) => isLeaderless(member) && 'it runs, but sees no leader', (names) => ({
 			kind: 'no-leader',
 			cause: `there is no leader for ${names}, so no write succeeds there`,
-			next: `${(0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnNoLeader */ .Ae)(hasLeader)}${hasLeader ? '' : '; the health operation shows the ways back from a lost quorum'}`,
+			next: `${(0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .noLeaderAdvice */ .Rr)(hasLeader)}${hasLeader ? '' : '; the health operation shows the ways back from a lost quorum'}`,
 		})),
-		...(0,_metrics_js__WEBPACK_IMPORTED_MODULE_6__/* .findingAmong */ .aP)(members.filter((one) => !isLeaderless(one) && !isNamed(one.name)), (one) => (isSilent(one) ? one.why || 'its service is not active' : reported('member-down', one.name)), (names, ill) => ({
+		...(0,_metrics_js__WEBPACK_IMPORTED_MODULE_6__/* .combinedFinding */ .XC)(members.filter((member) => !isLeaderless(member) && !hasRootCause(member.name)), (member) => isUnresponsive(member)
+			? member.why || 'its service is not active'
+			: reportedCause('member-down', member.name), (names, affected) => ({
 			kind: 'member-down',
-			cause: ill.every(isSilent)
+			cause: affected.every(isUnresponsive)
 				? `there is no answer from ${names}`
 				: `the health check fails on ${names}`,
 			next: 'if no other finding gives the reason, run the health operation, which shows the journal',
@@ -8560,19 +8568,19 @@ const outageCauses = ({ members, alarms }, found, isNamed) => {
 	];
 };
 const withStepOfRootCause = (merged, health) => {
-	const parts = merged.members.map((name) => health.find((one) => diagnosisKind(one) === merged.kind && one.members.includes(name) && one.rootCause));
+	const parts = merged.members.map((name) => health.find((finding) => diagnosisKind(finding) === merged.kind && finding.members.includes(name) && finding.rootCause));
 	return parts.length > 0 && parts.every((part) => part !== undefined)
 		? { ...merged, next: (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .joinSteps */ .c9)(parts.map(asCause)).next }
 		: merged;
 };
-const LARGER_QUOTA = 'raise --quota-backend-bytes (docs/defragmentation.md)';
-const sharesOfFile = ({ database, members }) => {
+const RAISE_QUOTA_ADVICE = 'raise --quota-backend-bytes (docs/defragmentation.md)';
+const estimateSpaceUsage = ({ database, members }) => {
 	const source = members.find(({ name }) => name === database?.member);
 	if (database === undefined || source === undefined)
 		return undefined;
 	const { liveBytes, historyBytes, keys, revisions } = database;
 	const [live, history] = [liveBytes + ROW_OVERHEAD * keys, historyBytes + ROW_OVERHEAD * (revisions - keys)];
-	// Pages are never full, and each kind of row gets its share of that.
+	// Pages are never full, so that overhead is divided proportionally between live keys and history.
 	const inUse = source.dbSizeInUse || live + history;
 	const factor = Math.min(MAX_PAGE_FACTOR, inUse / (live + history || 1));
 	return {
@@ -8583,28 +8591,28 @@ const sharesOfFile = ({ database, members }) => {
 	};
 };
 const adviceWhenFull = (examination) => {
-	const shares = sharesOfFile(examination);
+	const shares = estimateSpaceUsage(examination);
 	return shares && (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .isNearQuota */ .Bw)(shares.live, shares.source.quota ?? 0)
-		? `delete keys that are not needed (deletes still work), and only then ${_rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .RECOVER */ .PC}; if all are needed, disarm the alarm and ${LARGER_QUOTA}`
-		: _rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .RECOVER */ .PC;
+		? `delete keys that are not needed (deletes still work), and only then ${_rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .RECOVER_SPACE_ADVICE */ .zy}; if all are needed, disarm the alarm and ${RAISE_QUOTA_ADVICE}`
+		: _rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .RECOVER_SPACE_ADVICE */ .zy;
 };
-const fullCauses = (examination, found) => {
+const databaseFullCauses = (examination, healthCauses) => {
 	const { members, alarms } = examination;
-	const isStopped = alarms.includes('NOSPACE');
-	const reported = found.flatMap((one) => (one.kind === 'database-full' ? one.members : []));
-	const full = members.filter(({ name, dbSize = 0, quota = 0 }) => isStopped ? (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .isNearQuota */ .Bw)(dbSize, quota) : reported.includes(name));
-	if (!isStopped && full.length === 0)
+	const hasSpaceAlarm = alarms.includes('NOSPACE');
+	const reported = healthCauses.flatMap((one) => (one.kind === 'database-full' ? one.members : []));
+	const full = members.filter(({ name, dbSize = 0, quota = 0 }) => hasSpaceAlarm ? (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .isNearQuota */ .Bw)(dbSize, quota) : reported.includes(name));
+	if (!hasSpaceAlarm && full.length === 0)
 		return [];
 	const sizes = full.map(({ name, dbSize = 0, quota = 0 }) => `${name} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(dbSize)}${quota > 0 ? ` of ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(quota)}` : ''}`);
 	return [
 		{
 			kind: 'database-full',
-			members: namesOfMembers(full),
-			cause: isStopped
+			members: memberNames(full),
+			cause: hasSpaceAlarm
 				? 'the database is full, and the cluster accepts no writes'
 				: 'the database is nearly full, and at its quota the cluster accepts no writes',
-			evidence: [...(isStopped ? ['the alarm NOSPACE is raised'] : []), ...sizes].join('; '),
-			next: isStopped ? adviceWhenFull(examination) : `remove what fills it, or ${LARGER_QUOTA}`,
+			evidence: [...(hasSpaceAlarm ? ['the alarm NOSPACE is raised'] : []), ...sizes].join('; '),
+			next: hasSpaceAlarm ? adviceWhenFull(examination) : `remove what fills it, or ${RAISE_QUOTA_ADVICE}`,
 		},
 	];
 };
@@ -8623,63 +8631,65 @@ const lastCompactionAgoMs = (members) => Math.min(...members.map(({ compactedAgo
 const historyCause = (examination, database, naming) => {
 	const { members, alarms } = examination;
 	const isCompacted = members.some((one) => one.autoCompaction) || lastCompactionAgoMs(members) < HOUR_MS;
-	const [most] = database.prefixes.toSorted((a, b) => b.historyBytes - a.historyBytes);
-	const [hot] = database.mostRewritten;
+	const [mostHistory] = database.prefixes.toSorted((a, b) => b.historyBytes - a.historyBytes);
+	const [hotKey] = database.mostRewritten;
 	const compact = ['--', 'compact', String(database.revision), '--physical', '--command-timeout', '10m'];
-	const now = alarms.includes('NOSPACE')
-		? _rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .RECOVER */ .PC
-		: `run ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_10__/* .commandFor */ .Fw)(naming, 'etcdctl', compact)} to delete the history, and then ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_10__/* .commandFor */ .Fw)(naming, 'defrag', ['--defrag-threshold', _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py])}`;
+	const immediateFix = alarms.includes('NOSPACE')
+		? _rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .RECOVER_SPACE_ADVICE */ .zy
+		: `run ${(0,_format_js__WEBPACK_IMPORTED_MODULE_10__/* .cliCommand */ .mX)(naming, 'etcdctl', compact)} to delete the history, and then ${(0,_format_js__WEBPACK_IMPORTED_MODULE_10__/* .cliCommand */ .mX)(naming, 'defrag', ['--defrag-threshold', _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py])}`;
 	return {
 		kind: isCompacted ? 'long-history' : 'no-compaction',
 		members: [],
 		cause: `old revisions fill the database, because ${isCompacted ? 'they come faster than they are compacted' : 'nothing compacts them'}`,
 		evidence: [
 			`${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(database.historyBytes)} are history and ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(database.liveBytes)} are live`,
-			...(most ? [`${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(most.historyBytes)} of the history are under ${describePrefix(most)}`] : []),
-			...(hot ? [`${hot.key} has ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_10__/* .withCommas */ .rX)(hot.revisions)} revisions`] : []),
+			...(mostHistory
+				? [`${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(mostHistory.historyBytes)} of the history are under ${describePrefix(mostHistory)}`]
+				: []),
+			...(hotKey ? [`${hotKey.key} has ${(0,_format_js__WEBPACK_IMPORTED_MODULE_10__/* .withCommas */ .rX)(hotKey.revisions)} revisions`] : []),
 			describeCompaction(examination),
 		].join('; '),
-		next: `${now}; to keep it small, ${isCompacted ? 'write those keys less often, or deploy with a shorter --auto-compaction-retention' : 'deploy with --auto-compaction-retention=1h'} in etcd-args`,
+		next: `${immediateFix}; to keep it small, ${isCompacted ? 'write those keys less often, or deploy with a shorter --auto-compaction-retention' : 'deploy with --auto-compaction-retention=1h'} in etcd-args`,
 	};
 };
 const contentCauses = (examination, naming) => {
-	const shares = sharesOfFile(examination);
+	const shares = estimateSpaceUsage(examination);
 	if (shares === undefined)
 		return [];
 	const { database, source, live, history } = shares;
 	const { liveBytes } = database;
 	const largest = database.prefixes.toSorted((a, b) => b.liveBytes - a.liveBytes).slice(0, 3);
 	const [top] = largest;
-	const standsOut = top !== undefined && top.prefix !== '' && top.liveBytes >= liveBytes / 2;
+	const isTopDominant = top !== undefined && top.prefix !== '' && top.liveBytes >= liveBytes / 2;
 	const isHalfFull = source.dbSize >= (source.quota || Infinity) / 2;
 	const rows = largest
 		.filter((row) => row === top || row.liveBytes >= liveBytes / 20)
-		.map((row) => `${describePrefix(row)} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(row.liveBytes)} in ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_10__/* .withCommas */ .rX)(row.keys)} ${row.keys === 1 ? 'key' : 'keys'}, ${percentOf(row.liveBytes, liveBytes)} of the live data`);
-	const keys = standsOut ? `the keys under ${top.prefix}` : 'live keys';
+		.map((row) => `${describePrefix(row)} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(row.liveBytes)} in ${(0,_format_js__WEBPACK_IMPORTED_MODULE_10__/* .withCommas */ .rX)(row.keys)} ${row.keys === 1 ? 'key' : 'keys'}, ${percentOf(row.liveBytes, liveBytes)} of the live data`);
+	const keys = isTopDominant ? `the keys under ${top.prefix}` : 'live keys';
 	const usage = source.quota ? `, which uses ${percentOf(source.dbSize, source.quota)} of its quota` : '';
 	const large = {
 		kind: 'large-prefix',
 		members: [],
 		cause: isHalfFull ? `${keys} fill the database` : `${keys} take most of the database${usage}`,
 		evidence: rows.join('; '),
-		next: `${isHalfFull ? '' : 'if that size is expected, do nothing; otherwise '}delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'the defrag operation with recover-space: true' : 'a compaction and the defrag operation'}. If all are needed, keep the database below 80 % of its quota, or ${LARGER_QUOTA}`,
+		next: `${isHalfFull ? '' : 'if that size is expected, do nothing; otherwise '}delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'the defrag operation with recover-space: true' : 'a compaction and the defrag operation'}. If all are needed, keep the database below 80 % of its quota, or ${RAISE_QUOTA_ADVICE}`,
 	};
 	return [
-		...((standsOut || isHalfFull) && (0,_rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .isWeighty */ .yC)(live, source) ? [large] : []),
-		...((0,_rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .isWeighty */ .yC)(history, source) ? [historyCause(examination, database, naming)] : []),
+		...((isTopDominant || isHalfFull) && (0,_rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .isLargeShare */ .T4)(live, source) ? [large] : []),
+		...((0,_rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .isLargeShare */ .T4)(history, source) ? [historyCause(examination, database, naming)] : []),
 	];
 };
 const leaseCauses = ({ database }, naming) => {
-	const { count: all = 0, withoutKeys = 0, longestTtlSeconds = 0 } = database?.leases ?? {};
-	if (withoutKeys < Math.max(1000, all / 2))
+	const { count: total = 0, withoutKeys = 0, longestTtlSeconds = 0 } = database?.leases ?? {};
+	if (withoutKeys < Math.max(1000, total / 2))
 		return [];
 	return [
 		{
 			kind: 'leaked-leases',
 			members: [],
 			cause: 'a client grants leases and does not revoke them, and every member keeps them all in memory',
-			evidence: `${(0,_wording_js__WEBPACK_IMPORTED_MODULE_10__/* .withCommas */ .rX)(withoutKeys)} of ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_10__/* .withCommas */ .rX)(all)} leases have no key, and the longest lasts ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(longestTtlSeconds * 1000)}`,
-			next: `make that client reuse or revoke its leases; they end with their TTL, or by ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_10__/* .commandFor */ .Fw)(naming, 'etcdctl', ['--', 'lease', 'revoke', 'ID'])} with the IDs from lease list`,
+			evidence: `${(0,_format_js__WEBPACK_IMPORTED_MODULE_10__/* .withCommas */ .rX)(withoutKeys)} of ${(0,_format_js__WEBPACK_IMPORTED_MODULE_10__/* .withCommas */ .rX)(total)} leases have no key, and the longest lasts ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(longestTtlSeconds * 1000)}`,
+			next: `make that client reuse or revoke its leases; they end with their TTL, or by ${(0,_format_js__WEBPACK_IMPORTED_MODULE_10__/* .cliCommand */ .mX)(naming, 'etcdctl', ['--', 'lease', 'revoke', 'ID'])} with the IDs from lease list`,
 		},
 	];
 };
@@ -8689,37 +8699,39 @@ const leaderChangeNotes = (members) => {
 	if (most?.speed === undefined || changesAt(most) === 0)
 		return [];
 	return [
-		`${most.name} has seen ${(0,_text_js__WEBPACK_IMPORTED_MODULE_11__/* .count */ .U9)(changesAt(most), 'change')} of the leader in the ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(most.speed.uptimeMs)} since its start, and requests may have failed during each; ${_rules_leader_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .ON_TRANSFERS */ .b}`,
+		`${most.name} has seen ${(0,_text_js__WEBPACK_IMPORTED_MODULE_11__/* .count */ .U9)(changesAt(most), 'change')} of the leader in the ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(most.speed.uptimeMs)} since its start, and requests may have failed during each; ${_rules_leader_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .TRANSFER_HINT */ .O}`,
 	];
 };
-const examinationNotes = ({ members, database, windowMs }, found) => {
-	const about = (isMeant, clause) => {
-		const names = namesOfMembers(members.filter(isMeant));
+const examinationNotes = ({ members, database, windowMs }, healthCauses) => {
+	const noteFor = (matches, clause) => {
+		const names = memberNames(members.filter(matches));
 		return names.length === 0
 			? []
 			: [clause(names.length === members.length ? 'every member' : names.join(', '))];
 	};
 	return [
-		...['logSyncs', 'databaseCommits'].flatMap((work) => about((one) => !found.some(({ kind, members: slow }) => kind === 'slow-disk' && slow.includes(one.name)) &&
-			[one.speed?.[work].window, one.speed?.[work].sinceStart].some((span) => span && span.samples >= _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .SAMPLES_FOR_P99 */ .pC && (span.p99Ms ?? 0) / 2 >= _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .RECOMMENDED_MS */ .DF[work]), (names) => `on ${names}, ${_rules_slow_disk_js__WEBPACK_IMPORTED_MODULE_9__/* .DISK_WORK */ .s7[work]} have a p99 over the recommended ${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .RECOMMENDED_MS */ .DF[work]} ms, but few outlast a heartbeat`)),
-		...about(({ speed }) => speed !== undefined && speed.logSyncs.window.samples < _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .SAMPLES_FOR_P99 */ .pC, (names) => `${names} synced its log fewer than ${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .SAMPLES_FOR_P99 */ .pC} times in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(windowMs)}, which can show a very slow disk but no p99: go by the figures since the start, or run this under load`),
-		...(found.some(({ kind }) => kind === 'leader-changes') ? [] : leaderChangeNotes(members)),
+		...['logSyncs', 'databaseCommits'].flatMap((syncType) => noteFor((member) => !healthCauses.some(({ kind, members: slow }) => kind === 'slow-disk' && slow.includes(member.name)) &&
+			[member.speed?.[syncType].window, member.speed?.[syncType].sinceStart].some((span) => span && span.samples >= _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .SAMPLES_FOR_P99 */ .pC && (span.p99Ms ?? 0) / 2 >= _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .RECOMMENDED_MS */ .DF[syncType]), (names) => `on ${names}, ${_rules_slow_disk_js__WEBPACK_IMPORTED_MODULE_9__/* .SYNC_LABELS */ .sB[syncType]} have a p99 over the recommended ${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .RECOMMENDED_MS */ .DF[syncType]} ms, but few outlast a heartbeat`)),
+		...noteFor(({ speed }) => speed !== undefined && speed.logSyncs.window.samples < _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .SAMPLES_FOR_P99 */ .pC, (names) => `${names} synced its log fewer than ${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .SAMPLES_FOR_P99 */ .pC} times in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(windowMs)}, which can show a very slow disk but no p99: go by the figures since the start, or run this under load`),
+		...(healthCauses.some(({ kind }) => kind === 'leader-changes') ? [] : leaderChangeNotes(members)),
 		...(database?.estimates ?? []).map((estimate) => `these are estimates: ${estimate}`),
 	];
 };
 const findCauses = (examination, health, naming = {}) => {
-	const found = health.map(asCause);
+	const healthCauses = health.map(asCause);
 	const roots = health.filter(({ isRootCause }) => isRootCause).map(asCause);
-	const isNamed = (name) => roots.some(({ kind, members }) => kind === 'member-down' && members.includes(name));
+	const hasRootCause = (name) => roots.some(({ kind, members }) => kind === 'member-down' && members.includes(name));
 	const merged = [
-		...outageCauses(examination, found, isNamed).map((cause) => withStepOfRootCause(cause, health)),
-		...(roots.some(({ kind }) => kind === 'database-full') ? [] : fullCauses(examination, found)),
+		...outageCauses(examination, healthCauses, hasRootCause).map((cause) => withStepOfRootCause(cause, health)),
+		...(roots.some(({ kind }) => kind === 'database-full')
+			? []
+			: databaseFullCauses(examination, healthCauses)),
 	];
 	const isMerged = ({ kind, members }) => kind === 'member-down' || kind === 'no-leader'
 		? members.length > 0
 		: merged.some((one) => one.kind === kind);
 	const others = (severity) => health
-		.filter((one) => one.severity === severity && !one.isRootCause)
+		.filter((finding) => finding.severity === severity && !finding.isRootCause)
 		.map(asCause)
 		.filter((cause) => !isMerged(cause));
 	return {
@@ -8732,7 +8744,7 @@ const findCauses = (examination, health, naming = {}) => {
 			...others('warning'),
 		],
 		prefixes: examination.database?.prefixes ?? [],
-		notes: examinationNotes(examination, found),
+		notes: examinationNotes(examination, healthCauses),
 		...examination,
 	};
 };
@@ -8779,8 +8791,8 @@ const allFindings = ({ findings, alarms }, health) => {
 
 
 
-const portsOf = (member) => member.peer ? [member, member.peer] : [member];
-const firstExpiry = (members) => (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__/* .byExpiry */ .rM)(members.flatMap(portsOf).flatMap(({ certificate, ca }) => {
+const clientAndPeerPems = (member) => member.peer ? [member, member.peer] : [member];
+const firstExpiry = (members) => (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__/* .byExpiry */ .rM)(members.flatMap(clientAndPeerPems).flatMap(({ certificate, ca }) => {
 	const expiry = (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__/* .chainExpiry */ .Vm)(certificate, ca);
 	return expiry ? { ...expiry, certificate } : [];
 }))[0];
@@ -8796,45 +8808,45 @@ const expiryProblem = (pems, { caPem, issuerPem = caPem, renewBeforeMs, caChange
 	if (days * _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .DAY_MS */ .sO >= renewBeforeMs)
 		return undefined;
 	const expires = days < 0 ? `expired at ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTimestamp */ .Ey)(first.notAfter)}` : `expires in ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(days, 'day')}`;
-	const folder = pems.find(({ selfMadeIn }) => selfMadeIn)?.selfMadeIn;
-	if (folder !== undefined)
+	const directory = pems.find(({ selfMadeIn }) => selfMadeIn)?.selfMadeIn;
+	if (directory !== undefined)
 		return {
 			cause: `a certificate that etcd has made itself ${expires}, and etcd does not renew it`,
-			next: `on one member at a time, delete ${folder} and restart etcd`,
+			next: `on one member at a time, delete ${directory} and restart etcd`,
 		};
 	const ca = first.ca && (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__/* .daysUntil */ .AQ)(first.ca.notAfter, now) <= days ? first.ca : undefined;
-	const what = `${ca ? 'the CA of the members' : 'a certificate'} ${expires}`;
+	const description = `${ca ? 'the CA of the members' : 'a certificate'} ${expires}`;
 	if (pems.some(({ isInContainer }) => isInContainer))
-		return { cause: what, next: 'renew it with the tool that set up the containers' };
+		return { cause: description, next: 'renew it with the tool that set up the containers' };
 	if (caChange?.step === 'trust')
 		return {
-			cause: what,
+			cause: description,
 			next: 'finish the CA rotation before that (ca-rotation: finish), or the members will reject each other',
 		};
 	if (ca === undefined || caChange)
-		return { cause: what, next: 'deploy with ca-cert and ca-key renews it' };
+		return { cause: description, next: 'deploy with ca-cert and ca-key renews it' };
 	const hasSuccessor = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .latestReissue */ .Wb)(ca, (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .certificatesIn */ .Yc)(caPem), now) !== ca ||
 		(issuerPem !== '' &&
 			(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .issuerIn */ .NM)(first.certificate, issuerPem) === undefined &&
 			!(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleContains */ ._g)(caPem, ca.pem));
 	if (days < 0)
 		return {
-			cause: what,
+			cause: description,
 			next: 'run plan with a valid CA in ca-cert to get the recovery steps (docs/ca-rotation.md)',
 		};
 	return hasSuccessor
 		? {
-			cause: `${what}, and they do not use the CA certificate in ca-cert yet`,
+			cause: `${description}, and they do not use the CA certificate in ca-cert yet`,
 			next: 'run deploy, which installs it or lists the manual steps (docs/ca-rotation.md)',
 			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .advisedRun */ .oF)('deploy'),
 		}
 		: {
-			cause: `${what}, and their certificates with it`,
+			cause: `${description}, and their certificates with it`,
 			next: 'no deploy can renew them, so replace the CA before that (docs/ca-rotation.md)',
 		};
 };
 const CLOCK_SKEW_MS = 60_000;
-const hasUnloadedCa = (member, etcdStartedAt) => portsOf(member).some(({ certificate, ca: caPem }) => {
+const hasUnloadedCa = (member, etcdStartedAt) => clientAndPeerPems(member).some(({ certificate, ca: caPem }) => {
 	const ca = (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__/* .chainExpiry */ .Vm)(certificate, caPem)?.ca;
 	return (ca && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleContains */ ._g)(caPem, ca.pem) && ca.notBefore.getTime() > etcdStartedAt.getTime() + CLOCK_SKEW_MS);
 });
@@ -8848,9 +8860,9 @@ const hasUnloadedCa = (member, etcdStartedAt) => portsOf(member).some(({ certifi
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
+  l6: function() { return /* binding */ evaluateAnswers; },
   IL: function() { return /* binding */ evaluateHealth; },
-  or: function() { return /* binding */ judgeClusterHealth; },
-  Jj: function() { return /* binding */ withChecksLeftOut; }
+  My: function() { return /* binding */ withSkippedChecks; }
 });
 
 // EXTERNAL MODULE: ./src/cluster/version.ts
@@ -8894,44 +8906,44 @@ const ONE_CLUSTER = (0,rule/* clusterRule */.pR)({
 		if (input.ports)
 			return rule/* NOT_AT_METRICS_PORT */._z;
 		// The member list also has the ID.
-		return (input.state.clusterId === '' && (0,rule/* gapIfSilent */.zX)(input)) || (0,signal/* knownSignal */.GK)(input.state.clusterId);
+		return (input.state.clusterId === '' && (0,rule/* gapIfNoneAnswers */.dW)(input)) || (0,signal/* knownSignal */.GK)(input.state.clusterId);
 	},
 	evaluate: (actual, input) => {
 		const expected = input.expected.clusterId;
-		const split = clusterSplit(input);
-		const ids = input.answers?.endpoints.map((from) => (0,verdict/* whoAnswered */.Wi)(from)?.clusterId) ?? [];
+		const split = clusterIdConflicts(input);
+		const ids = input.answers?.endpoints.map((endpoint) => (0,verdict/* responderIds */.Xf)(endpoint)?.clusterId) ?? [];
 		const isWrong = expected !== '' && actual !== expected && !ids.includes(expected);
-		const wrong = actual
+		const wrongCluster = actual
 			? `this is cluster ${actual}, expected cluster ${expected}`
 			: `no endpoint reports the expected cluster ${expected}`;
 		const strays = strayMembers(ids, input);
-		const errors = (0,rule/* clusterErrors */.mT)('cluster', [...split, ...(isWrong ? [wrong] : [])], {
+		const errors = (0,rule/* clusterErrors */.mT)('cluster', [...split, ...(isWrong ? [wrongCluster] : [])], {
 			next: 'list the members of one cluster, and check expect-cluster-id',
-		}).map((error) => (strays.length === 0 ? error : { ...error, ...blameOnStrays(strays, input) }));
+		}).map((error) => (strays.length === 0 ? error : { ...error, ...strayMemberAdvice(strays, input) }));
 		return [...errors, ...splitWithEqualIds(input)];
 	},
 });
 const splitWithEqualIds = ({ answers }) => {
-	const causes = (0,group_by/* groupBy */.$)(answers?.endpoints ?? [], (from) => (0,verdict/* whoAnswered */.Wi)(from)?.memberId ?? '').flatMap((endpoints) => disagreement(endpoints, 'are separate clusters with the same IDs, as they list one member differently', ownListEntry));
+	const causes = (0,group_by/* groupBy */.$)(answers?.endpoints ?? [], (endpoint) => (0,verdict/* responderIds */.Xf)(endpoint)?.memberId ?? '').flatMap((endpoints) => describeDisagreement(endpoints, 'are separate clusters with the same IDs, as they list one member differently', ownListEntry));
 	return (0,rule/* clusterErrors */.mT)('cluster', causes, {
 		next: 'each of them was bootstrapped on its own, so take a snapshot of each (etcdctl snapshot save) and decide which data to keep; then stop the others, move their data directories aside, and add them as new members',
 		nextRun: null,
 	}).map((error) => ({ ...error, explains: { kinds: ['members', 'peer-link'], members: [] } }));
 };
-const ownListEntry = (from) => {
-	const listed = from.ownList?.ok ? from.ownList.value.members : [];
-	const entry = listed.find(({ id }) => id === (0,verdict/* whoAnswered */.Wi)(from)?.memberId);
+const ownListEntry = (endpoint) => {
+	const listed = endpoint.ownList?.ok ? endpoint.ownList.value.members : [];
+	const entry = listed.find(({ id }) => id === (0,verdict/* responderIds */.Xf)(endpoint)?.memberId);
 	return entry && `${entry.name} at ${entry.clientUrls.join(', ')}`;
 };
 const strayMembers = (ids, { members, expected }) => {
-	const main = ids.find((id) => ids.filter((other) => other === id).length > ids.length / 2);
-	if (!main || ![main, ''].includes(expected.clusterId))
+	const majorityId = ids.find((id) => ids.filter((other) => other === id).length > ids.length / 2);
+	if (!majorityId || ![majorityId, ''].includes(expected.clusterId))
 		return [];
-	return members.flatMap(({ name }, index) => (ids[index] && ids[index] !== main ? name : []));
+	return members.flatMap(({ name }, index) => (ids[index] && ids[index] !== majorityId ? name : []));
 };
-const blameOnStrays = (members, { from }) => ({
+const strayMemberAdvice = (members, { from: endpoint }) => ({
 	members,
-	next: `if ${members.join(', ')} should be in another cluster, correct ${from === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
+	next: `if ${members.join(', ')} should be in another cluster, correct ${endpoint === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
 	nextRun: (0,failure/* advisedRun */.oF)('plan'),
 	explains: { kinds: ['members', 'peer-link'], members: [] },
 });
@@ -8940,46 +8952,46 @@ const ONE_LEADER = (0,rule/* clusterRule */.pR)({
 	title: 'All agree on one leader',
 	narrowerTitles: { metrics: 'Exactly one member leads' },
 	subject: 'the leader',
-	signal: (input) => (0,rule/* gapIfSilent */.zX)(input) ?? (0,signal/* knownSignal */.GK)(input.state),
+	signal: (input) => (0,rule/* gapIfNoneAnswers */.dW)(input) ?? (0,signal/* knownSignal */.GK)(input.state),
 	evaluate: (state, input) => {
 		const { answers, members } = input;
 		if (!answers)
 			return (0,rule/* clusterErrors */.mT)('leader', claimedLeaderProblems(state), {
 				next: 'list all members of one cluster in hosts',
 			});
-		const leaderless = answers.endpoints.flatMap((from, index) => from.status.ok && from.status.value.leader === ''
+		const leaderless = answers.endpoints.flatMap((endpoint, index) => endpoint.status.ok && endpoint.status.value.leader === ''
 			? {
 				kind: 'leader',
 				severity: 'error',
 				members: [members[index].name],
-				...(0,health_finding/* memberCause */.Of)((0,verdict/* describeEndpoint */.N2)(from), 'sees no leader'),
+				...(0,health_finding/* memberCause */.Of)((0,verdict/* describeEndpoint */.N2)(endpoint), 'sees no leader'),
 				symptom: 'no-leader',
-				next: (0,advice/* adviceOnNoLeader */.Ae)(state.endpoints.some(({ isLeader }) => isLeader)),
+				next: (0,advice/* noLeaderAdvice */.Rr)(state.endpoints.some(({ isLeader }) => isLeader)),
 			}
 			: []);
 		// Each cluster has its own leader and term.
 		if (isSplit(input))
 			return leaderless;
-		const differ = (what, field) => disagreement(answers.endpoints, what, ({ status }) => (status.ok ? status.value[field] : undefined));
+		const disagreeOn = (what, field) => describeDisagreement(answers.endpoints, what, ({ status }) => status.ok ? status.value[field] : undefined);
 		const isUnlisted = state.leader !== '' && answers.members.ok && !state.members.some(({ id }) => id === state.leader);
 		const unlisted = isUnlisted ? [`the leader ${state.leader} is not in the member list`] : [];
 		return [
 			...leaderless,
-			...(0,rule/* clusterErrors */.mT)('leader', [...differ('do not agree on a leader', 'leader'), ...unlisted], (0,advice/* diagnoseSlowness */.N3)()),
-			...(0,rule/* clusterErrors */.mT)('term', differ('disagree on the raft term', 'raftTerm'), (0,advice/* diagnoseSlowness */.N3)()),
+			...(0,rule/* clusterErrors */.mT)('leader', [...disagreeOn('do not agree on a leader', 'leader'), ...unlisted], (0,advice/* slownessAdvice */.JZ)()),
+			...(0,rule/* clusterErrors */.mT)('term', disagreeOn('disagree on the raft term', 'raftTerm'), (0,advice/* slownessAdvice */.JZ)()),
 		];
 	},
 	gaps: (_, input) => isSplit(input)
 		? [(0,rule/* ruleGap */.jr)({ kind: 'leader', subject: 'the leader' }, (0,signal/* expectedGap */.Jz)('they belong to different clusters'))]
-		: (0,health_state/* withoutStatus */.Lh)(input.answers).map((whose) => ({
+		: (0,health_state/* describeStatusDenied */.Dj)(input.answers).map((names) => ({
 			kind: 'leader',
-			text: `whether ${whose} agree on the leader and the raft term`,
+			text: `whether ${names} agree on the leader and the raft term`,
 		})),
 });
-const isSplit = (input) => clusterSplit(input).length > 0 || splitWithEqualIds(input).length > 0;
-const clusterSplit = ({ answers }) => disagreement(answers?.endpoints ?? [], 'do not belong to one cluster', (from) => (0,verdict/* whoAnswered */.Wi)(from)?.clusterId);
-const disagreement = (endpoints, what, valueOf) => {
-	const groups = (0,group_by/* groupBy */.$)(endpoints.filter(valueOf), (from) => valueOf(from) ?? '');
+const isSplit = (input) => clusterIdConflicts(input).length > 0 || splitWithEqualIds(input).length > 0;
+const clusterIdConflicts = ({ answers }) => describeDisagreement(answers?.endpoints ?? [], 'do not belong to one cluster', (endpoint) => (0,verdict/* responderIds */.Xf)(endpoint)?.clusterId);
+const describeDisagreement = (endpoints, what, valueOf) => {
+	const groups = (0,group_by/* groupBy */.$)(endpoints.filter(valueOf), (endpoint) => valueOf(endpoint) ?? '');
 	const sides = groups.map((group) => `${group.map(verdict/* describeEndpoint */.N2).join(', ')}: ${valueOf(group[0])}`);
 	return sides.length < 2 ? [] : [`the endpoints ${what} (${sides.join('; ')})`];
 };
@@ -9014,7 +9026,7 @@ const alarmsSignal = (input) => {
 		return (0,signal/* knownSignal */.GK)(state.alarms ?? []);
 	const isTooOld = !answers && ports.every(({ check }) => check?.alarm === undefined);
 	const reason = isTooOld ? 'the metrics port shows them since etcd 3.5' : 'no member lists them';
-	return (0,rule/* gapIfSilent */.zX)(input) ?? (0,signal/* expectedGap */.Jz)(reason);
+	return (0,rule/* gapIfNoneAnswers */.dW)(input) ?? (0,signal/* expectedGap */.Jz)(reason);
 };
 const NO_ALARM = (0,rule/* clusterRule */.pR)({
 	kind: 'alarm',
@@ -9029,13 +9041,13 @@ const NO_ALARM = (0,rule/* clusterRule */.pR)({
 		alarm: entry.alarm,
 		...(0,status_alarms/* alarmStep */.UF)(entry.alarm),
 		...(entry.alarm === 'NOSPACE' &&
-			isOfRemovedMember(entry, input.state.members) && {
+			isFromRemovedMember(entry, input.state.members) && {
 			next: `if the remaining databases are below their quota, run ${(0,advised_command/* shell */.vf) `etcdctl alarm disarm`}; otherwise ${(0,status_alarms/* alarmAdvice */._P)(entry.alarm)}`,
 		}),
-		...(entry.alarm === 'NOSPACE' && blameOnSmallQuota(input)),
+		...(entry.alarm === 'NOSPACE' && smallQuotaAdvice(input)),
 	})),
 });
-const blameOnSmallQuota = (input) => {
+const smallQuotaAdvice = (input) => {
 	const { small, largest } = (0,database/* smallQuotas */.F4)(input);
 	if (small.length === 0)
 		return {};
@@ -9046,10 +9058,10 @@ const blameOnSmallQuota = (input) => {
 		explains: { kinds: ['free-pages'], members: [] },
 	};
 };
-const isOfRemovedMember = ({ memberId }, listed) => memberId !== '' && listed.length > 0 && !listed.some(({ id }) => id === memberId);
+const isFromRemovedMember = ({ memberId }, listed) => memberId !== '' && listed.length > 0 && !listed.some(({ id }) => id === memberId);
 const describeAlarmRaiser = (entry, listed) => {
 	const { memberId } = entry;
-	if (isOfRemovedMember(entry, listed))
+	if (isFromRemovedMember(entry, listed))
 		return `the removed member ${memberId}`;
 	return memberId === ''
 		? 'the cluster'
@@ -9233,11 +9245,11 @@ const DATA_FILES_IN_PLACE = (0,rule/* memberRule */.Rc)({
 			member.signal.find(({ kind }) => kind !== 'wal'),
 			member.signal.find(({ kind }) => kind === 'wal'),
 		].filter((file) => file !== undefined);
-		const what = examples.map(({ kind }) => (kind === 'wal' ? 'WAL' : 'database')).join(' and ');
+		const fileKinds = examples.map(({ kind }) => (kind === 'wal' ? 'WAL' : 'database')).join(' and ');
 		return {
 			severity: 'error',
 			members: [member.name],
-			...(0,health_finding/* memberCause */.Of)(member.name, `is still running, but would not find its ${what} after a restart`),
+			...(0,health_finding/* memberCause */.Of)(member.name, `is still running, but would not find its ${fileKinds} after a restart`),
 			evidence: examples.map(describeLostFile).join(', '),
 			...lostFilesAdvice(member, input),
 			explains: ranking/* OUTAGE */.c,
@@ -9252,9 +9264,9 @@ const knownLostFiles = (member) => {
 const lostFilesAdvice = (member, { members }) => {
 	const { name } = member;
 	const lost = knownLostFiles(member);
-	const keep = `do not stop or restart ${name}`;
+	const keepRunning = `do not stop or restart ${name}`;
 	if (lost.every(({ movedTo }) => movedTo !== undefined))
-		return { next: `${keep} before you have moved the files back with mv`, nextRun: null };
+		return { next: `${keepRunning} before you have moved the files back with mv`, nextRun: null };
 	const voters = members.filter(({ health }) => !health.isLearner);
 	const serving = voters.filter(({ health }) => !health.down);
 	const process = (0,host_signals/* hostSignal */.B)(member, 'process');
@@ -9265,7 +9277,7 @@ const lostFilesAdvice = (member, { members }) => {
 		// The operation needs all members, and cannot inspect the files of a container.
 		const isSupported = service !== undefined && serving.length === voters.length;
 		return {
-			next: `${keep}; run ${isSupported ? operation : 'etcdctl defrag against it'}, which writes the database file again`,
+			next: `${keepRunning}; run ${isSupported ? operation : 'etcdctl defrag against it'}, which writes the database file again`,
 			nextRun: null,
 		};
 	}
@@ -9345,7 +9357,7 @@ const ROOM_ON_DISK = (0,rule/* memberRule */.Rc)({
 			.slice(0, index)
 			.some((outer) => (0,paths/* isWithin */.UO)(path, outer.path) && outer.condition === condition && outer.isFatal === isFatal));
 		return distinct.map(({ condition, evidence, next, nextRun, isFatal }) => {
-			const crashed = isFatal ? crashedServiceOf(member) : undefined;
+			const crashed = isFatal ? crashedServiceName(member) : undefined;
 			return {
 				severity: crashed ? 'error' : 'warning',
 				members: [member.name],
@@ -9358,7 +9370,7 @@ const ROOM_ON_DISK = (0,rule/* memberRule */.Rc)({
 		});
 	}),
 });
-const crashedServiceOf = ({ health, host }) => {
+const crashedServiceName = ({ health, host }) => {
 	if (!health.down || !host?.ok || !host.value.service.ok)
 		return undefined;
 	const service = host.value.service.value;
@@ -9373,10 +9385,10 @@ const diskProblem = (disk, member) => {
 			isFatal: true,
 		};
 	}
-	const problems = [lackOfBytes(disk, member), lackOfInodes(disk, member)];
+	const problems = [lowSpaceProblem(disk, member), lowInodesProblem(disk, member)];
 	return problems.find((problem) => problem?.isFatal) ?? problems.find(Boolean);
 };
-const lackOfBytes = ({ holds, path, freeBytes, totalBytes }, { name, health }) => {
+const lowSpaceProblem = ({ holds, path, freeBytes, totalBytes }, { name, health }) => {
 	const isFatal = freeBytes < MIN_FREE_BYTES;
 	const isLow = isFatal || freeBytes < Math.min(LOW_SHARE * totalBytes, LOW_BYTES);
 	if (!isLow && (holds === 'wal' || freeBytes >= health.dbSize))
@@ -9390,7 +9402,7 @@ const lackOfBytes = ({ holds, path, freeBytes, totalBytes }, { name, health }) =
 		isFatal,
 	};
 };
-const lackOfInodes = ({ path, freeInodes, totalInodes }, { name }) => {
+const lowInodesProblem = ({ path, freeInodes, totalInodes }, { name }) => {
 	const isFatal = freeInodes < MIN_FREE_INODES;
 	const isLow = isFatal || freeInodes < Math.min(LOW_SHARE * totalInodes, LOW_INODES);
 	if (totalInodes === 0 || !isLow)
@@ -9405,8 +9417,8 @@ const lackOfInodes = ({ path, freeInodes, totalInodes }, { name }) => {
 
 // EXTERNAL MODULE: ./src/health/metrics.ts
 var metrics = __webpack_require__(62831);
-// EXTERNAL MODULE: ./src/health/wording.ts
-var wording = __webpack_require__(76010);
+// EXTERNAL MODULE: ./src/health/format.ts
+var format = __webpack_require__(69627);
 ;// CONCATENATED MODULE: ./src/health/rules/file-descriptors.ts
 
 
@@ -9426,17 +9438,17 @@ const FREE_DESCRIPTORS = (0,rule/* memberRule */.Rc)({
 		: metrics,
 	evaluate: (members, { from }) => {
 		const limited = members.filter(({ signal }) => signal.descriptors.limit > RESERVED);
-		// The metrics port has no such limit, so a read there says nothing about clients.
+		// The limit does not apply to the metrics port, so a successful read there says nothing about clients.
 		const isExhausted = ({ health, signal: { descriptors } }) => descriptors.open >= descriptors.limit - RESERVED && (health.down || from === 'metrics');
 		const isLow = ({ signal: { descriptors: { open, limit }, }, }) => open >= Math.min(WARNING_SHARE * limit, limit - RESERVED);
 		return [
-			...(0,metrics/* findingAmong */.aP)(limited.filter(isExhausted), describeDescriptors, (names) => ({
+			...(0,metrics/* combinedFinding */.XC)(limited.filter(isExhausted), describeDescriptors, (names) => ({
 				severity: 'error',
 				explains: ranking/* OUTAGE */.c,
 				cause: `no file descriptors are left for new clients on ${names}`,
 				next: NEXT,
 			})),
-			...(0,metrics/* findingAmong */.aP)(limited.filter((one) => isLow(one) && !isExhausted(one)), describeDescriptors, (names) => ({
+			...(0,metrics/* combinedFinding */.XC)(limited.filter((member) => isLow(member) && !isExhausted(member)), describeDescriptors, (names) => ({
 				severity: 'warning',
 				cause: `few file descriptors are left for new clients on ${names}`,
 				next: NEXT,
@@ -9444,7 +9456,7 @@ const FREE_DESCRIPTORS = (0,rule/* memberRule */.Rc)({
 		];
 	},
 });
-const describeDescriptors = ({ signal: { descriptors } }) => `${(0,wording/* withCommas */.rX)(descriptors.open)} of ${(0,wording/* withCommas */.rX)(descriptors.limit)} are in use, and etcd reserves ${RESERVED} for itself`;
+const describeDescriptors = ({ signal: { descriptors } }) => `${(0,format/* withCommas */.rX)(descriptors.open)} of ${(0,format/* withCommas */.rX)(descriptors.limit)} are in use, and etcd reserves ${RESERVED} for itself`;
 
 ;// CONCATENATED MODULE: ./src/health/rules/frozen.ts
 
@@ -9461,7 +9473,7 @@ const NOT_FROZEN = (0,rule/* memberRule */.Rc)({
 		// Container runtimes freeze a cgroup for a moment while they update it.
 		if (signal.frozen === undefined || !health.down)
 			return [];
-		const byHand = `${thawCommand(signal)} on ${name}`;
+		const manualResume = `${thawCommand(signal)} on ${name}`;
 		return {
 			severity: 'error',
 			members: [name],
@@ -9470,8 +9482,8 @@ const NOT_FROZEN = (0,rule/* memberRule */.Rc)({
 				? 'suspended by a signal such as SIGSTOP'
 				: 'suspended by the cgroup freezer',
 			next: signal.serviceName
-				? `run the restart operation, or resume the process with ${byHand}`
-				: `unpause or restart its container, or resume the process with ${byHand}`,
+				? `run the restart operation, or resume the process with ${manualResume}`
+				: `unpause or restart its container, or resume the process with ${manualResume}`,
 			nextRun: signal.serviceName ? (0,failure/* advisedRun */.oF)('restart') : undefined,
 			explains: ranking/* OUTAGE */.c,
 		};
@@ -9518,7 +9530,7 @@ const WITHIN_MAX_LATENCY = (0,rule/* memberRule */.Rc)({
 		severity: 'error',
 		members: [name],
 		...(0,health_finding/* memberCause */.Of)((0,verdict/* describeEndpoint */.N2)(health), `took ${describeLatency(health)}, longer than the limit of ${maxLatencyMs}ms`),
-		...(0,advice/* diagnoseSlowness */.N3)(),
+		...(0,advice/* slownessAdvice */.JZ)(),
 	})),
 });
 
@@ -9545,11 +9557,11 @@ const MEMBERSHIP = (0,rule/* clusterRule */.pR)({
 	subject: 'the member list',
 	signal: (input) => input.answers?.members.ok
 		? (0,signal/* knownSignal */.GK)(input)
-		: ((0,rule/* gapIfSilent */.zX)(input) ?? (input.ports ? (0,signal/* knownSignal */.GK)(input) : (0,signal/* expectedGap */.Jz)('no member returns it'))),
+		: ((0,rule/* gapIfNoneAnswers */.dW)(input) ?? (input.ports ? (0,signal/* knownSignal */.GK)(input) : (0,signal/* expectedGap */.Jz)('no member returns it'))),
 	evaluate: ({ answers, ports = [], expected, members }) => {
 		// A learner has a status, but rejects linearizable reads (etcd server/etcdserver/api/v3rpc/util.go).
 		const learners = members.filter(({ health }) => health.isLearner).map(({ name }) => name);
-		const errors = (0,rule/* clusterErrors */.mT)('members', answers ? membershipProblems(answers, expected.members) : reportedMemberProblems(ports), {
+		const errors = (0,rule/* clusterErrors */.mT)('members', answers ? membershipProblems(answers, expected.members) : membershipProblemsFromMetrics(ports), {
 			next: 'if hosts lists the right members, the plan operation shows how a deploy repairs the member list',
 			nextRun: (0,failure/* advisedRun */.oF)('plan'),
 		});
@@ -9579,8 +9591,8 @@ const RAFT_MEMBERS = (0,rule/* clusterRule */.pR)({
 			return (0,signal/* knownSignal */.GK)(atOdds);
 		return from === 'hosts' ? undefined : (0,rule/* gapWithoutRoot */.FE)(from);
 	},
-	evaluate: (atOdds) => atOdds.flatMap(({ member, works, says }) => {
-		const finding = { kind: 'raft', members: [member], ...(0,health_finding/* memberCause */.Of)(member, says) };
+	evaluate: (atOdds) => atOdds.flatMap(({ member, works, says: description }) => {
+		const finding = { kind: 'raft', members: [member], ...(0,health_finding/* memberCause */.Of)(member, description) };
 		if (works === 'no')
 			return { ...finding, severity: 'error', ...raft_members/* OUTDATED_LIST_STEP */.dk };
 		const next = 'to prevent that, run deploy before you restart it';
@@ -9599,16 +9611,16 @@ const membershipProblems = (answers, expected) => {
 	return [
 		...(expected ? expectedMemberProblems(listed, expected) : []),
 		...listed.flatMap((member) => memberStateProblems(member, answers)),
-		...(expected ? misplacedProblems(answers, listed, expected) : []),
+		...(expected ? wrongEndpointProblems(answers, listed, expected) : []),
 	];
 };
 const membershipNotes = (answers) => {
 	if (!answers.members.ok)
 		return [];
-	const checked = new Set(answers.endpoints.map((endpoint) => (0,verdict/* whoAnswered */.Wi)(endpoint)?.memberId));
+	const checked = new Set(answers.endpoints.map((endpoint) => (0,verdict/* responderIds */.Xf)(endpoint)?.memberId));
 	return answers.members.value.members
 		.filter((member) => isStarted(member) && !member.isLearner && !checked.has(member.id))
-		.filter(({ clientUrls }) => !answers.endpoints.some((one) => !(0,verdict/* whoAnswered */.Wi)(one) && clientUrls.includes(one.endpoint)))
+		.filter(({ clientUrls }) => !answers.endpoints.some((one) => !(0,verdict/* responderIds */.Xf)(one) && clientUrls.includes(one.endpoint)))
 		.map((member) => `${describeListedMember(member)} is not covered by any of the checked endpoints`);
 };
 const expectedMemberProblems = (listed, expected) => {
@@ -9642,10 +9654,10 @@ const memberStateProblems = (member, answers) => {
 		return [`${describeListedMember(member)} is a learner, not a voter`];
 	return member.clientUrls.length === 0 ? [`${describeListedMember(member)} advertises no client URL`] : [];
 };
-const misplacedProblems = (answers, listed, expected) => (0,health_state/* endpointStatuses */.Ot)(answers).flatMap(({ from, status }) => {
+const wrongEndpointProblems = (answers, listed, expected) => (0,health_state/* endpointStatuses */.Ot)(answers).flatMap(({ from, status }) => {
 	const wanted = expected.find(({ name }) => name === from.name);
-	const right = wanted && findExpected(listed, wanted);
-	if (!right || right.id === status.memberId)
+	const expectedEntry = wanted && findExpected(listed, wanted);
+	if (!expectedEntry || expectedEntry.id === status.memberId)
 		return [];
 	const actual = listed.find(({ id }) => id === status.memberId);
 	const who = actual
@@ -9655,14 +9667,14 @@ const misplacedProblems = (answers, listed, expected) => (0,health_state/* endpo
 });
 const isStarted = ({ name }) => name !== '';
 const describeListedMember = ({ name, id, peerUrls }) => name === '' ? `the member ${id} at ${peerUrls.join(', ')}` : `member ${name} (${id})`;
-const reportedMemberProblems = (members) => {
-	const seen = members.flatMap(({ name, report }) => (report.ok ? { name, ...report.value } : []));
-	const nameOf = (id) => seen.find(({ memberId }) => memberId === id)?.name;
-	// The ID of a member that does not answer is unknown, so it would pass for a stranger.
-	const peers = seen.length === members.length ? seen.flatMap((one) => one.peers) : [];
+const membershipProblemsFromMetrics = (members) => {
+	const reports = members.flatMap(({ name, report }) => (report.ok ? { name, ...report.value } : []));
+	const nameOf = (id) => reports.find(({ memberId }) => memberId === id)?.name;
+	// If a member does not answer, its ID is unknown and would be mistaken for an unexpected member.
+	const peers = reports.length === members.length ? reports.flatMap((one) => one.peers) : [];
 	return [
-		...seen.flatMap(({ name, isLearner }) => (isLearner ? `member ${name} is a learner, not a voter` : [])),
-		...seen.flatMap(({ name, memberId }) => nameOf(memberId) === name ? [] : `${nameOf(memberId)} and ${name} are the same member, ${memberId}`),
+		...reports.flatMap(({ name, isLearner }) => isLearner ? `member ${name} is a learner, not a voter` : []),
+		...reports.flatMap(({ name, memberId }) => nameOf(memberId) === name ? [] : `${nameOf(memberId)} and ${name} are the same member, ${memberId}`),
 		...[...new Set(peers)].flatMap((id) => nameOf(id) === undefined ? `the member ${id} is connected to the others, but is not in hosts` : []),
 	];
 };
@@ -9676,7 +9688,7 @@ var peer_links = __webpack_require__(67265);
 
 
 const LINKS = { kind: 'peer-link', subject: 'peer connections' };
-const silentMembers = (links, { state, members }) => {
+const disconnectedMembers = (links, { state, members }) => {
 	const connected = links.flatMap(({ peers }) => (peers ? [peers] : []));
 	const isChecked = ({ name, memberId }) => members.some((one) => one.name === name || one.health.memberId === memberId);
 	const ids = links.filter((link) => !isChecked(link)).map(({ memberId }) => memberId);
@@ -9689,11 +9701,11 @@ const PEER_LINKS = (0,rule/* clusterRule */.pR)({
 	title: 'Every member is connected to every other one',
 	signal: ({ links }) => links && (0,signal/* knownSignal */.GK)(links),
 	evaluate: (links, input) => {
-		const silent = silentMembers(links, input);
-		const others = links.filter(({ memberId }) => !silent.some(({ id }) => id === memberId));
+		const disconnected = disconnectedMembers(links, input);
+		const others = links.filter(({ memberId }) => !disconnected.some(({ id }) => id === memberId));
 		const observers = others.filter(({ peers }) => peers).map(({ name }) => name);
 		return [
-			...silent.map(({ name, clientUrls: [endpoint = name] }) => ({
+			...disconnected.map(({ name, clientUrls: [endpoint = name] }) => ({
 				members: [endpoint],
 				cause: `${(0,verdict/* describeEndpoint */.N2)({ name, endpoint })} may be down`,
 				evidence: `${observers.join(', ')} ${observers.length === 1 ? 'has' : 'have'} no outgoing connection to it`,
@@ -9729,7 +9741,7 @@ const NEW_PEER_CONNECTIONS = (0,rule/* clusterRule */.pR)({
 			return (0,rule/* gapWithoutRoot */.FE)(from);
 		if (peerPorts === undefined)
 			return undefined;
-		// The rule above reports that link, with the same kind and member.
+		// `PEER_LINKS` already reports that link, with the same kind and member.
 		if ((0,peer_links/* deadLinks */.GK)(links).length > 0)
 			return (0,signal/* expectedGap */.Jz)('a connection between members is already missing');
 		return peerPorts.length > 0
@@ -9774,7 +9786,7 @@ const SAME_DATA = (0,rule/* clusterRule */.pR)({
 		// A single voter has nothing to differ from.
 		if ((0,status_answers/* countVoters */.Tu)(state.members) === 1)
 			return undefined;
-		if ((0,health_state/* withoutStatus */.Lh)(answers).length > 0)
+		if ((0,health_state/* describeStatusDenied */.Dj)(answers).length > 0)
 			return DENIED;
 		return { ok: false, reason: data.unknown, isUnexpected: data.isUnexpected === true };
 	},
@@ -9842,7 +9854,7 @@ const stoppedCause = (member, service) => {
 };
 const stoppedAdvice = (member, service, { state }) => {
 	const { name, loadState } = service;
-	// Started by hand, the etcd of a host that is not a member would only exit.
+	// If the host is not a member, a manually started etcd would exit again.
 	const isUnlisted = state.members.length > 0 && !state.members.some((row) => row.name === member);
 	if (loadState === 'not-found' || isUnlisted)
 		return { next: 'the plan operation shows what a deploy would do', nextRun: (0,failure/* advisedRun */.oF)('plan') };
@@ -9881,7 +9893,7 @@ const NO_RECENT_RESTARTS = (0,rule/* memberRule */.Rc)({
 			...(lastExit.ended !== '' && { evidence: `the last process ${(0,service_state/* exitClause */.u_)(lastExit)}` }),
 			next: `check ${journals} on ${name}; this warning ends after ${host_signals/* RECENT_RESTART_MINUTES */.O} minutes without a crash, or after the restart operation`,
 			nextRun: (0,failure/* advisedRun */.oF)('restart'),
-			// A crash loop can be read between a start and the next crash.
+			// The check may observe a crash loop between a start and the next crash.
 			...(health.down &&
 				!(0,service_state/* hasCrashed */.rk)(service) &&
 				health.memberId === '' && {
@@ -9897,14 +9909,14 @@ const STARTS_AT_BOOT = (0,rule/* memberRule */.Rc)({
 	title: 'Every unit is enabled, and has the files that it needs to start',
 	subject: 'start at boot',
 	signal: (member) => (0,host_signals/* hostSignal */.B)(member, 'boot'),
-	evaluate: (members) => members.flatMap(({ name, health, signal: { service, missing, foreign, unreadable, shadowed } }) => {
+	evaluate: (members) => members.flatMap(({ name, health, signal: { service, missing, unwritable, unreadable, shadowed } }) => {
 		// The rule `stopped` already reports a missing or masked unit that is not running.
 		if (['not-found', 'masked'].includes(service.loadState) && service.mainPid === 0)
 			return [];
 		const obstacles = [
 			...unitObstacles(name, service),
 			...fileObstacles(name, missing),
-			...ownerObstacles(name, foreign),
+			...ownerObstacles(name, unwritable),
 			...unreadable.map(({ path, uid }) => [
 				`another user owns ${path}, so etcd cannot read it`,
 				`run ${(0,advised_command/* shell */.vf) `chown ${uid} ${path}`} on ${name}`,
@@ -9953,7 +9965,7 @@ const unitObstacles = (member, service) => {
 		];
 	if (unitFileState === 'transient')
 		return [['it is a transient unit', `install and enable a unit file on ${member}`]];
-	// The links that pull in a unit which is enabled only at runtime are in /run.
+	// If a unit is enabled only at runtime, the links that pull it in are in /run, which a reboot clears.
 	if ((0,service_state/* isEnabledAtBoot */.Pk)(service) || (pulledInBy.length > 0 && unitFileState !== 'enabled-runtime'))
 		return [];
 	const enable = unitFileState === 'static' ? ['add-wants', 'multi-user.target'] : 'enable';
@@ -10080,15 +10092,15 @@ const CLUSTER_VERSION = (0,rule/* clusterRule */.pR)({
 	},
 	evaluate: ({ downgradeTo, heldAt, endpoints }) => {
 		const ahead = endpoints.filter(({ version }) => version !== '' && (0,cluster_version/* minorOf */.Hs)(version) !== heldAt);
-		const held = `the cluster version is still ${heldAt}, but a newer release runs on ${ahead.map(({ name, endpoint }) => name || endpoint).join(', ')}`;
+		const versionLag = `the cluster version is still ${heldAt}, but a newer release runs on ${ahead.map(({ name, endpoint }) => name || endpoint).join(', ')}`;
 		const finding = { kind: 'cluster-version', severity: 'warning', members: [] };
 		if (downgradeTo !== undefined) {
-			const cause = `a downgrade to etcd ${downgradeTo} is enabled, and the cluster accepts no new members until it is finished${heldAt === undefined ? '' : `; ${held}`}`;
+			const cause = `a downgrade to etcd ${downgradeTo} is enabled, and the cluster accepts no new members until it is finished${heldAt === undefined ? '' : `; ${versionLag}`}`;
 			const next = `to finish it, deploy that minor with allow-downgrade; to undo it, deploy the later one, after ${(0,advised_command/* shell */.vf) `etcdctl downgrade cancel`} if a person enabled it`;
 			return [{ ...finding, cause, next }];
 		}
 		const next = 'deploy the version that all members should run; etcd raises the cluster version once all members are up and run the same minor release';
-		return heldAt === undefined ? [] : [{ ...finding, cause: held, next }];
+		return heldAt === undefined ? [] : [{ ...finding, cause: versionLag, next }];
 	},
 });
 const NO_UNFINISHED_RESTORE = (0,rule/* clusterRule */.pR)({
@@ -10206,24 +10218,24 @@ const uncheckedWarnings = (gaps, errors) => {
 
 
 const evaluateHealth = (signals) => {
-	const input = ruleInput(signals);
+	const input = toRuleInput(signals);
 	const { answers, expected, data, atOdds = [], state } = input;
 	const results = HEALTH_RULES.flatMap(({ check, ...rule }) => {
 		const evaluation = check(input);
 		return evaluation ? { ...rule, ...evaluation } : [];
 	});
-	// An alert that never ends hides the next one, so permanent advice is only a note.
+	// A permanent alert would hide new alerts, so advice about the cluster's setup is only a note.
 	const isNote = ({ isAdvice }) => isAdvice === true && !input.reportsPast;
 	const all = results.flatMap((result) => result.findings);
-	const found = all.filter((finding) => !isNote(finding));
+	const unranked = all.filter((finding) => !isNote(finding));
 	const gaps = results.flatMap((result) => result.gaps);
-	const findings = (0,ranking/* rankFindings */.J)([...found, ...uncheckedWarnings(gaps, found.filter(health_finding/* isError */.bJ))]);
+	const findings = (0,ranking/* rankFindings */.J)([...unranked, ...uncheckedWarnings(gaps, unranked.filter(health_finding/* isError */.bJ))]);
 	const errors = findings.filter(health_finding/* isError */.bJ);
 	const unchecked = gaps.map(({ unexpected, ...gap }) => unexpected ? { ...gap, isUnexpected: true } : gap);
-	const mixed = (0,cluster_version/* describeMixedVersions */.GJ)(state.endpoints.map(({ name, endpoint, version }) => ({ member: name || endpoint, version })));
+	const mixedVersions = (0,cluster_version/* describeMixedVersions */.GJ)(state.endpoints.map(({ name, endpoint, version }) => ({ member: name || endpoint, version })));
 	const notes = [
 		...(answers && !expected.members ? membershipNotes(answers) : []),
-		...(mixed === undefined ? [] : [mixed]),
+		...(mixedVersions === undefined ? [] : [mixedVersions]),
 		...all.filter(isNote).map(health_finding/* findingMessage */.pG),
 	];
 	return {
@@ -10245,7 +10257,7 @@ const evaluateHealth = (signals) => {
 		...(atOdds.length > 0 && { atOdds }),
 	};
 };
-const ruleInput = (signals) => {
+const toRuleInput = (signals) => {
 	const probed = signals.answers ? (0,health_state/* stateFromAnswers */.dQ)(signals.answers) : (0,metrics_port/* stateFromMetricsPorts */.R0)(signals.ports);
 	const endpoints = probed.endpoints.map((health, index) => (0,latency/* withLatency */.bv)(health, signals.reads?.[index], signals.answers ? 'etcdctl' : 'request'));
 	const state = { ...probed, endpoints };
@@ -10263,8 +10275,8 @@ const ruleOutcome = (kind, { findings, gaps }) => {
 		return 'warning';
 	return gaps.some((gap) => gap.kind === kind) ? 'not checked' : 'passed';
 };
-const judgeClusterHealth = (answers, expected) => evaluateHealth({ answers, expected, from: expected.members ? 'hosts' : 'endpoints', atOdds: [] });
-const withChecksLeftOut = (verdict, texts = []) => {
+const evaluateAnswers = (answers, expected) => evaluateHealth({ answers, expected, from: expected.members ? 'hosts' : 'endpoints', atOdds: [] });
+const withSkippedChecks = (verdict, texts = []) => {
 	const more = texts.map((text) => ({ kind: 'during-run', text }));
 	return more.length === 0 ? verdict : { ...verdict, unchecked: [...(verdict.unchecked ?? []), ...more] };
 };
@@ -10297,6 +10309,23 @@ const findingMessage = (finding) => [causeWithEvidence(finding), finding.next].f
 
 /***/ }),
 
+/***/ 69627:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   mX: function() { return /* binding */ cliCommand; },
+/* harmony export */   rX: function() { return /* binding */ withCommas; },
+/* harmony export */   xc: function() { return /* binding */ shortMs; }
+/* harmony export */ });
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+
+const withCommas = (number) => number.toLocaleString('en-US');
+const shortMs = (ms) => `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`;
+const cliCommand = ({ clusterName }, subcommand, args) => (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcd-deploy ${subcommand} ${clusterName === undefined ? args : [clusterName, ...args]}`;
+
+
+/***/ }),
+
 /***/ 95518:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -10314,11 +10343,11 @@ const hostSignal = ({ host }, name) => (host?.ok ? host.value[name] : host);
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Cc: function() { return /* binding */ UNASKED_LATENCY_MS; },
 /* harmony export */   SJ: function() { return /* binding */ hasServedRead; },
 /* harmony export */   V2: function() { return /* binding */ latencyOverhead; },
 /* harmony export */   bv: function() { return /* binding */ withLatency; },
 /* harmony export */   sA: function() { return /* binding */ upperBoundNotes; },
+/* harmony export */   xI: function() { return /* binding */ UNREACHABLE_LATENCY_MS; },
 /* harmony export */   yS: function() { return /* binding */ exportedLatency; }
 /* harmony export */ });
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
@@ -10335,22 +10364,22 @@ const upperBoundNotes = (endpoints) => Object.entries(OVERHEADS).flatMap(([metho
 	const names = endpoints
 		.filter(({ latencyMethod }) => latencyMethod === method)
 		.map(({ name, endpoint }) => name || endpoint);
-	const whose = names.length === endpoints.length ? 'each member' : names.join(', ');
-	return names.length === 0 ? [] : `The latency of ${whose} includes ${overhead}.`;
+	const subject = names.length === endpoints.length ? 'each member' : names.join(', ');
+	return names.length === 0 ? [] : `The latency of ${subject} includes ${overhead}.`;
 });
 const hasServedRead = ({ down, error }) => !down && !(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .isLockedOut */ .Ne)(error);
-const withLatency = (health, timed, checkedBy) => {
+const withLatency = (health, measured, checkedBy) => {
 	const { tookMs: latencyMs } = health;
 	if (latencyMs === undefined)
 		return health;
 	if (!hasServedRead(health))
 		return { ...health, latencyMs, latencyMethod: 'timeout' };
-	return { ...health, latencyMs, latencyMethod: checkedBy, slowestReadMs: latencyMs, ...timed };
+	return { ...health, latencyMs, latencyMethod: checkedBy, slowestReadMs: latencyMs, ...measured };
 };
-const UNASKED_LATENCY_MS = _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMAND_TIMEOUT_MS */ .Pg;
+const UNREACHABLE_LATENCY_MS = _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMAND_TIMEOUT_MS */ .Pg;
 const exportedLatency = ({ healthy, tookMs, latencyMs = tookMs, latencyMethod, }) => healthy || latencyMs !== undefined
 	? { latencyMs, latencyMethod }
-	: { latencyMs: UNASKED_LATENCY_MS, latencyMethod: 'timeout' };
+	: { latencyMs: UNREACHABLE_LATENCY_MS, latencyMethod: 'timeout' };
 
 
 /***/ }),
@@ -10359,30 +10388,30 @@ const exportedLatency = ({ healthy, tookMs, latencyMs = tookMs, latencyMethod, }
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   G7: function() { return /* binding */ isUnasked; },
 /* harmony export */   R0: function() { return /* binding */ stateFromMetricsPorts; },
 /* harmony export */   WM: function() { return /* binding */ NO_FORWARDING; },
-/* harmony export */   bI: function() { return /* binding */ NO_LISTENER; },
-/* harmony export */   lY: function() { return /* binding */ NOBODY_LISTENS; },
-/* harmony export */   oo: function() { return /* binding */ areUnaskedDown; },
-/* harmony export */   tC: function() { return /* binding */ NO_SESSION; }
+/* harmony export */   XB: function() { return /* binding */ METRICS_PORT_CLOSED; },
+/* harmony export */   hv: function() { return /* binding */ NO_METRICS_PORTS; },
+/* harmony export */   jm: function() { return /* binding */ isPortInaccessible; },
+/* harmony export */   tC: function() { return /* binding */ NO_SESSION; },
+/* harmony export */   uW: function() { return /* binding */ areInaccessibleDown; }
 /* harmony export */ });
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
 
 const NO_FORWARDING = 'sshd does not let this login forward to the metrics port';
 const NO_SESSION = 'its host cannot be reached over SSH';
-const NO_LISTENER = 'nothing listens there, nor on any other host';
-const isUnasked = (error) => [NO_FORWARDING, NO_SESSION, NO_LISTENER].includes(error);
-const areUnaskedDown = (members) => {
+const NO_METRICS_PORTS = 'nothing listens there, nor on any other host';
+const isPortInaccessible = (error) => [NO_FORWARDING, NO_SESSION, NO_METRICS_PORTS].includes(error);
+const areInaccessibleDown = (members) => {
 	const reports = members.flatMap(({ report }) => (report.ok ? report.value : []));
 	const ids = reports.map(({ memberId }) => memberId);
 	return reports.length > 0 && reports.every(({ peers }) => peers.every((id) => ids.includes(id)));
 };
-const NOBODY_LISTENS = 'nothing listens there';
+const METRICS_PORT_CLOSED = 'nothing listens there';
 const stateFromMetricsPorts = (members) => {
-	// Most other tools set up no metrics port, and that looks the same as a cluster that is stopped.
-	const isMute = members.every(({ report }) => !report.ok && report.reason === NOBODY_LISTENS);
-	const endpoints = members.map((member) => endpointFromMetrics(isMute ? { ...member, report: { ok: false, reason: NO_LISTENER } } : member));
+	// Most other tools configure no metrics port, which is indistinguishable from a stopped cluster.
+	const areAllClosed = members.every(({ report }) => !report.ok && report.reason === METRICS_PORT_CLOSED);
+	const endpoints = members.map((member) => endpointFromMetrics(areAllClosed ? { ...member, report: { ok: false, reason: NO_METRICS_PORTS } } : member));
 	const leaders = endpoints.filter(({ isLeader }) => isLeader);
 	// The metrics port does not say which member has raised an alarm.
 	const alarms = [...new Set(members.flatMap(({ check }) => check?.alarm || []))].map((alarm) => ({ memberId: '', alarm }));
@@ -10399,12 +10428,12 @@ const stateFromMetricsPorts = (members) => {
 };
 const endpointFromMetrics = ({ name, endpoint, report, check }) => {
 	const self = report.ok ? report.value : undefined;
-	const fault = report.ok
+	const downReason = report.ok
 		? report.value.hasLeader
 			? (check?.error ?? '')
 			: 'it sees no leader'
 		: report.reason;
-	const error = fault || (check?.alarm ? `Active Alarm(s): ${check.alarm}` : '');
+	const error = downReason || (check?.alarm ? `Active Alarm(s): ${check.alarm}` : '');
 	return {
 		endpoint,
 		name,
@@ -10421,7 +10450,7 @@ const endpointFromMetrics = ({ name, endpoint, report, check }) => {
 		raftIndex: '',
 		alarms: [],
 		error,
-		down: fault !== '',
+		down: downReason !== '',
 	};
 };
 
@@ -10432,7 +10461,7 @@ const endpointFromMetrics = ({ name, endpoint, report, check }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   aP: function() { return /* binding */ findingAmong; },
+/* harmony export */   XC: function() { return /* binding */ combinedFinding; },
 /* harmony export */   bR: function() { return /* binding */ SPAN_TEXT; },
 /* harmony export */   bm: function() { return /* binding */ isFrequent; },
 /* harmony export */   gx: function() { return /* binding */ metricsRule; },
@@ -10444,18 +10473,18 @@ const SPAN_TEXT = { window: 'just now', sinceStart: 'since its start' };
 const MINUTE_MS = 60_000;
 const metricsRule = (rule) => (0,_rule_js__WEBPACK_IMPORTED_MODULE_0__/* .memberRule */ .Rc)({ ...rule, signal: ({ metrics }) => metrics });
 const isFrequent = (events, { speed }, everyMs) => events >= Math.max(1, speed.uptimeMs / everyMs);
-const findingAmong = (members, evidenceOf, describe) => {
-	const ill = members.filter(evidenceOf);
-	if (ill.length === 0)
+const combinedFinding = (members, evidenceOf, describe) => {
+	const affected = members.filter(evidenceOf);
+	if (affected.length === 0)
 		return [];
-	const names = ill.map(({ name }) => name);
-	const evidence = ill
-		.map((one) => {
-		const text = evidenceOf(one) || '';
-		return ill.length === 1 || text.startsWith(`${one.name} `) ? text : `${one.name}: ${text}`;
+	const names = affected.map(({ name }) => name);
+	const evidence = affected
+		.map((member) => {
+		const text = evidenceOf(member) || '';
+		return affected.length === 1 || text.startsWith(`${member.name} `) ? text : `${member.name}: ${text}`;
 	})
 		.join('; ');
-	return [{ ...describe(names.join(', '), ill), members: names, evidence }];
+	return [{ ...describe(names.join(', '), affected), members: names, evidence }];
 };
 
 
@@ -10490,12 +10519,12 @@ const explains = (cause, symptom) => {
 };
 const rankFindings = (all) => {
 	const findings = all.filter((one) => !all.some((cause) => cause.kind === one.kind && explains(cause, one)));
-	const withCauses = (finding, seen = []) => {
+	const causeChain = (finding, seen = []) => {
 		const cause = findings.find((one) => !seen.includes(one) && explains(one, finding));
-		return [...(cause ? withCauses(cause, [...seen, finding]) : []), finding];
+		return [...(cause ? causeChain(cause, [...seen, finding]) : []), finding];
 	};
-	return [...new Set(findings.flatMap((finding) => withCauses(finding)))].map((finding) => {
-		const root = withCauses(finding)[0];
+	return [...new Set(findings.flatMap((finding) => causeChain(finding)))].map((finding) => {
+		const root = causeChain(finding)[0];
 		if (root !== finding)
 			return asSymptomOf(root, finding);
 		const isRootCause = finding.explains !== undefined &&
@@ -10515,11 +10544,11 @@ const asSymptomOf = ({ kind, next, nextRun, fixFirst, nextInDiagnosis }, symptom
 /* harmony export */   FE: function() { return /* binding */ gapWithoutRoot; },
 /* harmony export */   Rc: function() { return /* binding */ memberRule; },
 /* harmony export */   _z: function() { return /* binding */ NOT_AT_METRICS_PORT; },
+/* harmony export */   dW: function() { return /* binding */ gapIfNoneAnswers; },
 /* harmony export */   jr: function() { return /* binding */ ruleGap; },
 /* harmony export */   m$: function() { return /* binding */ memberGaps; },
 /* harmony export */   mT: function() { return /* binding */ clusterErrors; },
-/* harmony export */   pR: function() { return /* binding */ clusterRule; },
-/* harmony export */   zX: function() { return /* binding */ gapIfSilent; }
+/* harmony export */   pR: function() { return /* binding */ clusterRule; }
 /* harmony export */ });
 /* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
 /* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34144);
@@ -10581,7 +10610,7 @@ const clusterErrors = (kind, causes, step) => causes.map((cause) => ({
 }));
 const gapWithoutRoot = (from) => (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .expectedGap */ .Jz)(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts');
 const NOT_AT_METRICS_PORT = (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .expectedGap */ .Jz)('this needs root or endpoints');
-const gapIfSilent = ({ state }) => state.endpoints.every(({ memberId }) => memberId === '')
+const gapIfNoneAnswers = ({ state }) => state.endpoints.every(({ memberId }) => memberId === '')
 	? (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .expectedGap */ .Jz)('no member reports its status')
 	: undefined;
 
@@ -10594,9 +10623,9 @@ const gapIfSilent = ({ state }) => state.endpoints.every(({ memberId }) => membe
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   F4: function() { return /* binding */ smallQuotas; },
 /* harmony export */   J$: function() { return /* binding */ FEW_FREE_PAGES; },
-/* harmony export */   PC: function() { return /* binding */ RECOVER; },
+/* harmony export */   T4: function() { return /* binding */ isLargeShare; },
 /* harmony export */   cZ: function() { return /* binding */ ROOM_IN_DATABASE; },
-/* harmony export */   yC: function() { return /* binding */ isWeighty; }
+/* harmony export */   zy: function() { return /* binding */ RECOVER_SPACE_ADVICE; }
 /* harmony export */ });
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
@@ -10609,7 +10638,7 @@ const gapIfSilent = ({ state }) => state.endpoints.every(({ memberId }) => membe
 
 
 const MIB = 1024 * 1024;
-const RECOVER = 'run the defrag operation with recover-space: true, which deletes all history';
+const RECOVER_SPACE_ADVICE = 'run the defrag operation with recover-space: true, which deletes all history';
 const databaseSizes = (member, { members, answers }) => {
 	const { health, metrics } = member;
 	const status = answers?.endpoints[members.indexOf(member)]?.status;
@@ -10657,7 +10686,7 @@ const ROOM_IN_DATABASE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_3__/* .memberRule 
 		};
 	}),
 });
-const isWeighty = (bytes, { dbSize, quota }) => {
+const isLargeShare = (bytes, { dbSize, quota }) => {
 	const limit = quota || Infinity;
 	return dbSize >= limit / 2
 		? bytes >= dbSize / 3
@@ -10668,18 +10697,18 @@ const FEW_FREE_PAGES = (0,_rule_js__WEBPACK_IMPORTED_MODULE_3__/* .memberRule */
 	title: 'No database needs defragmentation',
 	subject: 'fragmentation',
 	signal: (member, input) => member.metrics && databaseSizes(member, input),
-	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .findingAmong */ .aP)(members
+	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .combinedFinding */ .XC)(members
 		.map(({ name, signal }) => ({ name, ...signal }))
-		.filter((sizes) => sizes.freeBytes > MIB && isWeighty(sizes.freeBytes, sizes)), ({ freeBytes, dbSize }) => `${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(freeBytes)} of ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(dbSize)} are free`, (names, ill) => {
-		const meetsDefault = ill.every(({ freeBytes, dbSize }) => freeBytes >= Math.max(100 * MIB, 0.4 * dbSize));
+		.filter((sizes) => sizes.freeBytes > MIB && isLargeShare(sizes.freeBytes, sizes)), ({ freeBytes, dbSize }) => `${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(freeBytes)} of ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(dbSize)} are free`, (names, affected) => {
+		const meetsDefaultThreshold = affected.every(({ freeBytes, dbSize }) => freeBytes >= Math.max(100 * MIB, 0.4 * dbSize));
 		return {
 			severity: 'warning',
 			cause: `free pages fill the database of ${names}: etcd never makes its file smaller`,
 			...(hasSpaceAlarm(input)
-				? { next: RECOVER, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .advisedRun */ .oF)('defrag', { 'recover-space': 'true' }) }
+				? { next: RECOVER_SPACE_ADVICE, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .advisedRun */ .oF)('defrag', { 'recover-space': 'true' }) }
 				: {
-					next: `run the defrag operation${meetsDefault ? '' : ` with defrag-threshold: ${_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py}`}`,
-					nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .advisedRun */ .oF)('defrag', meetsDefault ? {} : { 'defrag-threshold': _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py }),
+					next: `run the defrag operation${meetsDefaultThreshold ? '' : ` with defrag-threshold: ${_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py}`}`,
+					nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .advisedRun */ .oF)('defrag', meetsDefaultThreshold ? {} : { 'defrag-threshold': _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py }),
 				}),
 		};
 	}),
@@ -10733,39 +10762,39 @@ const describeSpan = ({ from, to, earliest = from }) => `from ${timeOfDay(earlie
 const latestThree = (texts) => `${texts.length > 3 ? `${texts.length - 3} earlier, then ` : ''}${texts.slice(-3).join(', ')}`;
 const hasEnded = ({ to }) => to !== Infinity;
 const isStop = ({ reason }) => reason !== 'no-leader';
-const absencesOf = ({ journal, health }) => journal?.ok ? (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .absencesIn */ ._R)(journal.value).filter((absence) => hasEnded(absence) || health.down) : [];
-const isOwnWork = (span, absences) => {
-	const stops = absences.filter((one) => isStop(one) && (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)({ ...one, to: one.to + ELECTION_MS }, span));
-	return stops.length > 0 && stops.every(({ isOurs }) => isOurs);
+const memberDowntimes = ({ journal, health }) => journal?.ok ? (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .findDowntimes */ .y0)(journal.value).filter((downtime) => hasEnded(downtime) || health.down) : [];
+const isCausedByDeploy = (span, downtimes) => {
+	const stops = downtimes.filter((stop) => isStop(stop) && (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)({ ...stop, to: stop.to + ELECTION_MS }, span));
+	return stops.length > 0 && stops.every(({ isByDeploy }) => isByDeploy);
 };
 const clusterOutages = (members) => {
-	const stopped = (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .timesWithoutQuorum */ .Kn)(members.map((absences) => absences.filter(isStop)));
+	const stopped = (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .timesWithoutQuorum */ .Kn)(members.map((downtimes) => downtimes.filter(isStop)));
 	const certain = (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .timesWithoutQuorum */ .Kn)(members)
 		.filter((span) => span.to - span.from >= ELECTION_MS || stopped.some((one) => (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)(one, span)))
-		.filter((span) => hasEnded(span) && !isOwnWork(span, members.flat()));
-	const possible = members.map((absences) => absences.map(({ from, to, earliest }) => ({ from: earliest ?? from, to })));
+		.filter((span) => hasEnded(span) && !isCausedByDeploy(span, members.flat()));
+	const possible = members.map((downtimes) => downtimes.map(({ from, to, earliest }) => ({ from: earliest ?? from, to })));
 	return (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .timesWithoutQuorum */ .Kn)(possible).flatMap((span) => {
 		const first = certain.find((one) => (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)(one, span));
 		return first && hasEnded(span) ? { from: first.from, to: span.to, earliest: span.from } : [];
 	});
 };
-const reportedAbsences = (absences, outages) => {
-	const foreign = absences.filter((absence) => hasEnded(absence) && !absence.isOurs);
+const reportedDowntimes = (downtimes, outages) => {
+	const external = downtimes.filter((downtime) => hasEnded(downtime) && !downtime.isByDeploy);
 	// The rule `restarts` counts crashes.
-	const orderly = foreign.filter(({ reason }) => reason === 'stop' || reason === 'reboot');
-	return foreign.filter((absence) => outages.some((outage) => (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)(outage, absence))
-		? isStop(absence)
-		: absence.to - absence.from > TOLERATED_MS[absence.reason] ||
-			(orderly.length > 1 && orderly.includes(absence)));
+	const cleanStops = external.filter(({ reason }) => reason === 'stop' || reason === 'reboot');
+	return external.filter((downtime) => outages.some((outage) => (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)(outage, downtime))
+		? isStop(downtime)
+		: downtime.to - downtime.from > TOLERATED_MS[downtime.reason] ||
+			(cleanStops.length > 1 && cleanStops.includes(downtime)));
 };
 const clearedAlarms = ({ members, state }) => {
 	const events = members.flatMap((member) => {
 		if (!member.journal?.ok)
 			return [];
 		const { value } = member.journal;
-		const stops = absencesOf(member).filter(isStop);
+		const stops = memberDowntimes(member).filter(isStop);
 		const isReplayed = (at) => stops.some((stop) => (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)(stop, { from: at, to: at }));
-		return (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .eventsOfMember */ .vM)(value).filter(({ alarm, at }) => alarm && at >= value.since && !isReplayed(at));
+		return (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .eventsSinceJoin */ ["if"])(value).filter(({ alarm, at }) => alarm && at >= value.since && !isReplayed(at));
 	});
 	const cleared = events.filter((event) => !state.alarms?.some(({ alarm }) => alarm === event.alarm));
 	const byAlarm = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(cleared.toSorted((a, b) => a.at - b.at), ({ alarm = '' }) => alarm);
@@ -10783,13 +10812,13 @@ const WARNING = {
 	next: `unless this was planned, check the journals of the members and their hosts for that time; this warning ends ${_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .RECENT_OUTAGE_MINUTES */ .mx} minutes after the outage`,
 };
 const recentOutages = (input) => {
-	const members = input.members.map((member) => ({ name: member.name, absences: absencesOf(member) }));
-	const outages = clusterOutages(members.map(({ absences }) => absences));
-	const ofCluster = (cause, texts) => texts.length > 0 ? [{ ...WARNING, members: [], cause, evidence: latestThree(texts) }] : [];
+	const members = input.members.map((member) => ({ name: member.name, absences: memberDowntimes(member) }));
+	const outages = clusterOutages(members.map(({ absences: downtimes }) => downtimes));
+	const clusterWarning = (cause, texts) => texts.length > 0 ? [{ ...WARNING, members: [], cause, evidence: latestThree(texts) }] : [];
 	return [
-		...ofCluster('the cluster had no leader in the last hour, so it accepted no writes', outages.map(describeSpan)),
-		...ofCluster('an alarm blocked writes in the last hour', clearedAlarms(input)),
-		...(0,_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .findingAmong */ .aP)(members, ({ absences }) => latestThree(reportedAbsences(absences, outages).map((one) => `${DESCRIPTIONS[one.reason]} ${describeSpan(one)}`)), (names) => ({
+		...clusterWarning('the cluster had no leader in the last hour, so it accepted no writes', outages.map(describeSpan)),
+		...clusterWarning('an alarm blocked writes in the last hour', clearedAlarms(input)),
+		...(0,_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .combinedFinding */ .XC)(members, ({ absences: downtimes }) => latestThree(reportedDowntimes(downtimes, outages).map((downtime) => `${DESCRIPTIONS[downtime.reason]} ${describeSpan(downtime)}`)), (names) => ({
 			...WARNING,
 			cause: `etcd on ${names} was out of service in the last hour, and no run of etcd-deploy recorded that`,
 		})),
@@ -10809,25 +10838,25 @@ const logGap = ({ journal, settings = [] }) => {
 		: undefined;
 };
 const SUBJECT = { kind: 'recent-outage', subject: 'outages and elections in the last hour' };
-const IN_JOURNALS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .memberRule */ .Rc)({
+const JOURNAL_RULE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .memberRule */ .Rc)({
 	...SUBJECT,
 	title: 'The journals show no outage in the last hour',
 	signal: ({ journal }) => journal,
 	evaluate: (_, input) => recentOutages(input),
 });
 const NO_RECENT_OUTAGE = {
-	...IN_JOURNALS,
+	...JOURNAL_RULE,
 	check: (input) => {
-		const evaluation = IN_JOURNALS.check(input);
+		const evaluation = JOURNAL_RULE.check(input);
 		const gaps = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .memberGaps */ .m$)(SUBJECT, input.members, input.members.map(logGap));
 		return evaluation && { ...evaluation, gaps: [...evaluation.gaps, ...gaps] };
 	},
 };
 const electionBurst = ({ members }) => {
-	const absences = members.flatMap(absencesOf);
+	const downtimes = members.flatMap(memberDowntimes);
 	const times = members
-		.flatMap(({ journal }) => (journal?.ok ? wonElections((0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .eventsOfMember */ .vM)(journal.value)) : []))
-		.filter((at) => !isOwnWork({ from: at, to: at }, absences))
+		.flatMap(({ journal }) => (journal?.ok ? wonElections((0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .eventsSinceJoin */ ["if"])(journal.value)) : []))
+		.filter((at) => !isCausedByDeploy({ from: at, to: at }, downtimes))
 		.sort((a, b) => a - b);
 	if (times.length < 3)
 		return undefined;
@@ -10844,7 +10873,7 @@ const wonElections = (events) => events
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   b: function() { return /* binding */ ON_TRANSFERS; },
+/* harmony export */   O: function() { return /* binding */ TRANSFER_HINT; },
 /* harmony export */   e: function() { return /* binding */ STABLE_LEADER; }
 /* harmony export */ });
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
@@ -10857,40 +10886,40 @@ const wonElections = (events) => events
 
 
 
-const ON_TRANSFERS = 'etcd also counts leadership transfers, as by a deploy, restart, reboot or defrag: in the journals, "became leader" has the time of each change, and "MsgTimeoutNow" just before it marks a transfer';
+const TRANSFER_HINT = 'etcd also counts leadership transfers, as by a deploy, restart, reboot or defrag: in the journals, "became leader" has the time of each change, and "MsgTimeoutNow" just before it marks a transfer';
 const LEADER_CHANGES = 'the leader changes, and writes wait during each election';
 const LONGER_TIMEOUT = 'a longer --election-timeout in etcd-args outlasts short pauses';
-const ON_AVERAGE = 'On average since the members started, the leader rarely changes';
+const AVERAGE_TITLE = 'On average since the members started, the leader rarely changes';
 const THREE_A_DAY_MS = 8 * 60 * _metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .MINUTE_MS */ .kg;
-const BY_METRICS = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .metricsRule */ .gx)({
+const METRICS_RULE = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .metricsRule */ .gx)({
 	kind: 'leader-changes',
 	title: 'The leader rarely changes',
 	subject: 'leader changes',
-	narrowerTitles: { metrics: ON_AVERAGE, endpoints: ON_AVERAGE },
-	evaluate: (members, { reportsPast }) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .findingAmong */ .aP)(members, ({ signal }) => {
+	narrowerTitles: { metrics: AVERAGE_TITLE, endpoints: AVERAGE_TITLE },
+	evaluate: (members, { reportsPast }) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .combinedFinding */ .XC)(members, ({ signal }) => {
 		const { window, sinceStart } = signal.speed.leaderChanges;
 		// A scheduled check may coincide with the one transfer of a rolling restart.
 		const isUnstable = window >= (reportsPast ? 1 : 2) ||
 			(sinceStart >= 3 && (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .isFrequent */ .bm)(sinceStart, signal, THREE_A_DAY_MS));
 		return (isUnstable &&
 			`${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(sinceStart, 'change')} in the ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_0__/* .formatAge */ .nV)(signal.speed.uptimeMs)} since its start${window > 0 ? `, ${window} of them just now` : ''}`);
-	}, (names, ill) => ({
+	}, (names, affected) => ({
 		severity: 'warning',
-		...(members.some((other) => ill.every((one) => hasSeenFewer(other, one)))
+		...(members.some((other) => affected.every((member) => isLeaderWithFewerChanges(other, member)))
 			? {
 				cause: `${names} keeps losing contact with the leader, and other members do not`,
 				next: 'check that host for pauses, and its network for packet loss and a wrong MTU',
 			}
 			: {
 				cause: LEADER_CHANGES,
-				...(0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .diagnoseSlowness */ .N3)((clause) => `${ON_TRANSFERS}; for the others, ${clause}; ${LONGER_TIMEOUT}`),
+				...(0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .slownessAdvice */ .JZ)((clause) => `${TRANSFER_HINT}; for the others, ${clause}; ${LONGER_TIMEOUT}`),
 			}),
 	})),
 });
 const STABLE_LEADER = {
-	...BY_METRICS,
+	...METRICS_RULE,
 	check: (input) => {
-		const [evaluation, evidence] = [BY_METRICS.check(input), (0,_last_hour_js__WEBPACK_IMPORTED_MODULE_3__/* .electionBurst */ .m)(input)];
+		const [evaluation, evidence] = [METRICS_RULE.check(input), (0,_last_hour_js__WEBPACK_IMPORTED_MODULE_3__/* .electionBurst */ .m)(input)];
 		if (evidence === undefined)
 			return evaluation;
 		const finding = {
@@ -10899,15 +10928,16 @@ const STABLE_LEADER = {
 			members: input.members.map(({ name }) => name),
 			cause: LEADER_CHANGES,
 			evidence,
-			...(0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .diagnoseSlowness */ .N3)((clause) => `${clause}; ${LONGER_TIMEOUT}`),
+			...(0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .slownessAdvice */ .JZ)((clause) => `${clause}; ${LONGER_TIMEOUT}`),
 		};
 		return { findings: [finding], gaps: evaluation?.gaps ?? [] };
 	},
 };
-const hasSeenFewer = ({ health, signal: { speed } }, { signal: { speed: than } }) => health.isLeader &&
+const isLeaderWithFewerChanges = ({ health, signal: { speed } }, { signal: { speed: other } }) => health.isLeader &&
 	speed.leaderChanges.window === 0 &&
-	(than.leaderChanges.window > 0 ||
-		(speed.uptimeMs >= than.uptimeMs && speed.leaderChanges.sinceStart + 2 <= than.leaderChanges.sinceStart));
+	(other.leaderChanges.window > 0 ||
+		(speed.uptimeMs >= other.uptimeMs &&
+			speed.leaderChanges.sinceStart + 2 <= other.leaderChanges.sinceStart));
 
 
 /***/ }),
@@ -10945,7 +10975,7 @@ const DISRUPTION = {
 		'restore-unfinished',
 	],
 };
-const UNDISRUPTIVE = ['backup', 'restore-keys'];
+const NON_DISRUPTIVE_OPERATIONS = ['backup', 'restore-keys'];
 const NO_MAINTENANCE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .clusterRule */ .pR)({
 	kind: 'maintenance',
 	title: 'No other run is working on the cluster',
@@ -10959,7 +10989,7 @@ const NO_MAINTENANCE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .clusterRule *
 			cause: 'another run of etcd-deploy has locked the cluster for maintenance',
 			evidence: (0,_cluster_lock_holder_js__WEBPACK_IMPORTED_MODULE_3__/* .describeLockHolder */ .H)(holder),
 			next: 'let that run finish without changing anything by hand, and then check again',
-			...(!UNDISRUPTIVE.includes(holder.operation ?? '') && { explains: DISRUPTION }),
+			...(!NON_DISRUPTIVE_OPERATIONS.includes(holder.operation ?? '') && { explains: DISRUPTION }),
 		},
 	],
 });
@@ -10985,7 +11015,7 @@ const isDisruptedByRun = (verdict) => verdict?.findings.some(({ kind, isRootCaus
 /* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62831);
 /* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98330);
 /* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34144);
-/* harmony import */ var _wording_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(76010);
+/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69627);
 /* harmony import */ var _slow_disk_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77551);
 /* harmony import */ var _slow_link_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(91026);
 
@@ -11013,11 +11043,11 @@ const failedCalls = (signal) => ({
 	verb: 'ended with a server error',
 });
 const MIN_EVENTS = { window: 10, sinceStart: 100 };
-const shareEvidence = ({ bad, all, noun, verb }, { reportsPast }) => {
+const rateEvidence = ({ bad, all, noun, verb }, { reportsPast }) => {
 	const spans = reportsPast ? ['window', 'sinceStart'] : ['window'];
-	const span = spans.find((one) => bad[one] >= Math.max(MIN_EVENTS[one], all[one] / 100));
+	const span = spans.find((name) => bad[name] >= Math.max(MIN_EVENTS[name], all[name] / 100));
 	return (span &&
-		`${(0,_wording_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(bad[span])} of about ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(Math.max(bad[span], all[span]))} ${noun} ${_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .SPAN_TEXT */ .bR[span]} ${verb}`);
+		`${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(bad[span])} of about ${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(Math.max(bad[span], all[span]))} ${noun} ${_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .SPAN_TEXT */ .bR[span]} ${verb}`);
 };
 const hasFrequentFailures = (signal) => [slowApplies(signal), failedProposals(signal), failedCalls(signal)].some(({ bad, all }) => bad.sinceStart >= Math.max(MIN_EVENTS.window, all.sinceStart / 1000) &&
 	(0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .isFrequent */ .bm)(bad.sinceStart, signal, _metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .MINUTE_MS */ .kg));
@@ -11030,11 +11060,11 @@ const FAST_REQUESTS = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricsRule
 	kind: 'slow-requests',
 	title: 'Few requests are slow',
 	subject: 'slow requests',
-	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .findingAmong */ .aP)(
+	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .combinedFinding */ .XC)(
 	// etcd also counts the reads that wait for a slow disk, a slow link or a leader.
-	members.filter((one) => (0,_slow_disk_js__WEBPACK_IMPORTED_MODULE_3__/* .slowDiskEvidence */ .YN)(one, input) === undefined &&
-		one.signal.role !== 'no leader' &&
-		!isBehindSlowLinks(one.signal)), ({ signal }) => shareEvidence(slowApplies(signal), input), (names) => ({
+	members.filter((member) => (0,_slow_disk_js__WEBPACK_IMPORTED_MODULE_3__/* .slowDiskEvidence */ .YN)(member, input) === undefined &&
+		member.signal.role !== 'no leader' &&
+		!isBehindSlowLinks(member.signal)), ({ signal }) => rateEvidence(slowApplies(signal), input), (names) => ({
 		severity: 'warning',
 		cause: `requests are slow on ${names}, although its disk keeps up`,
 		next: 'search its journal for "took too long", which names each request: clients may read large ranges without a limit, the host may lack processor time or memory, or its link to the leader may be slow',
@@ -11045,8 +11075,8 @@ const WATCHERS_KEEP_UP = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule 
 	title: 'Every watcher keeps up',
 	subject: 'slow watchers',
 	signal: ({ metrics }, { reportsPast }) => (reportsPast ? metrics : undefined),
-	evaluate: (members) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .findingAmong */ .aP)(members, ({ signal: { watchers } }) => watchers.behind > 0 &&
-		`${(0,_wording_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(watchers.behind)} of ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(Math.max(watchers.all, watchers.behind))} watchers have unsent events`, (names) => ({
+	evaluate: (members) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .combinedFinding */ .XC)(members, ({ signal: { watchers } }) => watchers.behind > 0 &&
+		`${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(watchers.behind)} of ${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(Math.max(watchers.all, watchers.behind))} watchers have unsent events`, (names) => ({
 		severity: 'warning',
 		cause: `watchers on ${names} have fallen behind, so their clients act on old data`,
 		next: 'find the client that reads its watch events too slowly, and fix or restart it; etcd cancels a watch once its revision is compacted',
@@ -11056,7 +11086,7 @@ const PROPOSALS_SUCCEED = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metrics
 	kind: 'failed-proposals',
 	title: 'Few proposals fail',
 	subject: 'failed proposals',
-	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .findingAmong */ .aP)(members.filter(({ health }) => !health.down), ({ signal }) => shareEvidence(failedProposals(signal), input), (names) => ({
+	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .combinedFinding */ .XC)(members.filter(({ health }) => !health.down), ({ signal }) => rateEvidence(failedProposals(signal), input), (names) => ({
 		severity: 'warning',
 		cause: `writes through ${names} time out or are dropped before they are committed`,
 		next: 'search the journal for "lost leader" and "slow fdatasync"; if neither appears, give the clients longer timeouts',
@@ -11069,12 +11099,12 @@ const REQUESTS_SUCCEED = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule 
 	subject: 'failed requests',
 	signal: ({ metrics, health }, input) => metrics?.ok &&
 		COUNTS_ONE_LISTENER.test(health.version) &&
-		!shareEvidence(failedCalls(metrics.value), input)
+		!rateEvidence(failedCalls(metrics.value), input)
 		? (0,_signal_js__WEBPACK_IMPORTED_MODULE_5__/* .expectedGap */ .Jz)('etcd 3.6.0 to 3.6.5 counts the requests of only one client listener')
 		: metrics,
-	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .findingAmong */ .aP)(
-	// An outage or an alarm already explains the failures, among which are those of this check.
-	members.filter(({ health }) => !health.down && input.state.alarms === undefined), ({ signal }) => shareEvidence(failedCalls(signal), input), (names) => ({
+	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .combinedFinding */ .XC)(
+	// An outage or an alarm already explains the failures, which then include this check's own requests.
+	members.filter(({ health }) => !health.down && input.state.alarms === undefined), ({ signal }) => rateEvidence(failedCalls(signal), input), (names) => ({
 		severity: 'warning',
 		cause: `client requests fail on ${names}`,
 		next: "look for the errors in the clients' logs; the metric grpc_server_handled_total lists them by method and code",
@@ -11125,9 +11155,9 @@ const SERVING = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .clusterRule */ .pR)(
 	},
 	gaps: (_, { answers, ports }) => [
 		...(ports ? uncheckedAtMetricsPorts(ports) : []),
-		...(0,_state_js__WEBPACK_IMPORTED_MODULE_3__/* .withoutStatus */ .Lh)(answers).map((whose) => ({
+		...(0,_state_js__WEBPACK_IMPORTED_MODULE_3__/* .describeStatusDenied */ .Dj)(answers).map((names) => ({
 			kind: 'status',
-			text: `the version and the database size of ${whose}: etcd denies their status to a user without the role root`,
+			text: `the version and the database size of ${names}: etcd denies their status to a user without the role root`,
 		})),
 	],
 });
@@ -11150,38 +11180,38 @@ const withAdvice = ({ text, ...problem }, members, input) => ({
 	severity: 'error',
 	members,
 	cause: text,
-	...((0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .stepOnAuthenticationError */ .e2)(text) ?? adviceOnFailedQuery({ ...problem, text }, input)),
+	...((0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .stepOnAuthenticationError */ .e2)(text) ?? failedQueryAdvice({ ...problem, text }, input)),
 });
-const adviceOnFailedQuery = (problem, { from, state }) => {
-	const surroundings = {
-		askedFrom: from === 'endpoints' ? 'runner' : 'hosts',
+const failedQueryAdvice = (problem, { from, state }) => {
+	const context = {
+		queriedFrom: from === 'endpoints' ? 'runner' : 'hosts',
 		endpoints: state.endpoints,
 	};
 	if (problem.kind === 'tls')
-		return { next: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .adviceOnTls */ .JU)(surroundings) };
+		return { next: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsAdvice */ .SD)(context) };
 	if (problem.symptom === 'slow-login')
 		return _advice_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_LOGIN_STEP */ .vh;
 	if (problem.kind === 'latency')
-		return (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .diagnoseSlowness */ .N3)((clause) => `check the load on the hosts, and the MTU between them; ${clause}`);
+		return (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .slownessAdvice */ .JZ)((clause) => `check the load on the hosts, and the MTU between them; ${clause}`);
 	if (problem.symptom === 'no-forwarding')
 		return { next: 'let the login forward to the metrics port' };
 	return problem.kind === 'down' || problem.symptom === 'host-unreachable'
-		? (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .adviceOnDownMembers */ .pR)([{ ...problem, kind: 'down' }], surroundings)
-		: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .diagnoseSlowness */ .N3)((clause) => `check the load on the hosts, and run again; ${clause}`);
+		? (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .downMembersAdvice */ .ch)([{ ...problem, kind: 'down' }], context)
+		: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .slownessAdvice */ .JZ)((clause) => `check the load on the hosts, and run again; ${clause}`);
 };
-const textAbout = (endpoint, predicate) => {
+const endpointCause = (endpoint, predicate) => {
 	const { cause: text, subject } = (0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .memberCause */ .Of)((0,_verdict_js__WEBPACK_IMPORTED_MODULE_6__/* .describeEndpoint */ .N2)(endpoint), predicate);
 	return { text, subject };
 };
 const selfCheckProblems = (health, { report }, all) => {
 	if (!health.down)
 		return [];
-	const state = (0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .isUnasked */ .G7)(health.error) ? 'cannot be checked' : 'is unhealthy';
-	const mayBeUp = [_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_SESSION */ .tC, _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_FORWARDING */ .WM].includes(health.error) && !(0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .areUnaskedDown */ .oo)(all);
+	const state = (0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .isPortInaccessible */ .jm)(health.error) ? 'cannot be checked' : 'is unhealthy';
+	const mayBeUp = [_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_SESSION */ .tC, _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_FORWARDING */ .WM].includes(health.error) && !(0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .areInaccessibleDown */ .uW)(all);
 	return [
 		{
 			kind: mayBeUp ? 'status' : 'down',
-			...textAbout(health, `${state}: ${health.error}`),
+			...endpointCause(health, `${state}: ${health.error}`),
 			...(health.error === _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_SESSION */ .tC && { symptom: 'host-unreachable' }),
 			...(health.error === _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_FORWARDING */ .WM && { symptom: 'no-forwarding' }),
 			...(report.ok && !report.value.hasLeader && { symptom: 'no-leader' }),
@@ -11189,25 +11219,27 @@ const selfCheckProblems = (health, { report }, all) => {
 	];
 };
 const uncheckedAtMetricsPorts = (ports) => {
-	const unread = ports.filter(({ report, check }) => report.ok && check === undefined).map(({ name }) => name);
-	const quorum = `a read through ${unread.join(', ')}: before etcd 3.4.29 the metrics port only shows that there is a leader`;
+	const withoutCheck = ports
+		.filter(({ report, check }) => report.ok && check === undefined)
+		.map(({ name }) => name);
+	const quorum = `a read through ${withoutCheck.join(', ')}: before etcd 3.4.29 the metrics port only shows that there is a leader`;
 	return [
-		...(unread.length > 0 ? [{ kind: 'quorum', text: quorum }] : []),
+		...(withoutCheck.length > 0 ? [{ kind: 'quorum', text: quorum }] : []),
 		{ kind: 'client-port', text: 'whether clients can connect: the client port and its TLS' },
 		{ kind: 'writes', text: 'whether a write succeeds: the metrics port only serves a read' },
 	];
 };
-const answerProblems = (answers, alarms, isResetTls) => {
+const answerProblems = (answers, alarms, isResetTlsError) => {
 	const { health } = answers;
 	const status = answers.identity ?? answers.status;
 	const ownError = (0,_state_js__WEBPACK_IMPORTED_MODULE_3__/* .healthError */ .hH)(health, []);
 	if (isLoginSlow(answers))
-		return [{ kind: 'down', ...textAbout(answers, `${_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_LOGIN */ .CF}: ${ownError}`), symptom: 'slow-login' }];
+		return [{ kind: 'down', ...endpointCause(answers, `${_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_LOGIN */ .CF}: ${ownError}`), symptom: 'slow-login' }];
 	if (ownError === _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_ALARM_LIST */ .Ny)
 		return [
 			{
 				kind: 'latency',
-				...textAbout(answers, `serves reads, but a write through it timed out: ${ownError}`),
+				...endpointCause(answers, `serves reads, but a write through it timed out: ${ownError}`),
 			},
 		];
 	if (ownError !== '') {
@@ -11217,8 +11249,8 @@ const answerProblems = (answers, alarms, isResetTls) => {
 			? []
 			: [
 				{
-					kind: problemKindOfError(message, 'down', isResetTls),
-					...textAbout(answers, `${(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .isLockedOut */ .Ne)(message) ? 'refuses the login' : 'is unhealthy'}: ${message}`),
+					kind: problemKindOfError(message, 'down', isResetTlsError),
+					...endpointCause(answers, `${(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .isLockedOut */ .Ne)(message) ? 'refuses the login' : 'is unhealthy'}: ${message}`),
 					...(health.ok && health.value.isHostUnreachable && { symptom: 'host-unreachable' }),
 				},
 			];
@@ -11229,8 +11261,8 @@ const answerProblems = (answers, alarms, isResetTls) => {
 	const reason = isSlow ? `${_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_LOGIN */ .CF}, so it ` : '';
 	return [
 		{
-			kind: problemKindOfError(status.reason, 'status', isResetTls),
-			...textAbout(answers, `${reason}did not return its status: ${status.reason}`),
+			kind: problemKindOfError(status.reason, 'status', isResetTlsError),
+			...endpointCause(answers, `${reason}did not return its status: ${status.reason}`),
 			...(isSlow && { symptom: 'slow-login' }),
 		},
 	];
@@ -11246,10 +11278,12 @@ const isStatusLoginSlow = (reason) => reason === _cluster_status_answers_js__WEB
 const TLS_ERROR = /(?:tls|x509): /;
 const CONNECTION_RESET = 'connection reset by peer';
 const areAllRejected = ({ endpoints }) => endpoints.every(({ health }) => problemKindOfError(health.ok ? `${health.value.error} ${health.value.cause}` : health.reason, 'down') === 'tls');
-const problemKindOfError = (message, otherwise, isResetTls = true) => {
+const problemKindOfError = (message, otherwise, isResetTlsError = true) => {
 	if ((0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(message) !== undefined)
 		return 'authentication';
-	return TLS_ERROR.test(message) || (isResetTls && message.includes(CONNECTION_RESET)) ? 'tls' : otherwise;
+	return TLS_ERROR.test(message) || (isResetTlsError && message.includes(CONNECTION_RESET))
+		? 'tls'
+		: otherwise;
 };
 
 
@@ -11263,7 +11297,7 @@ const problemKindOfError = (message, otherwise, isResetTls = true) => {
 /* harmony export */   YN: function() { return /* binding */ slowDiskEvidence; },
 /* harmony export */   nr: function() { return /* binding */ hasSlowSyncsInWindow; },
 /* harmony export */   qH: function() { return /* binding */ slowSyncsSinceStart; },
-/* harmony export */   s7: function() { return /* binding */ DISK_WORK; },
+/* harmony export */   sB: function() { return /* binding */ SYNC_LABELS; },
 /* harmony export */   sY: function() { return /* binding */ FAST_DISKS; }
 /* harmony export */ });
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
@@ -11274,7 +11308,7 @@ const problemKindOfError = (message, otherwise, isResetTls = true) => {
 /* harmony import */ var _ranking_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18936);
 /* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98330);
 /* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34144);
-/* harmony import */ var _wording_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(76010);
+/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69627);
 /* harmony import */ var _slow_link_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(91026);
 
 
@@ -11286,8 +11320,11 @@ const problemKindOfError = (message, otherwise, isResetTls = true) => {
 
 
 
-const DISK_WORK = { logSyncs: 'syncs of the log', databaseCommits: 'commits of the database' };
-const WORK = ['logSyncs', 'databaseCommits'];
+const SYNC_LABELS = {
+	logSyncs: 'syncs of the log',
+	databaseCommits: 'commits of the database',
+};
+const SYNC_TYPES = ['logSyncs', 'databaseCommits'];
 const FAST_DISKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_5__/* .memberRule */ .Rc)({
 	kind: 'slow-disk',
 	title: 'Every disk keeps up',
@@ -11296,36 +11333,37 @@ const FAST_DISKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_5__/* .memberRule */ .Rc
 		const { metrics } = member;
 		if (!metrics?.ok || metrics.value.speed.logSyncs.window.samples > 0)
 			return metrics;
-		const isOpen = slowSyncsSinceStart(metrics.value, false) &&
+		const isInconclusive = slowSyncsSinceStart(metrics.value, false) &&
 			!slowDiskEvidence({ ...member, signal: metrics.value }, input);
-		return isOpen
+		return isInconclusive
 			? (0,_signal_js__WEBPACK_IMPORTED_MODULE_8__/* .expectedGap */ .Jz)('earlier syncs were slow, and nothing was written during the check; the diagnose operation shows them')
 			: metrics;
 	},
-	evaluate: (members, input) => [true, false].flatMap((isOutage) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .findingAmong */ .aP)(members.filter((one) => isOutage === (one.health.down && (one.signal.stalls.window > 0 || hangs(one, input)))), (one) => slowDiskEvidence(one, input), (names, ill) => ({
+	evaluate: (members, input) => [true, false].flatMap((isOutage) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .combinedFinding */ .XC)(members.filter((member) => isOutage ===
+		(member.health.down && (member.signal.stalls.window > 0 || isSyncHanging(member, input)))), (member) => slowDiskEvidence(member, input), (names, slowMembers) => ({
 		...(isOutage
 			? { severity: 'error', explains: _ranking_js__WEBPACK_IMPORTED_MODULE_4__/* .OUTAGE */ .c }
 			: { severity: 'warning' }),
-		cause: `the disk of ${names} ${ill.some((one) => hangs(one, input) || slowSyncsNow(one.signal)) ? 'is' : 'has been'} too slow`,
-		next: adviceOnSlowDisks(ill, members, input),
+		cause: `the disk of ${names} ${slowMembers.some((member) => isSyncHanging(member, input) || slowSyncsNow(member.signal)) ? 'is' : 'has been'} too slow`,
+		next: slowDiskAdvice(slowMembers, members, input),
 	}))),
 });
 const slowDiskEvidence = (member, input) => {
 	const { signal } = member;
-	if (hangs(member, input))
+	if (isSyncHanging(member, input))
 		return `a sync seems to hang: none finished in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatAge */ .nV)(signal.windowMs)}, while the member had a leader and requests were waiting`;
 	return slowSyncsNow(signal) ?? (input.reportsPast ? slowSyncsSinceStart(signal, true) : undefined);
 };
 const slowSyncsNow = (signal) => {
 	if (signal.stalls.window > 0)
 		return describeStalls(signal, 'window');
-	const work = WORK.find((one) => harmfulSyncs(signal.speed[one].window, one) > 0);
-	if (work)
-		return describeSyncs(signal, work, 'window');
+	const type = SYNC_TYPES.find((candidate) => countHarmfulSyncs(signal.speed[candidate].window, candidate) > 0);
+	if (type)
+		return describeSyncs(signal, type, 'window');
 	return hasSlowSyncsInWindow(signal) ? slowSyncsSinceStart(signal, false) : undefined;
 };
-const hasSlowSyncsInWindow = ({ speed }) => WORK.some((work) => speed[work].window.overHeartbeat > 0 || hasSlowMedian(speed[work].window, work));
-const hangs = (member, input) => seemsBlocked(member, input) && syncedNothingWithLeader(member.signal) && !hasOtherCause(member, input);
+const hasSlowSyncsInWindow = ({ speed }) => SYNC_TYPES.some((type) => speed[type].window.overHeartbeat > 0 || hasSlowMedian(speed[type].window, type));
+const isSyncHanging = (member, input) => seemsBlocked(member, input) && syncedNothingWithLeader(member.signal) && !hasOtherCause(member, input);
 const seemsBlocked = ({ health, signal }, { from }) => {
 	// A learner rejects reads as Unavailable, which counts as no reply (api/v3rpc/rpctypes/error.go).
 	if (!health.down || health.isLearner)
@@ -11345,36 +11383,36 @@ const slowSyncsSinceStart = (signal, reportsPast) => {
 	const { sinceStart } = speed.logSyncs;
 	if (stalls.sinceStart >= sinceStart.samples / 100 && (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .isFrequent */ .bm)(stalls.sinceStart, signal, 15 * _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg))
 		return describeStalls(signal, 'sinceStart');
-	const work = WORK.find((one) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .isFrequent */ .bm)(harmfulSyncs(speed[one].sinceStart, one), signal, reportsPast ? Infinity : _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg));
-	return work && describeSyncs(signal, work, 'sinceStart');
+	const type = SYNC_TYPES.find((candidate) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .isFrequent */ .bm)(countHarmfulSyncs(speed[candidate].sinceStart, candidate), signal, reportsPast ? Infinity : _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg));
+	return type && describeSyncs(signal, type, 'sinceStart');
 };
-const hasSlowMedian = ({ medianMs = 0 }, work) => medianMs / 2 >= _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_MS */ .lm[work];
+const hasSlowMedian = ({ medianMs = 0 }, type) => medianMs / 2 >= _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_MS */ .lm[type];
 const ENOUGH_SYNCS = { count: 10, totalMs: 1000 };
-const harmfulSyncs = (latency, work) => {
+const countHarmfulSyncs = (latency, type) => {
 	const { samples, medianMs = 0, overHeartbeat } = latency;
 	const isEnough = samples >= ENOUGH_SYNCS.count || (samples * medianMs) / 2 >= ENOUGH_SYNCS.totalMs;
-	if (isEnough && hasSlowMedian(latency, work))
+	if (isEnough && hasSlowMedian(latency, type))
 		return Math.max(samples / 2, overHeartbeat);
 	return overHeartbeat >= Math.max(ENOUGH_SYNCS.count, samples / 100) ? overHeartbeat : 0;
 };
-const describeStalls = ({ stalls, speed, electionMs, knowsTimeouts }, span) => `${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(stalls[span])} of ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(speed.logSyncs[span].samples)} ${DISK_WORK.logSyncs} ${_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .SPAN_TEXT */ .bR[span]} outlasted the ${knowsTimeouts ? '' : 'default '}election timeout of ${electionMs} ms`;
-const describeSyncs = ({ speed, heartbeatMs, knowsTimeouts }, work, span) => {
-	const { samples, medianMs = 0, p99Ms = 0, overHeartbeat } = speed[work][span];
-	return `${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(samples)} ${DISK_WORK[work]} ${_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .SPAN_TEXT */ .bR[span]} had a median of up to ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .shortMs */ .xc)(medianMs)} and a p99 of up to ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .shortMs */ .xc)(p99Ms)}, where etcd recommends ${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__/* .RECOMMENDED_MS */ .DF[work]} ms, and ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(overHeartbeat)} outlasted the ${knowsTimeouts ? '' : 'default '}heartbeat of ${heartbeatMs} ms`;
+const describeStalls = ({ stalls, speed, electionMs, knowsTimeouts }, span) => `${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(stalls[span])} of ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(speed.logSyncs[span].samples)} ${SYNC_LABELS.logSyncs} ${_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .SPAN_TEXT */ .bR[span]} outlasted the ${knowsTimeouts ? '' : 'default '}election timeout of ${electionMs} ms`;
+const describeSyncs = ({ speed, heartbeatMs, knowsTimeouts }, type, span) => {
+	const { samples, medianMs = 0, p99Ms = 0, overHeartbeat } = speed[type][span];
+	return `${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(samples)} ${SYNC_LABELS[type]} ${_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .SPAN_TEXT */ .bR[span]} had a median of up to ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .shortMs */ .xc)(medianMs)} and a p99 of up to ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .shortMs */ .xc)(p99Ms)}, where etcd recommends ${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__/* .RECOMMENDED_MS */ .DF[type]} ms, and ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(overHeartbeat)} outlasted the ${knowsTimeouts ? '' : 'default '}heartbeat of ${heartbeatMs} ms`;
 };
-const adviceOnSlowDisks = (ill, members, input) => {
+const slowDiskAdvice = (slowMembers, members, input) => {
 	// A member that is down can neither transfer the leadership nor move its data.
-	if (ill.some(({ health }) => health.down))
-		return `check the disk of ${ill.map(({ name }) => name).join(', ')} for errors (dmesg), for throttling and for other writers (iostat -x 1); etcd recovers by itself once its syncs are fast again`;
-	const cure = 'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true; if iostat -x 1 shows a fast disk, etcd lacks CPU time, which also delays its syncs';
-	const leader = ill.find(({ signal }) => signal.role === 'leader');
+	if (slowMembers.some(({ health }) => health.down))
+		return `check the disk of ${slowMembers.map(({ name }) => name).join(', ')} for errors (dmesg), for throttling and for other writers (iostat -x 1); etcd recovers by itself once its syncs are fast again`;
+	const fix = 'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true; if iostat -x 1 shows a fast disk, etcd lacks CPU time, which also delays its syncs';
+	const leader = slowMembers.find(({ signal }) => signal.role === 'leader');
 	if (leader === undefined)
-		return cure;
-	const fast = members.find((one) => one.signal.role === 'follower' && !slowDiskEvidence(one, input));
+		return fix;
+	const fast = members.find((member) => member.signal.role === 'follower' && !slowDiskEvidence(member, input));
 	// A check without root does not know the client URLs.
 	return fast && input.from !== 'metrics'
-		? `first move the leadership to ${fast.name}, whose disk keeps up: ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .commandFor */ .Fw)(input, 'etcdctl', ['--', `--endpoints=${leader.health.endpoint}`, 'move-leader', fast.signal.id])}; then ${cure}`
-		: `${cure}; until then, a longer --heartbeat-interval and --election-timeout in etcd-args avoid elections`;
+		? `first move the leadership to ${fast.name}, whose disk keeps up: ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .cliCommand */ .mX)(input, 'etcdctl', ['--', `--endpoints=${leader.health.endpoint}`, 'move-leader', fast.signal.id])}; then ${fix}`
+		: `${fix}; until then, a longer --heartbeat-interval and --election-timeout in etcd-args avoid elections`;
 };
 
 
@@ -11389,7 +11427,7 @@ const adviceOnSlowDisks = (ill, members, input) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35504);
 /* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98330);
-/* harmony import */ var _wording_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(76010);
+/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69627);
 
 
 
@@ -11422,7 +11460,7 @@ const FAST_LINKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule */ .Rc
 				severity: 'warning',
 				members: common.length === 1 ? common : ends,
 				cause: `the network ${common.length === 1 ? `to ${common[0]}` : `between ${ends.join(', ')}`} is too slow for this cluster's timeouts`,
-				evidence: `a round trip takes ${links.map(({ from, to, ms }) => `${(0,_wording_js__WEBPACK_IMPORTED_MODULE_2__/* .shortMs */ .xc)(ms)} from ${from} to ${to}`).join(', ')}; an election timeout of ${signal.electionMs} ms allows ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_2__/* .shortMs */ .xc)((0,_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__/* .roundTripLimitMs */ .RF)(signal))}`,
+				evidence: `a round trip takes ${links.map(({ from, to, ms }) => `${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .shortMs */ .xc)(ms)} from ${from} to ${to}`).join(', ')}; an election timeout of ${signal.electionMs} ms allows ${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .shortMs */ .xc)((0,_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__/* .roundTripLimitMs */ .RF)(signal))}`,
 				next: `look for other traffic on that link; if it is the distance, deploy with the lines --heartbeat-interval=${heartbeatMs} and --election-timeout=${10 * heartbeatMs} in etcd-args`,
 			},
 		];
@@ -11482,7 +11520,7 @@ const unexpectedGap = (reason) => ({ ok: false, reason, isUnexpected: true });
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Lh: function() { return /* binding */ withoutStatus; },
+/* harmony export */   Dj: function() { return /* binding */ describeStatusDenied; },
 /* harmony export */   Ot: function() { return /* binding */ endpointStatuses; },
 /* harmony export */   X8: function() { return /* binding */ ALARM_PREFIX; },
 /* harmony export */   dQ: function() { return /* binding */ stateFromAnswers; },
@@ -11497,9 +11535,9 @@ const unexpectedGap = (reason) => ({ ok: false, reason, isUnexpected: true });
 const stateFromAnswers = (answers) => {
 	const list = answers.members.ok ? answers.members.value : undefined;
 	const alarms = answers.alarms.ok ? answers.alarms.value : [];
-	const endpoints = answers.endpoints.map((endpoint) => endpointVerdict(endpoint, list?.members ?? [], alarms));
+	const endpoints = answers.endpoints.map((endpoint) => toEndpointHealth(endpoint, list?.members ?? [], alarms));
 	const statuses = endpointStatuses(answers).map(({ status }) => status);
-	const clusterIds = answers.endpoints.flatMap((endpoint) => (0,_verdict_js__WEBPACK_IMPORTED_MODULE_1__/* .whoAnswered */ .Wi)(endpoint)?.clusterId ?? []);
+	const clusterIds = answers.endpoints.flatMap((endpoint) => (0,_verdict_js__WEBPACK_IMPORTED_MODULE_1__/* .responderIds */ .Xf)(endpoint)?.clusterId ?? []);
 	const [downgradeTo] = statuses.flatMap((status) => status.downgradeTo ?? []);
 	const [heldAt] = statuses.flatMap((status) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .minorIfBelow */ .UA)(status.storageVersion, status.version) ?? []);
 	return {
@@ -11514,7 +11552,7 @@ const stateFromAnswers = (answers) => {
 	};
 };
 const agreedValue = (values) => (new Set(values).size === 1 ? values[0] : '');
-const withoutStatus = (answers) => {
+const describeStatusDenied = (answers) => {
 	const denied = answers?.endpoints.filter(({ identity }) => identity !== undefined) ?? [];
 	if (denied.length === 0)
 		return [];
@@ -11522,11 +11560,11 @@ const withoutStatus = (answers) => {
 		denied.length === answers?.endpoints.length ? 'the members' : denied.map(_verdict_js__WEBPACK_IMPORTED_MODULE_1__/* .describeEndpoint */ .N2).join(', '),
 	];
 };
-const endpointVerdict = (answers, listed, alarms) => {
+const toEndpointHealth = (answers, listed, alarms) => {
 	const { endpoint, name, health, status } = answers;
 	const entry = health.ok ? health.value : undefined;
 	const facts = status.ok ? status.value : undefined;
-	const memberId = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_1__/* .whoAnswered */ .Wi)(answers)?.memberId ?? '';
+	const memberId = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_1__/* .responderIds */ .Xf)(answers)?.memberId ?? '';
 	const error = healthError(health, alarms);
 	return {
 		endpoint,
@@ -11583,45 +11621,47 @@ const ALARM_PREFIX = 'Active Alarm';
 
 const RENEWAL_DUE_DAYS = 30;
 const clusterStatus = (verdict, readings) => {
-	const listed = verdict.endpoints.map((seen) => listedAs(seen, verdict.members));
+	const listed = verdict.endpoints.map((health) => findInMemberList(health, verdict.members));
 	return {
 		from: readings.from,
 		clusterId: verdict.clusterId || null,
 		members: [
-			...verdict.endpoints.map((seen, index) => ({
-				...checkedMember(seen, listed[index], readings),
-				...((0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .isStray */ .oA)(verdict, seen) && { health: 'failing' }),
+			...verdict.endpoints.map((health, index) => ({
+				...checkedMember(health, listed[index], readings),
+				...((0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .isInOtherCluster */ .W7)(verdict, health) && { health: 'failing' }),
 			})),
-			...verdict.members.filter((one) => !listed.includes(one)).map((one) => uncheckedMember(one, verdict)),
+			...verdict.members
+				.filter((member) => !listed.includes(member))
+				.map((member) => uncheckedMember(member, verdict)),
 		],
 		snapshots: readings.snapshots ?? null,
 	};
 };
-const listedAs = ({ memberId, name, endpoint }, members) => members.find(({ id }) => id === memberId) ??
-	members.find((one) => (name !== '' && one.name === name) || one.clientUrls.includes(endpoint));
-const checkedMember = (seen, listed, { from, members }) => {
-	const read = members.find(({ of }) => of === (from === 'endpoints' ? seen.endpoint : seen.name));
-	const hasStatus = seen.version !== '';
-	const isLearner = seen.isLearner || listed?.isLearner === true;
+const findInMemberList = ({ memberId, name, endpoint }, members) => members.find(({ id }) => id === memberId) ??
+	members.find((member) => (name !== '' && member.name === name) || member.clientUrls.includes(endpoint));
+const checkedMember = (health, listed, { from, members }) => {
+	const reading = members.find(({ of }) => of === (from === 'endpoints' ? health.endpoint : health.name));
+	const hasStatus = health.version !== '';
+	const isLearner = health.isLearner || listed?.isLearner === true;
 	// The URL of a metrics port says nothing about the client port.
-	const hasCertificate = from === 'metrics' ? null : read?.servesTls || !(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isPlainUrl */ .Aj)(seen.endpoint);
+	const hasCertificate = from === 'metrics' ? null : reading?.servesTls || !(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isPlainUrl */ .Aj)(health.endpoint);
 	return {
-		name: seen.name || listed?.name || seen.endpoint,
-		health: healthWord(seen),
-		role: isLearner ? 'learner' : !hasStatus ? null : seen.isLeader ? 'leader' : 'follower',
-		version: seen.version || null,
-		dbSize: hasStatus ? seen.dbSize : null,
-		quota: hasStatus ? quotaOrNull(seen.dbSizeQuota || read?.quota) : null,
+		name: health.name || listed?.name || health.endpoint,
+		health: healthLabel(health),
+		role: isLearner ? 'learner' : !hasStatus ? null : health.isLeader ? 'leader' : 'follower',
+		version: health.version || null,
+		dbSize: hasStatus ? health.dbSize : null,
+		quota: hasStatus ? quotaOrNull(health.dbSizeQuota || reading?.quota) : null,
 		// The duration of a failed read is only its timeout.
-		latencyMs: (0,_latency_js__WEBPACK_IMPORTED_MODULE_1__/* .hasServedRead */ .SJ)(seen) ? (seen.latencyMs ?? seen.tookMs ?? null) : null,
-		...((0,_latency_js__WEBPACK_IMPORTED_MODULE_1__/* .latencyOverhead */ .V2)(seen.latencyMethod) && { isLatencyUpperBound: true }),
+		latencyMs: (0,_latency_js__WEBPACK_IMPORTED_MODULE_1__/* .hasServedRead */ .SJ)(health) ? (health.latencyMs ?? health.tookMs ?? null) : null,
+		...((0,_latency_js__WEBPACK_IMPORTED_MODULE_1__/* .latencyOverhead */ .V2)(health.latencyMethod) && { isLatencyUpperBound: true }),
 		hasCertificate,
-		certificateDaysLeft: hasCertificate ? (read?.certificateDaysLeft ?? null) : null,
+		certificateDaysLeft: hasCertificate ? (reading?.certificateDaysLeft ?? null) : null,
 	};
 };
 const quotaOrNull = (bytes) => bytes === undefined ? null : Math.max(0, bytes);
-const healthWord = ({ healthy, down, error, version, isLearner, }) => {
-	if ((0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .isLockedOut */ .Ne)(error) || (0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__/* .isUnasked */ .G7)(error))
+const healthLabel = ({ healthy, down, error, version, isLearner, }) => {
+	if ((0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .isLockedOut */ .Ne)(error) || (0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__/* .isPortInaccessible */ .jm)(error))
 		return null;
 	if (isLearner)
 		return 'learner';
@@ -11652,15 +11692,15 @@ const uncheckedMember = ({ name, id, isLearner }, { leader }) => ({
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $f: function() { return /* binding */ overlaps; },
 /* harmony export */   Kn: function() { return /* binding */ timesWithoutQuorum; },
-/* harmony export */   _R: function() { return /* binding */ absencesIn; },
+/* harmony export */   "if": function() { return /* binding */ eventsSinceJoin; },
 /* harmony export */   jo: function() { return /* binding */ isNewMember; },
 /* harmony export */   mx: function() { return /* binding */ RECENT_OUTAGE_MINUTES; },
-/* harmony export */   vM: function() { return /* binding */ eventsOfMember; }
+/* harmony export */   y0: function() { return /* binding */ findDowntimes; }
 /* harmony export */ });
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16918);
 
 const RECENT_OUTAGE_MINUTES = 60;
-const eventsOfMember = ({ events }) => {
+const eventsSinceJoin = ({ events }) => {
 	const created = events.findLastIndex(({ type }) => type === 'created');
 	if (created < 0)
 		return events;
@@ -11668,21 +11708,21 @@ const eventsOfMember = ({ events }) => {
 	return joined < 0 ? [] : events.slice(joined + 1);
 };
 const isNewMember = ({ events }) => events.some(({ type }) => type === 'created');
-const ORDERLY = ['stop', 'reboot', 'unknown'];
-const absencesIn = (journal) => {
+const CLEAN_STOP_REASONS = ['stop', 'reboot', 'unknown'];
+const findDowntimes = (journal) => {
 	const all = [];
 	const openReason = () => (all.at(-1)?.to === Infinity ? all.at(-1).reason : undefined);
-	const amend = (change) => void all.push({ ...all.pop(), ...change });
+	const updateLast = (change) => void all.push({ ...all.pop(), ...change });
 	const begin = (reason, from, earliest) => {
 		if (openReason() === 'no-leader')
-			amend({ to: earliest ?? from });
+			updateLast({ to: earliest ?? from });
 		if (!openReason())
 			all.push({ reason, from, to: Infinity, earliest });
 	};
-	// The entries of runs can be older than the unit.
+	// etcd-deploy's entries can be older than the unit's first start.
 	const firstStart = journal.events.find(({ type }) => type === 'started')?.at ?? Infinity;
-	const firstOfRaft = journal.events.find(({ type }) => /^(?:created|loaded|\w+-leader)$/.test(type));
-	for (const event of eventsOfMember(journal)) {
+	const firstRaftEvent = journal.events.find(({ type }) => /^(?:created|loaded|\w+-leader)$/.test(type));
+	for (const event of eventsSinceJoin(journal)) {
 		const { type, at, aliveAt } = event;
 		const [open, waitsForLeader] = [openReason(), ['no-leader', 'unknown'].includes(openReason() ?? '')];
 		if (type === 'stopping')
@@ -11690,26 +11730,26 @@ const absencesIn = (journal) => {
 		else if (type === 'crashed')
 			begin('crash', at);
 		else if (type === 'booted' && open === 'stop')
-			amend({ reason: 'reboot' });
+			updateLast({ reason: 'reboot' });
 		else if (type === 'booted' && firstStart < at)
 			begin('power-loss', at, aliveAt);
 		else if (type === 'started' && open && !waitsForLeader)
-			amend({ to: at });
+			updateLast({ to: at });
 		else if (type === 'loaded' && !open)
 			begin(all.length === 0 ? 'unknown' : 'no-leader', at);
 		else if (type === 'lost-leader' && !open)
 			begin('no-leader', at);
 		else if (type === 'found-leader' && waitsForLeader)
-			amend({ to: at });
-		// raft logs this only after a time without a leader, which therefore began before the oldest line.
-		else if (type === 'found-leader' && !open && event === firstOfRaft)
+			updateLast({ to: at });
+		// raft logs this only after a period without a leader, so that period began before the oldest line.
+		else if (type === 'found-leader' && !open && event === firstRaftEvent)
 			all.push({ reason: 'no-leader', from: journal.loggedSince ?? at, to: at });
 		else if (type === 'changed' || type === 'rolled-back')
-			for (const own of all
+			for (const stop of all
 				.filter(({ reason }) => reason !== 'no-leader')
 				.slice(type === 'changed' ? -1 : -2))
-				if (ORDERLY.includes(own.reason))
-					all[all.indexOf(own)] = { ...own, isOurs: true };
+				if (CLEAN_STOP_REASONS.includes(stop.reason))
+					all[all.indexOf(stop)] = { ...stop, isByDeploy: true };
 	}
 	return all.filter(({ to }) => to >= journal.since);
 };
@@ -11731,10 +11771,10 @@ const timesWithoutQuorum = (members) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   N2: function() { return /* binding */ describeEndpoint; },
-/* harmony export */   Wi: function() { return /* binding */ whoAnswered; },
+/* harmony export */   W7: function() { return /* binding */ isInOtherCluster; },
+/* harmony export */   Xf: function() { return /* binding */ responderIds; },
 /* harmony export */   Xj: function() { return /* binding */ uncheckedItems; },
 /* harmony export */   iy: function() { return /* binding */ problemTexts; },
-/* harmony export */   oA: function() { return /* binding */ isStray; },
 /* harmony export */   ru: function() { return /* binding */ reportedVerdict; }
 /* harmony export */ });
 /* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47891);
@@ -11742,9 +11782,9 @@ const timesWithoutQuorum = (members) => {
 
 
 const problemTexts = (problems) => problems.map(({ text }) => text);
-const whoAnswered = ({ status, identity, }) => status.ok ? status.value : identity?.ok ? identity.value : undefined;
+const responderIds = ({ status, identity, }) => status.ok ? status.value : identity?.ok ? identity.value : undefined;
 const describeEndpoint = ({ endpoint, name }) => name === '' ? endpoint : `${name} (${endpoint})`;
-const isStray = ({ findings }, { name, endpoint }) => findings.some(({ kind, members }) => kind === 'cluster' && (members.includes(name) || members.includes(endpoint)));
+const isInOtherCluster = ({ findings }, { name, endpoint }) => findings.some(({ kind, members }) => kind === 'cluster' && (members.includes(name) || members.includes(endpoint)));
 const reportedVerdict = (verdict) => ({
 	...verdict,
 	findings: verdict.findings.map(_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutUnreportedFields */ .UQ),
@@ -11756,37 +11796,20 @@ const uncheckedItems = ({ unchecked = [] }) => (0,_cluster_group_by_js__WEBPACK_
 
 /***/ }),
 
-/***/ 76010:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fw: function() { return /* binding */ commandFor; },
-/* harmony export */   rX: function() { return /* binding */ withCommas; },
-/* harmony export */   xc: function() { return /* binding */ shortMs; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-
-const withCommas = (number) => number.toLocaleString('en-US');
-const shortMs = (ms) => `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`;
-const commandFor = ({ clusterName }, subcommand, args) => (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcd-deploy ${subcommand} ${clusterName === undefined ? args : [clusterName, ...args]}`;
-
-
-/***/ }),
-
 /***/ 2831:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $$: function() { return /* binding */ commandOnHost; },
 /* harmony export */   A6: function() { return /* binding */ passwordLine; },
-/* harmony export */   IR: function() { return /* binding */ toolkitOf; },
-/* harmony export */   K2: function() { return /* binding */ withEndpointAsAsked; },
+/* harmony export */   HH: function() { return /* binding */ withLoginScript; },
+/* harmony export */   KS: function() { return /* binding */ clientToolsOf; },
 /* harmony export */   LL: function() { return /* binding */ clientFiles; },
-/* harmony export */   N1: function() { return /* binding */ commandAt; },
 /* harmony export */   Nt: function() { return /* binding */ canQuery; },
 /* harmony export */   WQ: function() { return /* binding */ toolCommand; },
-/* harmony export */   eY: function() { return /* binding */ loggedIn; },
+/* harmony export */   YQ: function() { return /* binding */ restoreRequestedEndpoint; },
 /* harmony export */   mh: function() { return /* binding */ processArguments; },
-/* harmony export */   nu: function() { return /* binding */ memberPrefix; },
+/* harmony export */   n4: function() { return /* binding */ asMemberPrefix; },
 /* harmony export */   rv: function() { return /* binding */ withClientFiles; }
 /* harmony export */ });
 /* unused harmony export tlsPaths */
@@ -11799,9 +11822,9 @@ const commandFor = ({ clusterName }, subcommand, args) => (0,_advised_command_js
 
 
 const processArguments = ({ pid, uid, gid, groups, container }) => [pid, uid, gid, groups, container].map(String);
-const memberPrefix = ({ process, tls }, folder = '') => {
+const asMemberPrefix = ({ process, tls }, snapshotDir = '') => {
 	const { ca = '', certificate = '', key = '' } = tls ?? {};
-	return ['sh', '-c', _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['as-member'], 'sh', ...processArguments(process), ca, certificate, key, folder];
+	return ['sh', '-c', _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['as-member'], 'sh', ...processArguments(process), ca, certificate, key, snapshotDir];
 };
 const tlsPaths = ({ process, tls }) => {
 	if (tls === undefined)
@@ -11810,51 +11833,51 @@ const tlsPaths = ({ process, tls }) => {
 		? { ca: '/proc/self/fd/3', certificate: '/proc/self/fd/4', key: '/proc/self/fd/5' }
 		: tls;
 };
-const FIRST_THAT_EXISTS = 'program=$0; [ -x "$program" ] || program=$1; shift; exec "$program" "$@"';
-const programWords = ({ programs, store }, tool) => store ? ['sh', '-c', FIRST_THAT_EXISTS, `${store.folder}/${tool}`, store.fallback[tool]] : [programs[tool]];
-const toolkitOf = ({ discovery }) => typeof discovery?.toolkit === 'object' ? discovery.toolkit : undefined;
+const EXEC_OR_FALLBACK = 'program=$0; [ -x "$program" ] || program=$1; shift; exec "$program" "$@"';
+const binaryArgs = ({ programs, store }, tool) => store ? ['sh', '-c', EXEC_OR_FALLBACK, `${store.folder}/${tool}`, store.fallback[tool]] : [programs[tool]];
+const clientToolsOf = ({ discovery }) => typeof discovery?.toolkit === 'object' ? discovery.toolkit : undefined;
 const canQuery = ({ discovery }) => typeof discovery?.toolkit !== 'string';
 const clientFiles = (site) => {
-	const toolkit = toolkitOf(site);
+	const tools = clientToolsOf(site);
 	const { ca, serverCertificate: certificate, serverKey: key } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(site.layout);
-	return toolkit ? tlsPaths(toolkit) : { ca, certificate, key };
+	return tools ? tlsPaths(tools) : { ca, certificate, key };
 };
 const withClientFiles = (argv, { ca, certificate, key, isUnverified }) => /^--endpoints=(?!http:)/.test(argv[1] ?? '')
 	? argv.toSpliced(2, 0, ...(isUnverified
 		? ['--insecure-transport=false', '--insecure-skip-tls-verify']
 		: [`--cacert=${ca}`, ...(certificate === '' ? [] : [`--cert=${certificate}`, `--key=${key}`])]))
 	: argv;
-const withDetours = (detours, word) => word.startsWith('--endpoints=')
-	? detours.reduce((text, { to, via }) => text.replaceAll(`//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .urlHost */ .cz)(to)}:`, `//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .urlHost */ .cz)(via)}:`), word)
-	: word;
-const withEndpointAsAsked = ({ detours }, [, word = ''], json) => {
+const withDetours = (detours, arg) => arg.startsWith('--endpoints=')
+	? detours.reduce((text, { to, via }) => text.replaceAll(`//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .urlHost */ .cz)(to)}:`, `//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .urlHost */ .cz)(via)}:`), arg)
+	: arg;
+const restoreRequestedEndpoint = ({ detours }, [, arg = ''], json) => {
 	if (detours === undefined)
 		return json;
-	const [used, asked] = [withDetours(detours, word), word].map((one) => one.slice('--endpoints='.length));
+	const [used, requested] = [withDetours(detours, arg), arg].map((one) => one.slice('--endpoints='.length));
 	// The key is `endpoint` or `Endpoint`.
-	return json.replaceAll(`ndpoint":"${used}"`, () => `ndpoint":"${asked}"`);
+	return json.replaceAll(`ndpoint":"${used}"`, () => `ndpoint":"${requested}"`);
 };
 const toolCommand = ({ layout, discovery, detours }, [name, ...given]) => {
-	const words = given.map((word, index) => (index === 0 && detours ? withDetours(detours, word) : word));
+	const args = given.map((arg, index) => (index === 0 && detours ? withDetours(detours, arg) : arg));
 	const tool = name === 'etcdutl' ? name : 'etcdctl';
 	if (discovery === undefined)
-		return [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, tool), ...words];
-	const { toolkit } = discovery;
-	if (typeof toolkit === 'string')
-		return ['sh', '-c', 'printf "Error: %s\\n" "$0" >&2; exit 127', toolkit];
-	const program = programWords(toolkit, tool);
-	const [command, action, file = ''] = words.slice(-3);
+		return [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, tool), ...args];
+	const { toolkit: tools } = discovery;
+	if (typeof tools === 'string')
+		return ['sh', '-c', 'printf "Error: %s\\n" "$0" >&2; exit 127', tools];
+	const program = binaryArgs(tools, tool);
+	const [command, action, file = ''] = args.slice(-3);
 	if (command !== 'snapshot')
-		return [...memberPrefix(toolkit), ...program, ...words];
+		return [...asMemberPrefix(tools), ...program, ...args];
 	const snapshot = action === 'save' ? 'snapshot.db' : '/proc/self/fd/6';
-	return [...memberPrefix(toolkit, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(file)), ...program, ...words.slice(0, -1), snapshot];
+	return [...asMemberPrefix(tools, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(file)), ...program, ...args.slice(0, -1), snapshot];
 };
 const loginPrefix = ({ login }, argv, isVerified) => {
-	if (!login || !argv[1]?.startsWith('--endpoints=') || argv.some((word) => word.startsWith('--user=')))
+	if (!login || !argv[1]?.startsWith('--endpoints=') || argv.some((arg) => arg.startsWith('--user=')))
 		return [];
-	return loggedIn(login, isVerified || argv.slice(-2).join(' ') === 'endpoint status' ? 'if-refused' : 'always');
+	return withLoginScript(login, isVerified || argv.slice(-2).join(' ') === 'endpoint status' ? 'if-refused' : 'always');
 };
-const loggedIn = ({ user }, when) => [
+const withLoginScript = ({ user }, when) => [
 	'sh',
 	'-c',
 	_scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['logged-in'],
@@ -11863,7 +11886,7 @@ const loggedIn = ({ user }, when) => [
 	when,
 ];
 const passwordLine = ({ login }) => (login ? `${login.password()}\n` : '');
-const commandAt = (site, argv, isPasswordVerified = false) => [
+const commandOnHost = (site, argv, isPasswordVerified = false) => [
 	...loginPrefix(site, argv, isPasswordVerified),
 	...toolCommand(site, withClientFiles(site.login ? (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .withTimeToLogIn */ .s)(argv) : argv, clientFiles(site))),
 ];
@@ -11888,7 +11911,7 @@ const commandAt = (site, argv, isPasswordVerified = false) => [
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
 /* harmony import */ var _temporary_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69097);
 
@@ -11908,7 +11931,7 @@ const forceNewCluster = async (site, { id, at, timeoutMs, members, mark }) => {
 		// The member's name lets the diagnosis add etcd's own error from the journal.
 		member: site.member,
 	};
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'rebuild the cluster from this member',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['force-new-cluster'],
 		args: [
@@ -11928,7 +11951,7 @@ const forceNewCluster = async (site, { id, at, timeoutMs, members, mark }) => {
 			21: {
 				why: `its data could not be copied first: ${stderr.trim()}`,
 				state: 'the member is unchanged',
-				...((0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .explainStderr */ .IV)(stderr)?.step ?? (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .retryAfter */ .P9)('remove that cause')),
+				...((0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .explainStderr */ .IV)(stderr)?.step ?? (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .retryAfter */ .P9)('remove that cause')),
 			},
 			24: {
 				why: 'its log has changed since it was read, or cannot be written',
@@ -11942,32 +11965,32 @@ const forceNewCluster = async (site, { id, at, timeoutMs, members, mark }) => {
 			},
 		}),
 	});
-	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .linesIn */ .hl)(stdout);
+	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .nonEmptyLines */ .yw)(stdout);
 };
-const stopSurvivor = (site) => (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+const stopSurvivor = (site) => (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 	label: 'stop the member to rebuild from',
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['stop-survivor'],
 	args: [site.layout.serviceName],
 	timeoutMs: COPY_MS,
 });
-const readMemberRows = async (site, ...how) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+const readMemberRows = async (site, ...mode) => {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'read the members in its database',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['member-list-pages'],
-		args: [databasePath(site.layout), ...how],
+		args: [databasePath(site.layout), ...mode],
 		timeoutMs: 60_000,
-		mostBytes: 4 * 1024 * 1024,
+		maxBytes: 4 * 1024 * 1024,
 	});
-	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .linesIn */ .hl)(stdout);
+	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .nonEmptyLines */ .yw)(stdout);
 };
 const databasePath = ({ dataDir }) => `${dataDir}/member/snap/db`;
 const readDataExcerpts = async (site) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'read the log position of its member',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['data-excerpts'],
 		args: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(site.layout), databasePath(site.layout)],
 		timeoutMs: 120_000,
-		mostBytes: 4 * 1024 * 1024,
+		maxBytes: 4 * 1024 * 1024,
 	});
 	const [head = '', tail = '', published = '', moves = '', ...database] = stdout.split('\n');
 	const [endOffset, end = ''] = tail.split(' ');
@@ -11982,7 +12005,7 @@ const readDataExcerpts = async (site) => {
 };
 const retireRemovedMember = async (site, { id, at }) => {
 	const { layout } = site;
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'rename the data directory of a removed member',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['set-aside'],
 		args: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .hasForeignDirectories */ .Kw)(layout)
@@ -11991,7 +12014,7 @@ const retireRemovedMember = async (site, { id, at }) => {
 		timeoutMs: 120_000,
 		what: 'cannot rename the data directory of the removed member',
 	});
-	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .linesIn */ .hl)(stdout);
+	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .nonEmptyLines */ .yw)(stdout);
 };
 const ENOUGH_WRITES = 100;
 const MAX_SECONDS = 2;
@@ -12011,7 +12034,7 @@ const measureSyncTimes = async (site, markerDir = _temporary_js__WEBPACK_IMPORTE
 	if (result.code === 0 && times.length > 0)
 		return times;
 	const stderr = times.length === 0 ? `${result.stdout}${result.stderr}` : '';
-	throw (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFailure */ ._I)(site, 'cannot measure the speed of its disk', {
+	throw (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFailure */ ._I)(site, 'cannot measure the speed of its disk', {
 		...result,
 		stderr,
 		code: result.code || 1,
@@ -12039,7 +12062,7 @@ const parseSyncTimes = (text) => text.split('\n').flatMap((line) => {
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
 /* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(59938);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(57568);
 
 
@@ -12059,75 +12082,75 @@ const destroyScriptArguments = ({ serviceName, dataDir, logDir }) => [
 const BOOT_TARGETS = ['multi-user.target', 'graphical.target', 'default.target'];
 const findDestroyed = async (session) => {
 	const label = 'look for destroyed members';
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, {
 		label,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['destroy-markers'],
 		args: [_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$],
 		timeoutMs: 30_000,
 	});
-	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .linesIn */ .hl)(stdout).map((note) => ({
-		owner: `${(0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(note, 'serviceName')}.service (destroyed)`,
-		serviceName: (0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(note, 'serviceName'),
+	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .nonEmptyLines */ .yw)(stdout).map((marker) => ({
+		owner: `${(0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(marker, 'serviceName')}.service (destroyed)`,
+		serviceName: (0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(marker, 'serviceName'),
 		argv: [
 			'etcd',
-			`--data-dir=${(0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(note, 'dataDir')}`,
-			`--wal-dir=${(0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(note, 'logDir')}`,
-			`--initial-advertise-peer-urls=${(0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(note, 'peerUrls')}`,
-			`--advertise-client-urls=${(0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(note, 'clientUrls')}`,
+			`--data-dir=${(0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(marker, 'dataDir')}`,
+			`--wal-dir=${(0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(marker, 'logDir')}`,
+			`--initial-advertise-peer-urls=${(0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(marker, 'peerUrls')}`,
+			`--advertise-client-urls=${(0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .jsonStringField */ .GX)(marker, 'clientUrls')}`,
 		],
 	}));
 };
-const inspectServiceAndData = async (session, home) => {
-	const label = `inspect ${home.serviceName} and its data`;
-	const limits = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 };
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, {
+const inspectServiceAndData = async (session, paths) => {
+	const label = `inspect ${paths.serviceName} and its data`;
+	const limits = { timeoutMs: 60_000, maxBytes: 4 * 1024 * 1024 };
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, {
 		label,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['destroy-inspect'],
-		args: destroyScriptArguments(home),
+		args: destroyScriptArguments(paths),
 		...limits,
 	});
-	const lines = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .linesIn */ .hl)(stdout);
-	const coded = (name) => lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []));
-	const texts = (name) => coded(name).map(_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey);
+	const lines = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .nonEmptyLines */ .yw)(stdout);
+	const rawValues = (name) => lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []));
+	const texts = (name) => rawValues(name).map(_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey);
 	const units = (name) => [...new Set(texts(name).flatMap((text) => text.trim().split(' ')))]
 		.filter((unit) => unit !== '' && !BOOT_TARGETS.includes(unit))
 		.sort();
 	return {
 		unit: texts('unit')[0] ?? '',
 		unitText: texts('unit-text')[0] ?? '',
-		isActive: coded('active').length > 0,
-		isMoving: coded('moving').length > 0,
-		isEnabled: coded('enabled').length > 0,
-		isStartBlocked: coded('fenced').length > 0,
-		keepsDropIn: coded('keeps-drop-in').length > 0,
+		isActive: rawValues('active').length > 0,
+		isMoving: rawValues('moving').length > 0,
+		isEnabled: rawValues('enabled').length > 0,
+		isStartBlocked: rawValues('fenced').length > 0,
+		keepsDropIn: rawValues('keeps-drop-in').length > 0,
 		wantedBy: units('wanted'),
 		dependents: texts('dependent'),
-		hasOurFiles: coded('ours').length > 0,
+		hasOurFiles: rawValues('ours').length > 0,
 		data: texts('data'),
 		oldData: texts('aside'),
 		unrenamable: texts('fixed'),
 		addresses: texts('address'),
-		recordedClusterId: texts('note').flatMap((note) => (0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .clusterIdInNote */ .bE)(note) || [])[0] ?? '',
-		logHead: Buffer.from(coded('log')[0] ?? '', 'base64'),
+		recordedClusterId: texts('note').flatMap((marker) => (0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .markerClusterId */ .Sd)(marker) || [])[0] ?? '',
+		logHead: Buffer.from(rawValues('log')[0] ?? '', 'base64'),
 		pages: lines.filter((line) => /^\d/.test(line)),
 	};
 };
-const shutDownMember = async (session, home, clusterId, revision) => {
+const shutDownMember = async (session, paths, clusterId, revision) => {
 	const label = 'stop and disable the member';
-	const args = [...destroyScriptArguments(home), JSON.stringify({ ...home, clusterId, revision })];
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, { label, script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['destroy-stop'], args, timeoutMs: TIMEOUT_MS });
+	const args = [...destroyScriptArguments(paths), JSON.stringify({ ...paths, clusterId, revision })];
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, { label, script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['destroy-stop'], args, timeoutMs: TIMEOUT_MS });
 };
-const disposeOfData = async (session, { home, clusterId, act, isOurUnit, at }) => {
+const disposeOfData = async (session, { home: paths, clusterId, act, isOurUnit, at }) => {
 	const label = act === 'delete' ? 'delete the data' : 'rename the data directory';
-	const args = [...destroyScriptArguments(home), clusterId, (0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .fileTimestamp */ .NQ)(at), act, isOurUnit ? 'ours' : ''];
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, {
+	const args = [...destroyScriptArguments(paths), clusterId, (0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .fileTimestamp */ .NQ)(at), act, isOurUnit ? 'ours' : ''];
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, {
 		label,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['destroy-data'],
 		args,
 		timeoutMs: TIMEOUT_MS,
 		failures: {
 			21: {
-				why: `a process uses ${home.dataDir} again`,
+				why: `a process uses ${paths.dataDir} again`,
 				...(0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .retryAfter */ .P9)('stop whatever starts etcd there'),
 			},
 		},
@@ -12150,7 +12173,7 @@ const disposeOfData = async (session, { home, clusterId, act, isOurUnit, at }) =
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
 /* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
 /* harmony import */ var _site_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(37451);
 
@@ -12160,29 +12183,29 @@ const disposeOfData = async (session, { home, clusterId, act, isOurUnit, at }) =
 
 
 
-const SLOWEST_READING = 512 * 1024;
+const MIN_BYTES_PER_SECOND = 512 * 1024;
 const MAX_LINE_LENGTH = 8192;
-const streamKeySizes = async (site, dbSize, take) => {
+const streamKeySizes = async (site, dbSize, onLine) => {
 	let rest = '';
 	const stdout = new node_stream__WEBPACK_IMPORTED_MODULE_0__.Writable({
 		write: (chunk, _, done) => {
 			const lines = (rest + chunk.toString('latin1')).split('\n');
 			rest = lines.pop().slice(0, MAX_LINE_LENGTH);
 			for (const line of lines)
-				take(line);
+				onLine(line);
 			done();
 		},
 	});
 	const result = await site.run({
 		label: 'measure the keys in the database',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_4__.sh['key-sizes'],
-		args: [`${(0,_site_js__WEBPACK_IMPORTED_MODULE_5__/* .dataDirAt */ .Nk)(site)}/member/snap/db`],
+		args: [`${(0,_site_js__WEBPACK_IMPORTED_MODULE_5__/* .siteDataDir */ .H1)(site)}/member/snap/db`],
 		stdout,
-		timeoutMs: (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .timeForBytes */ .iR)(dbSize, SLOWEST_READING),
+		timeoutMs: (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .timeForBytes */ .iR)(dbSize, MIN_BYTES_PER_SECOND),
 	});
 	if (result.code === 0)
 		return;
-	throw (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFailure */ ._I)(site, 'could not read the database', result, {
+	throw (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFailure */ ._I)(site, 'could not read the database', result, {
 		22: { why: 'the file is damaged' },
 	});
 };
@@ -12197,16 +12220,16 @@ const readPeerSockets = async (site, { peerUrl }) => {
 	return stdout;
 };
 const downloadMetrics = async (site, url, pattern) => {
-	const toolkit = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .toolkitOf */ .IR)(site);
+	const tools = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .clientToolsOf */ .KS)(site);
 	const { certificate, key } = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .clientFiles */ .LL)(site);
-	const tls = url.startsWith('https:') ? [certificate, key, ...(toolkit ? (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .memberPrefix */ .nu)(toolkit) : [])] : [];
+	const tls = url.startsWith('https:') ? [certificate, key, ...(tools ? (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .asMemberPrefix */ .n4)(tools) : [])] : [];
 	const { stdout, stderr } = await site.run({
 		label: 'read the metrics',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_4__.sh['metrics'],
 		args: [pattern, ...(0,_site_js__WEBPACK_IMPORTED_MODULE_5__/* .socketOnHost */ .dh)(site, url), ...tls],
 		timeoutMs: READ_MS,
 	});
-	return { text: stdout, complaint: stderr.trim().split('\n').at(-1) ?? '' };
+	return { text: stdout, lastError: stderr.trim().split('\n').at(-1) ?? '' };
 };
 
 
@@ -12219,16 +12242,16 @@ const downloadMetrics = async (site, url, pattern) => {
 /* harmony export */   Ey: function() { return /* binding */ fromBase64; },
 /* harmony export */   Hu: function() { return /* binding */ batchResults; },
 /* harmony export */   Jq: function() { return /* binding */ explainExecError; },
+/* harmony export */   KI: function() { return /* binding */ runEtcdctlOffline; },
 /* harmony export */   R4: function() { return /* binding */ prefetchingEtcdctl; },
 /* harmony export */   Rk: function() { return /* binding */ runEtcdctl; },
 /* harmony export */   Xd: function() { return /* binding */ decodeArgv; },
 /* harmony export */   e1: function() { return /* binding */ batchRows; },
 /* harmony export */   f6: function() { return /* binding */ attachEtcdctl; },
 /* harmony export */   hY: function() { return /* binding */ batchArguments; },
-/* harmony export */   hl: function() { return /* binding */ linesIn; },
 /* harmony export */   lb: function() { return /* binding */ runTimedTransaction; },
 /* harmony export */   rv: function() { return /* binding */ saveSnapshotPaced; },
-/* harmony export */   t3: function() { return /* binding */ etcdctlAtRest; },
+/* harmony export */   yw: function() { return /* binding */ nonEmptyLines; },
 /* harmony export */   z$: function() { return /* binding */ etcdctlOn; }
 /* harmony export */ });
 /* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57075);
@@ -12240,29 +12263,29 @@ const downloadMetrics = async (site, url, pattern) => {
 
 
 
-const fromBase64 = (coded) => Buffer.from(coded ?? '', 'base64').toString('utf8');
-const decodeArgv = (coded) => fromBase64(coded).replace(/\0$/, '').split('\0');
+const fromBase64 = (encoded) => Buffer.from(encoded ?? '', 'base64').toString('utf8');
+const decodeArgv = (encoded) => fromBase64(encoded).replace(/\0$/, '').split('\0');
 const EXITS_TIMED_OUT = [124, 125, 137];
 const GRACE_MS = 5_000;
 const runEtcdctl = (site, { argv, timeoutMs }) => runWithTimeout(site, _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh.etcdctl, argv, timeoutMs, []);
 const etcdctlOn = (site) => (argv, timeoutMs) => runEtcdctl(site, { argv, timeoutMs });
-const etcdctlAtRest = (site, database, { argv, timeoutMs }) => runWithTimeout(site, _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['etcdctl-offline'], argv, timeoutMs, [database]);
+const runEtcdctlOffline = (site, database, { argv, timeoutMs }) => runWithTimeout(site, _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['etcdctl-offline'], argv, timeoutMs, [database]);
 const saveSnapshotPaced = (site, path, { argv, timeoutMs }) => runWithTimeout(site, _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['etcdctl-paced'], argv, timeoutMs, [`${path}.part`]);
 const runTimedTransaction = (site, { argv, timeoutMs }, request) => runWithTimeout(site, _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['time-write'], argv, timeoutMs, [request]);
 const TEN_YEARS_MS = 10 * 365 * 86_400_000;
 const WITHOUT_API_VARIABLE = ['sh', '-c', 'unset ETCDCTL_API; exec "$@"', 'sh'];
-const attachEtcdctl = async (site, endpoints, words, { stdin, stdout, stderr }) => {
+const attachEtcdctl = async (site, endpoints, args, { stdin, stdout, stderr }) => {
 	const input = new node_stream__WEBPACK_IMPORTED_MODULE_0__.PassThrough();
 	input.write((0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .passwordLine */ .A6)(site));
 	const { code } = await site.run({
 		label: 'run etcdctl',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh.etcdctl,
-		// `commandAt` must not see the words, because it would rewrite those of a snapshot.
+		// The user's arguments bypass `commandOnHost`, which would rewrite the path of a snapshot.
 		args: [
 			formatSeconds(TEN_YEARS_MS),
 			...WITHOUT_API_VARIABLE,
-			...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .commandAt */ .N1)(site, ['etcdctl', `--endpoints=${endpoints}`]),
-			...words,
+			...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .commandOnHost */ .$$)(site, ['etcdctl', `--endpoints=${endpoints}`]),
+			...args,
 		],
 		stdin: stdin.pipe(input),
 		stdout,
@@ -12275,11 +12298,11 @@ const runWithTimeout = async (site, script, argv, timeoutMs, scriptArgs) => {
 	const result = await site.run({
 		label: commandLabel(argv),
 		script,
-		args: [...scriptArgs, formatSeconds(timeoutMs), ...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .commandAt */ .N1)(site, argv)],
+		args: [...scriptArgs, formatSeconds(timeoutMs), ...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .commandOnHost */ .$$)(site, argv)],
 		stdin: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .passwordLine */ .A6)(site),
 		timeoutMs: timeoutMs + GRACE_MS,
 	});
-	const stdout = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .withEndpointAsAsked */ .K2)(site, argv, result.stdout);
+	const stdout = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .restoreRequestedEndpoint */ .YQ)(site, argv, result.stdout);
 	return { ...result, stdout, stderr: result.stderr + timeoutMessage(result, timeoutMs) };
 };
 const prefetchingEtcdctl = (site, commands) => {
@@ -12308,15 +12331,15 @@ const prefetchingEtcdctl = (site, commands) => {
 };
 const commandKey = (argv) => argv.join('\0');
 const batchArguments = (site, commands, isPasswordVerified = false) => commands.flatMap(({ argv, timeoutMs }) => {
-	const words = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .commandAt */ .N1)(site, argv, isPasswordVerified);
-	return [formatSeconds(timeoutMs), String(words.length), ...words];
+	const args = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .commandOnHost */ .$$)(site, argv, isPasswordVerified);
+	return [formatSeconds(timeoutMs), String(args.length), ...args];
 });
 const batchRows = (stdout) => stdout
 	.split('\n')
 	.filter((line) => line.startsWith('etcdctl\t'))
 	.map((line) => line.split('\t').slice(1));
 const batchResults = (site, commands, rows) => rows.map(([code, stdout, stderr], index) => {
-	const json = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .withEndpointAsAsked */ .K2)(site, commands[index]?.argv ?? [], fromBase64(stdout));
+	const json = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .restoreRequestedEndpoint */ .YQ)(site, commands[index]?.argv ?? [], fromBase64(stdout));
 	const result = { code: Number(code), stdout: json, stderr: fromBase64(stderr) };
 	return { ...result, stderr: result.stderr + timeoutMessage(result, commands[index]?.timeoutMs ?? 0) };
 });
@@ -12357,7 +12380,7 @@ const REASONS = [
 		nextRun: {},
 	},
 ];
-const linesIn = (stdout) => stdout.split('\n').filter((line) => line !== '');
+const nonEmptyLines = (stdout) => stdout.split('\n').filter((line) => line !== '');
 
 
 /***/ }),
@@ -12366,26 +12389,26 @@ const linesIn = (stdout) => stdout.split('\n').filter((line) => line !== '');
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Br: function() { return /* binding */ removeUsersNote; },
-/* harmony export */   OO: function() { return /* binding */ removeDowngradeNote; },
+/* harmony export */   FU: function() { return /* binding */ findMissingFiles; },
+/* harmony export */   MU: function() { return /* binding */ writeUsersMarker; },
 /* harmony export */   P3: function() { return /* binding */ correctKeyAndEnableService; },
-/* harmony export */   UR: function() { return /* binding */ writeUsersNote; },
 /* harmony export */   Yj: function() { return /* binding */ putUnit; },
+/* harmony export */   ZU: function() { return /* binding */ writeDowngradeMarker; },
+/* harmony export */   a7: function() { return /* binding */ removeDowngradeMarker; },
+/* harmony export */   dp: function() { return /* binding */ missingFilesCommand; },
 /* harmony export */   g7: function() { return /* binding */ removeRetiredUnit; },
 /* harmony export */   m5: function() { return /* binding */ ensureDirectories; },
 /* harmony export */   po: function() { return /* binding */ putFiles; },
 /* harmony export */   sf: function() { return /* binding */ writeBootstrapMarker; },
-/* harmony export */   tV: function() { return /* binding */ writeDowngradeNote; },
 /* harmony export */   un: function() { return /* binding */ readPublicFile; },
-/* harmony export */   wE: function() { return /* binding */ missingFiles; },
-/* harmony export */   wX: function() { return /* binding */ filesQuery; },
+/* harmony export */   xE: function() { return /* binding */ removeUsersMarker; },
 /* harmony export */   yw: function() { return /* binding */ ensureUser; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
 
 
@@ -12393,7 +12416,7 @@ const linesIn = (stdout) => stdout.split('\n').filter((line) => line !== '');
 
 
 
-const OLD_KEPT = 'the old files are untouched';
+const OLD_FILES_KEPT = 'the old files are untouched';
 const putFiles = async (session, files) => {
 	if (files.length === 0)
 		return;
@@ -12402,9 +12425,9 @@ const putFiles = async (session, files) => {
 	if (invalid) {
 		throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
 			what: `cannot write ${JSON.stringify(invalid.path)}`,
-			where: (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .describeHost */ .Ys)(session),
+			where: (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .describeHost */ .Ys)(session),
 			why: 'not an absolute path of a file',
-			state: OLD_KEPT,
+			state: OLD_FILES_KEPT,
 		});
 	}
 	const result = await session.run({
@@ -12422,22 +12445,22 @@ const putFiles = async (session, files) => {
 	if (result.code === 0)
 		return;
 	const temporaryPrefix = (path) => {
-		const name = path.lastIndexOf('/') + 1;
-		return `${path.slice(0, name)}.${path.slice(name)}.etcd-deploy-`;
+		const nameStart = path.lastIndexOf('/') + 1;
+		return `${path.slice(0, nameStart)}.${path.slice(nameStart)}.etcd-deploy-`;
 	};
 	const isNamedInError = ({ path }) => result.stderr.split('\n').includes(path) || result.stderr.includes(temporaryPrefix(path));
 	const { path } = files.find(isNamedInError) ?? files[0];
-	throw (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFailure */ ._I)(session, `cannot write ${path}`, result, {
-		21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_KEPT },
-		22: { why: `its directory ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(path)} does not exist`, state: OLD_KEPT },
-		23: { state: OLD_KEPT },
-		24: { why: 'the transfer was cut off', state: OLD_KEPT, ..._failure_js__WEBPACK_IMPORTED_MODULE_2__/* .RETRY */ .p6 },
+	throw (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFailure */ ._I)(session, `cannot write ${path}`, result, {
+		21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_FILES_KEPT },
+		22: { why: `its directory ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(path)} does not exist`, state: OLD_FILES_KEPT },
+		23: { state: OLD_FILES_KEPT },
+		24: { why: 'the transfer was cut off', state: OLD_FILES_KEPT, ..._failure_js__WEBPACK_IMPORTED_MODULE_2__/* .RETRY */ .p6 },
 		25: { state: 'files named before it may already be the new ones', ..._failure_js__WEBPACK_IMPORTED_MODULE_2__/* .RETRY */ .p6 },
 	});
 };
 const correctKeyAndEnableService = async (site) => {
 	const { layout } = site;
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'correct modes, owners and the start at boot',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['fix-key-and-enable'],
 		args: [layout.serviceName, layout.serviceUser, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout).serverKey],
@@ -12451,7 +12474,7 @@ const ensureDirectories = async (site) => {
 	const own = (adopted ? [] : [dataDir, walDir])
 		.filter((path) => path !== '')
 		.sort((a, b) => a.length - b.length);
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'create directories',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh.directories,
 		args: [
@@ -12471,40 +12494,40 @@ const ensureDirectories = async (site) => {
 			},
 		}),
 	});
-	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .linesIn */ .hl)(stdout);
+	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .nonEmptyLines */ .yw)(stdout);
 };
-const writeBootstrapMarker = (site, text) => writeNote(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .bootstrapMarkerPath */ .iI)(site.layout.serviceName), text);
-const writeDowngradeNote = (site) => writeNote(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .downgradeMarkerPath */ .f$)(site.layout.serviceName), 'to be cancelled\n');
-const removeDowngradeNote = (site) => removeNote(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .downgradeMarkerPath */ .f$)(site.layout.serviceName));
-const usersNotePath = ({ layout }) => `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${layout.serviceName}/users`;
-const writeUsersNote = (site) => writeNote(site, usersNotePath(site), 'to be tried\n');
-const removeUsersNote = (site) => removeNote(site, usersNotePath(site));
-const writeNote = async (session, path, text) => {
-	const folder = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(path);
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
-		label: `create ${folder}`,
+const writeBootstrapMarker = (site, text) => writeMarker(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .bootstrapMarkerPath */ .iI)(site.layout.serviceName), text);
+const writeDowngradeMarker = (site) => writeMarker(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .downgradeMarkerPath */ .f$)(site.layout.serviceName), 'to be cancelled\n');
+const removeDowngradeMarker = (site) => removeMarker(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .downgradeMarkerPath */ .f$)(site.layout.serviceName));
+const usersMarkerPath = ({ layout }) => `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${layout.serviceName}/users`;
+const writeUsersMarker = (site) => writeMarker(site, usersMarkerPath(site), 'to be tried\n');
+const removeUsersMarker = (site) => removeMarker(site, usersMarkerPath(site));
+const writeMarker = async (session, path, text) => {
+	const directory = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(path);
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
+		label: `create ${directory}`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['make-state-directory'],
-		args: [folder],
+		args: [directory],
 		timeoutMs: 15_000,
 	});
 	await putFiles(session, [{ path, mode: '600', owner: 'root', group: 'root', content: text }]);
 };
-const removeNote = async (session, path) => {
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
+const removeMarker = async (session, path) => {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
 		label: `remove ${path}`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['remove-marker'],
 		args: [path],
 		timeoutMs: 15_000,
 	});
 };
-const filesQuery = (unit, paths) => ({
+const missingFilesCommand = (unit, paths) => ({
 	label: 'look for etcdctl and the certificate',
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['missing-files'],
 	args: [unit, ...paths],
 	timeoutMs: 5000,
 });
-const missingFiles = async (session, query) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, query);
+const findMissingFiles = async (session, query) => {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, query);
 	const rows = stdout.split('\n').map((line) => line.split('\t'));
 	return {
 		missing: rows.flatMap(([key, path]) => (key === 'missing' && path ? [path] : [])),
@@ -12522,7 +12545,7 @@ const readPublicFile = async (session, path) => {
 };
 const removeRetiredUnit = async (site, unit) => {
 	const path = `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC}/${unit}`;
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: `remove ${path}`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['remove-retired-unit'],
 		args: [path],
@@ -12534,7 +12557,7 @@ const OLD_UNIT_KEPT = 'the old unit is untouched';
 const putUnit = async (site, text, unitDir) => {
 	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(site.layout, unitDir);
 	const content = Buffer.from(text);
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: `write ${path} and have systemd read it`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['put-unit'],
 		args: [path, String(content.length)],
@@ -12554,7 +12577,7 @@ const putUnit = async (site, text, unitDir) => {
 	});
 };
 const ensureUser = async (session, user) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
 		label: `create user ${user}`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['make-user'],
 		args: [user],
@@ -12578,7 +12601,7 @@ const ensureUser = async (session, user) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   CM: function() { return /* binding */ checkMemberFiles; },
-/* harmony export */   Rf: function() { return /* binding */ unsearchedFailure; },
+/* harmony export */   bP: function() { return /* binding */ incompleteSearchFailure; },
 /* harmony export */   h0: function() { return /* binding */ findEtcds; },
 /* harmony export */   uS: function() { return /* binding */ readService; }
 /* harmony export */ });
@@ -12589,7 +12612,7 @@ const ensureUser = async (session, user) => {
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
 /* harmony import */ var _parse_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(54719);
 /* harmony import */ var _parse_facts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34368);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57568);
 
 
@@ -12599,8 +12622,8 @@ const ensureUser = async (session, user) => {
 
 
 
-const LIMITS = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 };
-const unsearchedFailure = ({ member, target }, unsearched) => new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
+const LIMITS = { timeoutMs: 60_000, maxBytes: 4 * 1024 * 1024 };
+const incompleteSearchFailure = ({ member, target }, unsearched) => new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
 	what: 'cannot tell whether the host has an etcd',
 	where: `${member} (${target})`,
 	why: `reading its ${unsearched.join(' and ')} took too long`,
@@ -12608,7 +12631,7 @@ const unsearchedFailure = ({ member, target }, unsearched) => new _failure_js__W
 	kinds: ['search-incomplete'],
 });
 const findEtcds = async (session) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(session, {
 		label: 'look for etcd',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_7__.sh['find-etcds'],
 		args: [_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC],
@@ -12616,9 +12639,9 @@ const findEtcds = async (session) => {
 	});
 	const candidates = parseCandidates(stdout);
 	const { unsearched } = (0,_parse_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .parseEtcds */ .hp)(rowsByKey(stdout));
-	// Running etcds are found without a time limit, and one of them is enough to go on with.
+	// The search for running etcds has no time limit, and finding one is enough to continue.
 	if (unsearched && !candidates.some(({ running }) => running))
-		throw unsearchedFailure(session, unsearched);
+		throw incompleteSearchFailure(session, unsearched);
 	return candidates;
 };
 const rowsByKey = (text) => {
@@ -12675,7 +12698,7 @@ const parseRunning = (row, rootCgroup) => {
 	];
 };
 const checkMemberFiles = async (session, process, files, serviceName = '') => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(session, {
 		label: 'look for the binaries and certificates of etcd',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_7__.sh['member-files'],
 		args: [...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .processArguments */ .mh)(process), serviceName, ...files.flatMap(({ kind, path }) => [kind, path])],
@@ -12700,7 +12723,7 @@ const checkMemberFiles = async (session, process, files, serviceName = '') => {
 };
 const readService = async (session, serviceName) => {
 	const label = `read the unit of ${serviceName}`;
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(session, {
 		label,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_7__.sh['read-service'],
 		args: [serviceName, _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC],
@@ -12713,14 +12736,14 @@ const parseService = (serviceName, text) => {
 	const [user, group = '', uid, gid, groups = ''] = all('rights')[0] ?? [];
 	if (user === undefined)
 		return undefined;
-	const born = Number(all('born')[0]?.[0]);
+	const startedAt = Number(all('born')[0]?.[0]);
 	return {
 		serviceName,
 		units: all('unit').map(([path = '', text]) => ({ path, unitText: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey)(text) })),
 		environment: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .parseEnvironment */ .Nq)(all('env')),
 		user,
 		group,
-		// A user that does not exist keeps its name, with which nothing can be run.
+		// A user that does not exist has no ID. Its name is kept instead, so that running a command as it fails.
 		privileges: {
 			pid: 0,
 			uid: uid ? Number(uid) : user,
@@ -12728,7 +12751,7 @@ const parseService = (serviceName, text) => {
 			groups,
 			container: '',
 		},
-		...(born > 0 && { startedAt: born }),
+		...(startedAt > 0 && { startedAt }),
 	};
 };
 
@@ -12739,18 +12762,18 @@ const parseService = (serviceName, text) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   FA: function() { return /* binding */ sinceRestore; },
 /* harmony export */   GX: function() { return /* binding */ jsonStringField; },
 /* harmony export */   K1: function() { return /* binding */ parseHostHistory; },
 /* harmony export */   MB: function() { return /* binding */ withoutUncoveredUnit; },
-/* harmony export */   bE: function() { return /* binding */ clusterIdInNote; },
+/* harmony export */   Sd: function() { return /* binding */ markerClusterId; },
+/* harmony export */   cx: function() { return /* binding */ readTimeSinceRestore; },
 /* harmony export */   xx: function() { return /* binding */ readOldRevisionSources; }
 /* harmony export */ });
 /* harmony import */ var _cluster_data_old_data_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(23703);
 /* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
 /* harmony import */ var _restore_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(30132);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
 
@@ -12760,27 +12783,27 @@ const parseService = (serviceName, text) => {
 
 
 
-const jsonStringField = (note, name) => {
+const jsonStringField = (json, name) => {
 	try {
-		const value = JSON.parse(note)[name];
+		const value = JSON.parse(json)[name];
 		return typeof value === 'string' ? value : '';
 	}
 	catch {
 		return '';
 	}
 };
-const clusterIdInNote = (note, name = 'clusterId') => /^[0-9a-f]{1,16}$/.exec(jsonStringField(note, name))?.[0] ?? '';
-const revisionInNote = (note, name) => /^\d{1,19}$/.exec(jsonStringField(note, name))?.[0] ?? '';
+const markerClusterId = (json, name = 'clusterId') => /^[0-9a-f]{1,16}$/.exec(jsonStringField(json, name))?.[0] ?? '';
+const markerRevision = (json, name) => /^\d{1,19}$/.exec(jsonStringField(json, name))?.[0] ?? '';
 const toUnfinishedRestore = (record) => {
 	const { phase, clusterId, oldClusterId, members, suffix, wasRunning } = record;
 	return { phase, clusterId, oldClusterId, members, suffix, wasRunning };
 };
 const parseHostHistory = (serviceName, all) => {
-	const members = all('destroyed').flatMap(([coded, unit]) => {
-		const note = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(coded);
-		const [serviceName, dataDir] = [jsonStringField(note, 'serviceName'), jsonStringField(note, 'dataDir')];
-		return clusterIdInNote(note)
-			? [{ serviceName, clusterId: clusterIdInNote(note), dataDir, unitText: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(unit) }]
+	const members = all('destroyed').flatMap(([encoded, unit]) => {
+		const json = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(encoded);
+		const [serviceName, dataDir] = [jsonStringField(json, 'serviceName'), jsonStringField(json, 'dataDir')];
+		return markerClusterId(json)
+			? [{ serviceName, clusterId: markerClusterId(json), dataDir, unitText: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(unit) }]
 			: [];
 	});
 	const destroyed = members.find((member) => member.serviceName === serviceName);
@@ -12797,37 +12820,37 @@ const parseHostHistory = (serviceName, all) => {
 		...(oldData.length > 0 && { oldData }),
 		...(destroyed && { destroyed }),
 		...(destroyedOthers.length > 0 && { destroyedOthers }),
-		...(clusterIdInNote(record) && {
-			restored: { clusterId: clusterIdInNote(record), oldClusterId: clusterIdInNote(record, 'oldClusterId') },
+		...(markerClusterId(record) && {
+			restored: { clusterId: markerClusterId(record), oldClusterId: markerClusterId(record, 'oldClusterId') },
 		}),
 	};
 };
 const readOldRevisionSources = async (session, { serviceName, dataDir, clusterId }) => {
 	const label = 'read the revision of the old data';
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, {
 		label,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['last-revision'],
 		args: [`${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}`, dataDir, clusterId],
 		timeoutMs: 60_000,
-		mostBytes: 4 * 1024 * 1024,
+		maxBytes: 4 * 1024 * 1024,
 	});
-	const [notes = '', ...pages] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .linesIn */ .hl)(stdout);
-	const [, note = '', record = ''] = notes.split('\t').map(_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey);
+	const [markers = '', ...pages] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .nonEmptyLines */ .yw)(stdout);
+	const [, json = '', record = ''] = markers.split('\t').map(_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey);
 	const restored = {
-		revision: revisionInNote(record, 'revision'),
-		oldRevision: revisionInNote(record, 'oldRevision'),
+		revision: markerRevision(record, 'revision'),
+		oldRevision: markerRevision(record, 'oldRevision'),
 	};
-	const noted = (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .highestKnownRevision */ .XM)([
-		revisionInNote(note, 'revision'),
+	const recorded = (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .highestKnownRevision */ .XM)([
+		markerRevision(json, 'revision'),
 		restored.revision && (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .revisionAfterRestore */ .sH)(restored),
 	]);
-	return { noted, pages };
+	return { recorded, pages };
 };
-const sinceRestore = async (session, { serviceName, snapshotDir, clusterId }, stateDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$) => {
+const readTimeSinceRestore = async (session, { serviceName, snapshotDir, clusterId }, stateDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$) => {
 	const label = 'read the time of the last restore';
 	const args = [`${stateDir}/${serviceName}/restored`, snapshotDir, clusterId];
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, { label, script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['since-restore'], args, timeoutMs: 30_000 });
-	const [seconds, later] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .linesIn */ .hl)(stdout);
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, { label, script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['since-restore'], args, timeoutMs: 30_000 });
+	const [seconds, later] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .nonEmptyLines */ .yw)(stdout);
 	return { ms: (Number(seconds) || 0) * 1000, hasBackup: later !== undefined };
 };
 const withoutUncoveredUnit = (host) => {
@@ -12864,7 +12887,7 @@ const withoutUncoveredUnit = (host) => {
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
 /* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59938);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
 
 
@@ -12877,9 +12900,9 @@ const withoutUncoveredUnit = (host) => {
 class LockedByOther extends _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR {
 }
 const HEARTBEAT_MS = 15_000;
-const LOCK_FOLDER = '/run';
-const lockFilePath = (serviceName, folder = LOCK_FOLDER) => `${folder}/etcd-deploy/${serviceName}.lock`;
-const holdLock = async (session, { serviceName, info, heartbeatMs = HEARTBEAT_MS, folder = LOCK_FOLDER }) => {
+const LOCK_DIR = '/run';
+const lockFilePath = (serviceName, directory = LOCK_DIR) => `${directory}/etcd-deploy/${serviceName}.lock`;
+const holdLock = async (session, { serviceName, info, heartbeatMs = HEARTBEAT_MS, directory = LOCK_DIR }) => {
 	const heartbeats = new node_stream__WEBPACK_IMPORTED_MODULE_0__.Readable({ read: () => { } });
 	const timer = setInterval(() => heartbeats.push('.'), heartbeatMs);
 	// The heartbeat must not keep a finished run alive.
@@ -12893,7 +12916,7 @@ const holdLock = async (session, { serviceName, info, heartbeatMs = HEARTBEAT_MS
 		const held = await session.hold({
 			label: `lock ${serviceName}`,
 			script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh.lock,
-			args: [folder, serviceName, encodeHolder(info), String(Math.ceil((4 * heartbeatMs) / 1000))],
+			args: [directory, serviceName, encodeHolder(info), String(Math.ceil((4 * heartbeatMs) / 1000))],
 			stdin: heartbeats,
 			timeoutMs: 15_000,
 		});
@@ -12915,7 +12938,7 @@ const encodeHolder = (info) => Buffer.from(JSON.stringify(info)).toString('base6
 const explainLockError = (session, serviceName, error) => {
 	const why = error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR ? (error.facts.why ?? '') : '';
 	const what = `cannot lock the service ${serviceName}`;
-	const where = (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .describeHost */ .Ys)(session);
+	const where = (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .describeHost */ .Ys)(session);
 	if (why.includes('no-flock')) {
 		return new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what, where, why: 'the host has no flock', next: 'install util-linux there' });
 	}
@@ -12930,8 +12953,8 @@ const explainLockError = (session, serviceName, error) => {
 		nextRun: {},
 	});
 };
-const parseLockHolder = (coded) => Object.fromEntries(['run', 'actor', 'since', 'operation'].flatMap((key) => {
-	const value = (0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .visibleLine */ .P8)((0,_history_js__WEBPACK_IMPORTED_MODULE_3__/* .jsonStringField */ .GX)((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(coded), key));
+const parseLockHolder = (encoded) => Object.fromEntries(['run', 'actor', 'since', 'operation'].flatMap((key) => {
+	const value = (0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .visibleLine */ .P8)((0,_history_js__WEBPACK_IMPORTED_MODULE_3__/* .jsonStringField */ .GX)((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(encoded), key));
 	return value === '' ? [] : [[key, value]];
 }));
 
@@ -12942,20 +12965,20 @@ const parseLockHolder = (coded) => Object.fromEntries(['run', 'actor', 'since', 
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Fj: function() { return /* binding */ readRoutes; },
 /* harmony export */   OF: function() { return /* binding */ queryHostSignals; },
 /* harmony export */   Oo: function() { return /* binding */ readConnectedClients; },
-/* harmony export */   TZ: function() { return /* binding */ addressesOfName; },
-/* harmony export */   gK: function() { return /* binding */ reachFromHost; },
-/* harmony export */   hR: function() { return /* binding */ askForRoutes; },
 /* harmony export */   je: function() { return /* binding */ readRunningFacts; },
-/* harmony export */   ky: function() { return /* binding */ holdProbeListener; }
+/* harmony export */   ky: function() { return /* binding */ holdProbeListener; },
+/* harmony export */   lr: function() { return /* binding */ connectFromHost; },
+/* harmony export */   nk: function() { return /* binding */ resolveOwnAddresses; }
 /* harmony export */ });
 /* unused harmony export decodeSocket */
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
 /* harmony import */ var _parse_facts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34368);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
 
 
@@ -12976,19 +12999,19 @@ const readConnectedClients = async (session, port) => {
 	const all = (kind) => rows.flatMap((row) => (row?.[1] === kind ? [row[2] ?? ''] : []));
 	return { addresses: all('address'), programs: all('program') };
 };
-const holdProbeListener = (session, address, port, word) => session.hold({
+const holdProbeListener = (session, address, port, greeting) => session.hold({
 	label: `listen on port ${port} for a moment`,
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_4__.sh.listen,
 	args: [
 		address === '' ? String(port) : `${address.includes(':') ? `[${address}]` : address}:${port}`,
 		String(port),
-		word,
+		greeting,
 	],
 	timeoutMs: 10_000,
 });
-const addressesOfName = async (session, name) => {
+const resolveOwnAddresses = async (session, name) => {
 	const label = `look up ${name}`;
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, {
 		label,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_4__.sh['addresses-of-name'],
 		args: [name],
@@ -12996,20 +13019,20 @@ const addressesOfName = async (session, name) => {
 	});
 	return [...new Set(stdout.split('\n').filter(_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isIpAddress */ .oX))];
 };
-const askForRoutes = async (session, peers) => {
+const readRoutes = async (session, peers) => {
 	const command = {
 		label: 'read its routes',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_4__.sh.routes,
 		args: peers,
 		timeoutMs: 10_000,
 	};
-	const rows = (await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, command)).stdout.split('\n').map((line) => line.split(' '));
+	const rows = (await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, command)).stdout.split('\n').map((line) => line.split(' '));
 	return {
 		member: session.member,
-		routes: rows.flatMap(([word, to = '', from = '']) => word === 'route' && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isIpAddress */ .oX)(from) ? { to, from: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canonicalAddress */ .Z5)(from) } : []),
+		routes: rows.flatMap(([key, to = '', from = '']) => key === 'route' && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isIpAddress */ .oX)(from) ? { to, from: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canonicalAddress */ .Z5)(from) } : []),
 	};
 };
-const reachFromHost = async (session, address, port, { timeoutSeconds, readSeconds }) => {
+const connectFromHost = async (session, address, port, { timeoutSeconds, readSeconds }) => {
 	const { code, stdout, stderr } = await session.run({
 		label: `connect to ${address} port ${port}`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_4__.sh['try-connect'],
@@ -13017,7 +13040,7 @@ const reachFromHost = async (session, address, port, { timeoutSeconds, readSecon
 		timeoutMs: 2500 * timeoutSeconds,
 	});
 	if (code === 0)
-		return { kind: 'connected', word: stdout.trim() };
+		return { kind: 'connected', greeting: stdout.trim() };
 	if (code === 21)
 		return { kind: 'no-tool', reason: 'its SSH server does not allow port forwarding, and it has no bash' };
 	if (code === 124)
@@ -13041,41 +13064,41 @@ const decodeSocket = (text, machine = '') => {
 	return { address, port: Number.parseInt(port, 16) };
 };
 const readRunningFacts = async (site) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(site, runningCommand(site, _scripts_js__WEBPACK_IMPORTED_MODULE_4__.sh.running));
-	return runningFactsIn(site, stdout);
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(site, runningFactsCommand(site, _scripts_js__WEBPACK_IMPORTED_MODULE_4__.sh.running));
+	return parseRunningFacts(site, stdout);
 };
 const queryHostSignals = async (site, recentSeconds, paths, { lock = '', turn = '' }) => {
-	const found = site.discovery?.process;
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(site, runningCommand(site, _scripts_js__WEBPACK_IMPORTED_MODULE_4__.sh['host-signals'], [
+	const etcd = site.discovery?.process;
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(site, runningFactsCommand(site, _scripts_js__WEBPACK_IMPORTED_MODULE_4__.sh['host-signals'], [
 		String(recentSeconds),
-		String(found?.pid ?? 0),
-		found?.container ? 'container' : '',
+		String(etcd?.pid ?? 0),
+		etcd?.container ? 'container' : '',
 		lock,
 		turn,
 		...paths.map(({ name, value }) => `--${name}=${value}`),
 	]));
-	return { facts: runningFactsIn(site, stdout), stdout };
+	return { facts: parseRunningFacts(site, stdout), stdout };
 };
-const runningCommand = ({ layout }, script, more = []) => {
+const runningFactsCommand = ({ layout }, script, more = []) => {
 	const { serverCertificate, ca } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout);
 	const args = [layout.serviceName, serverCertificate, ca, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout), _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$, ...more];
 	return { label: 'read what runs', script, args, timeoutMs: 15_000 };
 };
-const runningFactsIn = (site, stdout) => {
+const parseRunningFacts = (site, stdout) => {
 	const rows = stdout.split('\n').map((line) => line.split('\t'));
-	const first = (key) => rows.find(([word]) => word === key)?.[1];
-	const [argv, timer, born] = [first('process'), first('switched'), Number(first('born'))];
-	const sockets = rows.flatMap(([word, hex = '']) => (word === 'socket' && decodeSocket(hex, first('machine'))) || []);
+	const first = (key) => rows.find(([name]) => name === key)?.[1];
+	const [argv, timer, startTime] = [first('process'), first('switched'), Number(first('born'))];
+	const sockets = rows.flatMap(([key, hex = '']) => (key === 'socket' && decodeSocket(hex, first('machine'))) || []);
 	return {
 		member: site.member,
 		...(argv ? { process: { argv: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .decodeArgv */ .Xd)(argv) } } : {}),
-		environment: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_2__/* .parseEnvironment */ .Nq)(rows.filter(([word]) => word === 'env').map((row) => row.slice(1))),
-		...(born > 0 && { startedAt: new Date(born * 1000) }),
+		environment: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_2__/* .parseEnvironment */ .Nq)(rows.filter(([key]) => key === 'env').map((row) => row.slice(1))),
+		...(startTime > 0 && { startedAt: new Date(startTime * 1000) }),
 		...(sockets.length > 0 && { sockets }),
-		isUnconfined: rows.some(([word]) => word === 'unconfined'),
-		isRestoring: rows.some(([word]) => word === 'restoring'),
-		...((timer === 'runs' || timer === 'gone') && { switchTimer: timer }),
-		heading: first('heading') ?? '',
+		isUnconfined: rows.some(([key]) => key === 'unconfined'),
+		isRestoring: rows.some(([key]) => key === 'restoring'),
+		...((timer === 'runs' || timer === 'gone') && { authTimer: timer }),
+		unitHeading: first('heading') ?? '',
 		pems: { certificate: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(first('certificate')), ca: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(first('ca')) },
 	};
 };
@@ -13110,9 +13133,9 @@ const cgroupOwner = (cgroup, root = '') => {
 	const parts = (path.startsWith(`${base}/`) ? path.slice(base.length) : path)
 		.split('/')
 		.filter((part) => part !== '');
-	const at = parts.findIndex((part) => CONTAINER.test(part));
-	if (at >= 0)
-		return { unit: '', container: containerName(parts.slice(at)) };
+	const containerIndex = parts.findIndex((part) => CONTAINER.test(part));
+	if (containerIndex >= 0)
+		return { unit: '', container: containerName(parts.slice(containerIndex)) };
 	return { unit: parts.findLast((part) => /\.(?:service|scope)$/.test(part)) ?? '' };
 };
 const containerName = (parts) => {
@@ -13169,13 +13192,13 @@ const parseRunningEtcds = (all) => {
 	})
 		.filter(({ argv }) => !isOurTemporaryEtcd(argv));
 };
-const isOurTemporaryEtcd = (argv) => argv.some((word) => word.startsWith(`--data-dir=${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .SCRATCH_DIR_PREFIX */ .Mq}-`) || word === '--version');
+const isOurTemporaryEtcd = (argv) => argv.some((text) => text.startsWith(`--data-dir=${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .SCRATCH_DIR_PREFIX */ .Mq}-`) || text === '--version');
 const parseDormantEtcds = (all, runningUnits) => {
 	const states = parseUnitStates(all('unit-show'));
 	const startDetails = startDetailsLookup(all);
 	const units = all('dormant').map(([name = '', , text]) => ({ name, unitText: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(text) }));
 	const holds = all('holds');
-	const dataIn = (key) => holds.filter(([owner]) => owner === key).map(([, dir = '']) => dir);
+	const dataDirsOf = (key) => holds.filter(([owner]) => owner === key).map(([, dir = '']) => dir);
 	const stopped = units
 		.filter(({ name }) => !runningUnits.has(name))
 		.map(({ name, unitText }) => {
@@ -13185,7 +13208,7 @@ const parseDormantEtcds = (all, runningUnits) => {
 			name,
 			state: active,
 			enabled: /^(?:enabled|generated|transient)/.test(enabled),
-			dataIn: dataIn(name),
+			dataIn: dataDirsOf(name),
 			argv: [],
 			unitText,
 			...startDetails(name),
@@ -13196,11 +13219,11 @@ const parseDormantEtcds = (all, runningUnits) => {
 		name: path,
 		state: '',
 		enabled: true,
-		dataIn: dataIn(path),
+		dataIn: dataDirsOf(path),
 		argv: ['etcd', ...decodeLines(flags)],
 	}));
 	const containers = all('container').map(([id = '', name = '', flags]) => {
-		const dataDirs = dataIn(id);
+		const dataDirs = dataDirsOf(id);
 		return {
 			kind: 'container',
 			name,
@@ -13253,7 +13276,7 @@ const parseEtcdVariables = (text) => Object.fromEntries(text
 	.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .splitOnce */ .E2)(line, '='))
 	.filter(([name]) => name.startsWith('ETCD_'))
 	.map(([name, value]) => [name, trimQuotes(value)]));
-const trimQuotes = (word) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .trimMatching */ .il)(word, /["']/);
+const trimQuotes = (text) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .trimMatching */ .il)(text, /["']/);
 
 
 /***/ }),
@@ -13291,10 +13314,10 @@ const parseStorage = ({ mounts, lines, storage, labels }) => {
 		return mount === undefined ? [] : [mount];
 	}));
 	const mountIds = new Map(mounts.map(([label, id]) => [label, id]));
-	const counted = storage.length === labels.length;
+	const hasAllRows = storage.length === labels.length;
 	return new Map(labels.map((label, index) => {
 		const mount = known.get(mountIds.get(label) ?? '');
-		const free = counted ? parseFreeSpace(storage[index]?.[0] ?? '') : {};
+		const free = hasAllRows ? parseFreeSpace(storage[index]?.[0] ?? '') : {};
 		return [label, { ...free, ...(mount === undefined ? {} : { mount }) }];
 	}));
 };
@@ -13340,16 +13363,16 @@ const parseAccount = (row) => {
 		? { uid, nameOfUid, groupExists: false, isUnfinished: true }
 		: { uid, nameOfUid, groupExists: group !== 'no' };
 };
-const KINDS = ['manager', 'passed', 'unit', 'file', 'process'];
-const NOTES = ['reset', 'unset', 'start', 'missing', 'specifier'];
+const VARIABLE_SOURCES = ['manager', 'passed', 'unit', 'file', 'process'];
+const ANNOTATION_KINDS = ['reset', 'unset', 'start', 'missing', 'specifier'];
 const parseEnvironment = (rows) => {
-	const known = rows.flatMap(([word = '', file = '', line = '', by = '', ...text]) => {
-		const hidden = word.endsWith('-hidden');
-		const kind = [...KINDS, ...NOTES].find((one) => one === word.replace(/-hidden$/, ''));
+	const known = rows.flatMap(([label = '', file = '', line = '', by = '', ...text]) => {
+		const hidden = label.endsWith('-hidden');
+		const kind = [...VARIABLE_SOURCES, ...ANNOTATION_KINDS].find((one) => one === label.replace(/-hidden$/, ''));
 		if (kind === undefined)
 			return [];
-		const place = file === '' ? {} : { file, line: Number(line) || 0 };
-		return [{ kind, ...place, ...(by === '' ? {} : { by }), text: text.join('\t'), hidden }];
+		const location = file === '' ? {} : { file, line: Number(line) || 0 };
+		return [{ kind, ...location, ...(by === '' ? {} : { by }), text: text.join('\t'), hidden }];
 	});
 	const process = known.filter(({ kind }) => kind === 'process');
 	return {
@@ -13358,7 +13381,15 @@ const parseEnvironment = (rows) => {
 		...(process.length === 0 ? {} : { process: process.slice(1) }),
 	};
 };
-const LABELS = ['bin', 'ca', 'data', 'wal', 'unit', 'state', 'snapshot'];
+const DIRECTORY_LABELS = [
+	'bin',
+	'ca',
+	'data',
+	'wal',
+	'unit',
+	'state',
+	'snapshot',
+];
 const parseExposed = (exposed, nested) => {
 	const facts = [
 		...exposed.flatMap((row) => parseExposedRow(row, false)),
@@ -13367,7 +13398,7 @@ const parseExposed = (exposed, nested) => {
 	return facts.length === 0 ? {} : { exposed: facts };
 };
 const parseExposedRow = ([label, how = '', path = ''], isEtcds) => {
-	const of = LABELS.find((known) => known === label);
+	const of = DIRECTORY_LABELS.find((known) => known === label);
 	return of === undefined ? [] : [{ of, path, how, isEtcds }];
 };
 const FILE_LABELS = {
@@ -13379,16 +13410,16 @@ const FILE_LABELS = {
 };
 const filesByRole = (layout, fileAt) => {
 	const paths = (0,cluster_paths/* tlsFilePaths */.kT)(layout);
-	const placed = (role) => {
+	const fileFor = (role) => {
 		const file = fileAt(FILE_LABELS[role], paths[role]);
 		return file && { path: paths[role], ...file };
 	};
 	return {
-		ca: placed('ca'),
-		serverCertificate: placed('serverCertificate'),
-		serverKey: placed('serverKey'),
-		peerCertificate: placed('peerCertificate'),
-		peerKey: placed('peerKey'),
+		ca: fileFor('ca'),
+		serverCertificate: fileFor('serverCertificate'),
+		serverKey: fileFor('serverKey'),
+		peerCertificate: fileFor('peerCertificate'),
+		peerKey: fileFor('peerKey'),
 	};
 };
 const parseFacts = (input) => {
@@ -13448,7 +13479,7 @@ const indexOutput = (text) => {
 		all,
 		first: (key) => all(key)[0],
 		values: (key) => all(key).map(([value = '']) => value),
-		texts: new Map(all('text').map(([label, coded]) => [label, (0,etcdctl/* fromBase64 */.Ey)(coded)])),
+		texts: new Map(all('text').map(([label, encoded]) => [label, (0,etcdctl/* fromBase64 */.Ey)(encoded)])),
 		stats: new Map(all('stat').map(([mode = '', owner = '', type = '', path, changed, , modified, created]) => [
 			path,
 			{
@@ -13478,7 +13509,7 @@ const parseDirectories = ({ all, values, stats }, { layout, tempDir, snapshotDir
 		const stat = stats.get(path);
 		const row = rows.get(label);
 		const exists = stat?.type === 'directory';
-		const entries = all('entry').flatMap(([of, name = '']) => (of === label ? [name] : []));
+		const entries = all('entry').flatMap(([owner, name = '']) => (owner === label ? [name] : []));
 		return {
 			exists,
 			empty: row?.empty !== 'no',
@@ -13551,11 +13582,11 @@ const caChangedSinceStart = ({ all, first, values, stats }, layout) => {
 };
 const parseRecordedChanges = (rows) => new Map(rows.map(([state, path = '']) => [path, state !== 'same']));
 const extractRecordedChanges = (text) => parseRecordedChanges([...text.matchAll(/^loaded\t(.*)$/gm)].map(([, row = '']) => row.split('\t')));
-const estimateClockSkew = (nanoseconds, { sentMs, gotMs }) => {
+const estimateClockSkew = (nanoseconds, { sentMs, receivedMs }) => {
 	const [began = Number.NaN, done = Number.NaN] = nanoseconds.map(parseEpochMs);
-	const networkMs = Math.max(0, gotMs - sentMs - (done - began));
+	const networkMs = Math.max(0, receivedMs - sentMs - (done - began));
 	return {
-		clockSkewMs: Math.round((began - sentMs + (done - gotMs)) / 2),
+		clockSkewMs: Math.round((began - sentMs + (done - receivedMs)) / 2),
 		clockErrorMs: Math.ceil(networkMs / 2),
 	};
 };
@@ -13570,7 +13601,7 @@ const parseListeners = (rows) => {
 	return [...new Map(listeners.map((listener) => [`${listener.port} ${listener.pid}`, listener])).values()];
 };
 const parseOffers = (rows) => {
-	const all = (kind) => rows.filter(([of]) => of === kind).map((row) => row.slice(1));
+	const all = (kind) => rows.filter(([rowKind]) => rowKind === kind).map((row) => row.slice(1));
 	const values = (kind) => all(kind).flatMap(([value]) => value || []);
 	const closed = (of) => all(`closed-${of}`).map(([path = '', how = '']) => ({ of, path, how }));
 	const systemd = Number(values('systemd')[0]);
@@ -13592,15 +13623,15 @@ const parseOffers = (rows) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   cC: function() { return /* binding */ readRaftNow; },
+/* harmony export */   IH: function() { return /* binding */ readRaftConfig; },
 /* harmony export */   qb: function() { return /* binding */ readRaftSnapshot; },
 /* harmony export */   tc: function() { return /* binding */ extractRaftSnapshot; }
 /* harmony export */ });
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57568);
 
 
-const readRaftNow = async (site) => {
+const readRaftConfig = async (site) => {
 	const { serviceName, dataDir } = site.layout;
 	const { stdout } = await site.run({
 		label: 'read its raft membership',
@@ -13615,7 +13646,7 @@ const readRaftNow = async (site) => {
 };
 const readRaftSnapshot = async (site) => {
 	const { dataDir } = site.layout;
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_0__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_0__/* .runScript */ .j3)(site, {
 		label: 'read its newest raft snapshot',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_1__.sh['raft-snapshot'],
 		args: [dataDir],
@@ -13624,101 +13655,8 @@ const readRaftSnapshot = async (site) => {
 	return extractRaftSnapshot(stdout);
 };
 const extractRaftSnapshot = (text) => {
-	const coded = /^raft\t(.*)$/m.exec(text)?.[1];
-	return coded === undefined ? undefined : Buffer.from(coded, 'base64');
-};
-
-
-/***/ }),
-
-/***/ 4978:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   IV: function() { return /* binding */ explainStderr; },
-/* harmony export */   Ys: function() { return /* binding */ describeHost; },
-/* harmony export */   _I: function() { return /* binding */ commandFailure; },
-/* harmony export */   j3: function() { return /* binding */ runScript; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-
-
-
-const describeHost = (session) => `${session.member} (${session.target})`;
-const EXPOSED = 29;
-const NOTHING_DONE = 'nothing was changed by this step';
-const EXPOSED_STEP = {
-	next: 'find out who changed the owner or mode of that directory; the plan operation shows how to fix it',
-	nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .advisedRun */ .oF)('plan'),
-};
-const DISK_REASONS = [
-	[
-		/no space left on device/i,
-		'no space left on the disk',
-		(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryAfter */ .P9)(`free some space there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `df -h`} and ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `df -i`})`),
-	],
-	[/disk quota exceeded/i, 'the disk quota is used up', (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryAfter */ .P9)('free some space there')],
-	[
-		/read-only file system/i,
-		'the file system is read-only',
-		{ next: 'mount it writable, or choose another directory' },
-	],
-	[
-		/permission denied|operation not permitted/i,
-		'permission denied, even for root',
-		{ next: 'look for an immutable flag (lsattr) or a security policy there' },
-	],
-	[
-		/but not mounted/,
-		'its disk is missing',
-		{ next: 'mount it, then run again; if that disk is gone, correct /etc/fstab', nextRun: {} },
-	],
-	[/input\/output error/i, 'the disk reports an input/output error', { next: 'check `dmesg` there' }],
-	[/not found$/im, 'a required command is missing', { next: 'install it there' }],
-];
-const lastLinesOf = (stderr) => stderr.trim().split('\n').slice(-3).join(' / ').slice(0, 500);
-const commandFailure = (session, what, { code, stderr }, known = {}, state) => {
-	const lastLines = lastLinesOf(stderr);
-	if (code === EXPOSED) {
-		return new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
-			what,
-			where: describeHost(session),
-			why: lastLines,
-			state: state ?? NOTHING_DONE,
-			...EXPOSED_STEP,
-		});
-	}
-	const reason = explainStderr(stderr);
-	const why = reason ? `${reason.why} (${lastLines})` : lastLines || `exit status ${code}`;
-	return new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR((0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .replaceFacts */ .sQ)({ what, where: describeHost(session), why, state, ...reason?.step }, known[code]));
-};
-const explainStderr = (stderr) => {
-	const onLogin = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .stepOnAuthenticationError */ .e2)(stderr);
-	if (onLogin !== undefined)
-		return { why: "etcd's authentication refuses it", step: onLogin };
-	const [, why, step] = DISK_REASONS.find(([pattern]) => pattern.test(stderr)) ?? [];
-	return why === undefined || step === undefined ? undefined : { why, step };
-};
-const runScript = async (session, script) => {
-	const { what = `cannot ${script.label}`, state, failures, requiredRows = {}, ...command } = script;
-	const result = await session.run(command);
-	if (result.code !== 0) {
-		const known = typeof failures === 'function' ? failures(result) : failures;
-		throw commandFailure(session, what, result, known, state);
-	}
-	const missing = Object.entries(requiredRows).flatMap(([start, subject]) => `\n${result.stdout}`.includes(`\n${start}`) ? [] : subject);
-	if (missing.length === 0)
-		return result;
-	const errors = lastLinesOf(result.stderr);
-	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
-		what,
-		where: describeHost(session),
-		why: `its output is incomplete, and lacks ${missing.join(' and ')}${errors && ` (${errors})`}`,
-		state,
-		...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryAfter */ .P9)(`check its free memory and disk space, and that systemd responds (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl status`})`),
-	});
+	const encoded = /^raft\t(.*)$/m.exec(text)?.[1];
+	return encoded === undefined ? undefined : Buffer.from(encoded, 'base64');
 };
 
 
@@ -13731,8 +13669,8 @@ const runScript = async (session, script) => {
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   jD: function() { return /* binding */ activateRelease; },
+  A$: function() { return /* binding */ isReleaseInstalled; },
   Xb: function() { return /* binding */ pruneReleases; },
-  m8: function() { return /* binding */ releaseInstalled; },
   bD: function() { return /* binding */ releasePath; },
   VI: function() { return /* binding */ tryFlags; },
   wG: function() { return /* binding */ uploadArchive; }
@@ -13750,8 +13688,8 @@ var paths = __webpack_require__(5778);
 var failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
-// EXTERNAL MODULE: ./src/host/refusal.ts
-var refusal = __webpack_require__(4978);
+// EXTERNAL MODULE: ./src/host/run-script.ts
+var run_script = __webpack_require__(15687);
 // EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/upload-parts.ts
@@ -13768,7 +13706,7 @@ async function* mainStream(readPart, others) {
 	for (let index = 1; index <= arrived.lastIndexOf(false); index++)
 		yield* readPart(index);
 }
-const sendPart = (session, { version, timeoutMs }, { work, start, read }) => {
+const sendPart = (session, { version, timeoutMs }, { uploadDir, start, read }) => {
 	let state;
 	async function* bytes() {
 		if ((state ??= 'begun') === 'begun')
@@ -13778,7 +13716,7 @@ const sendPart = (session, { version, timeoutMs }, { work, start, read }) => {
 		.run({
 		label: `send a part of etcd ${version}`,
 		script: scripts.sh['upload-part'],
-		args: [work, String(start)],
+		args: [uploadDir, String(start)],
 		stdin: external_node_stream_.Readable.from(bytes(), { objectMode: false }),
 		timeoutMs,
 	})
@@ -13805,11 +13743,11 @@ const ELF_MACHINES = {
 	f300: 'riscv64',
 };
 const releasePath = ({ binDir, version, sha256 }) => `${binDir}/${paths/* RELEASE_STORE */._}/${(0,paths/* releaseName */["do"])(version, sha256)}`;
-const releaseInstalled = async (session, place) => {
+const isReleaseInstalled = async (session, release) => {
 	const result = await session.run({
-		label: `look for etcd ${place.version}`,
+		label: `look for etcd ${release.version}`,
 		script: scripts.sh['release-installed'],
-		args: [releasePath(place)],
+		args: [releasePath(release)],
 		timeoutMs: 15_000,
 	});
 	return result.code === 0;
@@ -13817,7 +13755,7 @@ const releaseInstalled = async (session, place) => {
 const uploadArchive = async (session, release) => {
 	const { version, sha256, size, timeoutMs } = release;
 	const store = `${release.binDir}/${paths/* RELEASE_STORE */._}`;
-	const work = `${store}/.upload-${(0,external_node_crypto_.randomBytes)(6).toString('hex')}`;
+	const uploadDir = `${store}/.upload-${(0,external_node_crypto_.randomBytes)(6).toString('hex')}`;
 	const starts = partOffsets(size);
 	// A part that is sent again replaces its earlier stream, so that it counts once.
 	const files = [];
@@ -13827,7 +13765,7 @@ const uploadArchive = async (session, release) => {
 	};
 	const timer = setInterval(() => release.onBytes?.(files.reduce((sum, file) => sum + file.bytesRead, 0)), 1000);
 	const others = [];
-	const sending = (0,refusal/* runScript */.j3)(session, {
+	const sending = (0,run_script/* runScript */.j3)(session, {
 		label: `send etcd ${version}`,
 		script: scripts.sh['upload-release'],
 		args: [
@@ -13837,7 +13775,7 @@ const uploadArchive = async (session, release) => {
 			String(size),
 			version,
 			release.recordsDigest ? 'yes' : 'no',
-			work,
+			uploadDir,
 			release.markerDir ?? '',
 		],
 		stdin: external_node_stream_.Readable.from(mainStream(readPart, others), { objectMode: false }),
@@ -13846,10 +13784,10 @@ const uploadArchive = async (session, release) => {
 		state: 'the release that was there is untouched',
 		failures: ({ stderr }) => uploadFailures(release, stderr.trim().split('\n').at(-1) ?? ''),
 	});
-	// These ask for their sessions last, because the host may allow only one.
+	// The other parts request their sessions last, because the host may allow only one session.
 	for (const [index, start] of starts.entries())
 		if (index > 0)
-			others.push(sendPart(session, release, { work, start, read: () => readPart(index) }));
+			others.push(sendPart(session, release, { uploadDir, start, read: () => readPart(index) }));
 	await sending.finally(() => clearInterval(timer));
 };
 const uploadFailures = ({ binDir, arch }, errorLine) => ({
@@ -13869,15 +13807,15 @@ const uploadFailures = ({ binDir, arch }, errorLine) => ({
 	},
 	26: { why: `the archive contains another version: ${errorLine}`, next: 'check archive and version' },
 });
-const activateRelease = async (session, place) => {
-	const { stdout } = await (0,refusal/* runScript */.j3)(session, {
-		label: `switch to etcd ${place.version}`,
+const activateRelease = async (session, release) => {
+	const { stdout } = await (0,run_script/* runScript */.j3)(session, {
+		label: `switch to etcd ${release.version}`,
 		script: scripts.sh['activate-release'],
-		args: [place.binDir, paths/* RELEASE_STORE */._, (0,paths/* releaseName */["do"])(place.version, place.sha256)],
+		args: [release.binDir, paths/* RELEASE_STORE */._, (0,paths/* releaseName */["do"])(release.version, release.sha256)],
 		timeoutMs: 30_000,
 		failures: ({ stderr }) => ({
 			21: {
-				why: `${releasePath(place)} is not there`,
+				why: `${releasePath(release)} is not there`,
 				next: 'run again: that uploads the archive again',
 				nextRun: {},
 			},
@@ -13890,13 +13828,13 @@ const activateRelease = async (session, place) => {
 	return stdout.includes('changed');
 };
 const pruneReleases = async (site, keep, stateDir = paths/* STATE_DIR */.e$) => {
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label: 'delete older releases',
 		script: scripts.sh['prune-releases'],
 		args: [site.layout.binDir, paths/* RELEASE_STORE */._, stateDir, ...keep.map((version) => `v${version}`)],
 		timeoutMs: 60_000,
 	});
-	return (0,etcdctl/* linesIn */.hl)(stdout);
+	return (0,etcdctl/* nonEmptyLines */.yw)(stdout);
 };
 const tryFlags = async (session, { binary, version, flags }) => {
 	const { code, stderr } = await session.run({
@@ -13915,14 +13853,14 @@ const tryFlags = async (session, { binary, version, flags }) => {
 	if (execError) {
 		throw new failure/* Failure */.HR({
 			what: `etcd ${version} cannot be started on the host`,
-			where: (0,refusal/* describeHost */.Ys)(session),
+			where: (0,run_script/* describeHost */.Ys)(session),
 			...execError,
 			state: 'no member was restarted',
 		});
 	}
 	throw new failure/* Failure */.HR({
 		what: `etcd ${version} rejects the flags that it would be started with`,
-		where: (0,refusal/* describeHost */.Ys)(session),
+		where: (0,run_script/* describeHost */.Ys)(session),
 		// Go prints flags with one dash.
 		why: errorLine.replace(/(not defined: |for flag )-(?=\w)/, '$1--'),
 		state: 'no member was restarted',
@@ -13941,24 +13879,24 @@ const tryFlags = async (session, { binary, version, flags }) => {
 /* harmony export */   Dv: function() { return /* binding */ fenceForRestore; },
 /* harmony export */   MO: function() { return /* binding */ discardUnrecordedData; },
 /* harmony export */   Q6: function() { return /* binding */ stopForRestore; },
-/* harmony export */   QT: function() { return /* binding */ askClosedMember; },
-/* harmony export */   Qx: function() { return /* binding */ setOldDataAside; },
+/* harmony export */   Ss: function() { return /* binding */ withIsolatedMember; },
+/* harmony export */   U0: function() { return /* binding */ activateRestoredData; },
 /* harmony export */   Uj: function() { return /* binding */ tryParseRestoreRecord; },
 /* harmony export */   XY: function() { return /* binding */ readUnfinishedRestores; },
+/* harmony export */   Xu: function() { return /* binding */ moveOldDataAside; },
 /* harmony export */   Zb: function() { return /* binding */ readRestoreTraces; },
-/* harmony export */   ag: function() { return /* binding */ putOldDataBack; },
 /* harmony export */   hZ: function() { return /* binding */ writeRestoreRecord; },
-/* harmony export */   rU: function() { return /* binding */ CLOSED_EXITED; },
+/* harmony export */   jR: function() { return /* binding */ rollBackRestore; },
+/* harmony export */   om: function() { return /* binding */ queryIsolatedMember; },
 /* harmony export */   tn: function() { return /* binding */ revokeLeasesWithEtcdctl; },
-/* harmony export */   uF: function() { return /* binding */ whileClosed; },
-/* harmony export */   xx: function() { return /* binding */ openRestored; }
+/* harmony export */   wc: function() { return /* binding */ EXIT_ETCD_STOPPED; }
 /* harmony export */ });
 /* unused harmony export parseRestoreTraces */
 /* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
 /* harmony import */ var _scratch_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2311);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(57568);
 
@@ -13981,7 +13919,7 @@ const restoreScriptArguments = (layout) => {
 };
 const STEP_MS = 180_000;
 const runRestoreScript = async (site, { args = [], workMs = 0, ...command }, failures) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		...command,
 		args: [...restoreScriptArguments(site.layout), ...args],
 		timeoutMs: STEP_MS + workMs,
@@ -13990,7 +13928,7 @@ const runRestoreScript = async (site, { args = [], workMs = 0, ...command }, fai
 	return stdout;
 };
 const wholeSecondsArgument = (ms) => String(Math.ceil(ms / 1000));
-const RECORD_FORMS = {
+const RECORD_PATTERNS = {
 	token: /^[0-9a-f]{32}$/,
 	clusterId: /^[0-9a-f]{1,16}$/,
 	oldClusterId: /^[0-9a-f]{0,16}$/,
@@ -14008,14 +13946,14 @@ const tryParseRestoreRecord = (text) => {
 			record.snapshot.sha256,
 			...Object.values(record.members),
 		];
-		const hasForm = ([field, form]) => form.test(record[field]);
+		const matches = ([field, pattern]) => pattern.test(record[field]);
 		if (_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTORE_PHASES */ .O3.includes(record.phase) &&
-			Object.entries(RECORD_FORMS).every(hasForm) &&
+			Object.entries(RECORD_PATTERNS).every(matches) &&
 			texts.every((one) => typeof one === 'string'))
 			return record;
 	}
 	catch {
-		// It is as damaged as a record with a wrong field.
+		// Invalid JSON is treated like a malformed field.
 	}
 	return undefined;
 };
@@ -14030,7 +13968,7 @@ const parseRestoreRecord = (member, text) => {
 	});
 };
 const parseRestoreTraces = (member, stdout) => {
-	const rows = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .linesIn */ .hl)(stdout).map((line) => line.split('\t'));
+	const rows = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .nonEmptyLines */ .yw)(stdout).map((line) => line.split('\t'));
 	const values = (name) => rows.flatMap(([key, value = '']) => (key === name ? [value] : []));
 	const [record] = values('record');
 	return {
@@ -14047,8 +13985,8 @@ const readRestoreTraces = async (site) => parseRestoreTraces(site.member, await 
 }));
 const readUnfinishedRestores = async (session) => {
 	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-records'], args: [_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$], timeoutMs: 3000 };
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, { label: 'look for an unfinished restore', ...command });
-	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .linesIn */ .hl)(stdout).map((line) => parseRestoreRecord(session.member, line));
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, { label: 'look for an unfinished restore', ...command });
+	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .nonEmptyLines */ .yw)(stdout).map((line) => parseRestoreRecord(session.member, line));
 };
 const buildRestoredData = (site, { file, token, command, pems, workMs }) => runRestoreScript(site, {
 	label: 'build the new data',
@@ -14065,13 +14003,13 @@ const fenceForRestore = (site, record) => runRestoreScript(site, {
 	args: [JSON.stringify(record)],
 });
 const stopForRestore = (site, ifSlow) => runRestoreScript(site, { label: 'stop the old member', script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-stop'], args: [ifSlow] });
-const setOldDataAside = (site, { suffix }, tool, workMs) => runRestoreScript(site, {
+const moveOldDataAside = (site, { suffix }, tool, workMs) => runRestoreScript(site, {
 	label: 'rename the old data directory',
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-set-aside'],
 	args: [suffix, tool, wholeSecondsArgument(workMs)],
 	workMs,
 });
-const whileClosed = (site, argv, work) => {
+const withIsolatedMember = (site, argv, work) => {
 	const command = {
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-temporary-etcd'],
 		args: [...restoreScriptArguments(site.layout), ...argv],
@@ -14079,19 +14017,19 @@ const whileClosed = (site, argv, work) => {
 	};
 	return (0,_scratch_member_js__WEBPACK_IMPORTED_MODULE_5__/* .whileScriptRuns */ .j)(site, { label: 'start the new member without clients', ...command }, work);
 };
-const CLOSED_EXITED = 22;
-const askClosedMember = (site, argv, timeoutMs) => site.run({
+const EXIT_ETCD_STOPPED = 22;
+const queryIsolatedMember = (site, argv, timeoutMs) => site.run({
 	label: `ask the new member: ${argv
 		.slice(1, 3)
-		.filter((word) => /^[a-z]+$/.test(word))
+		.filter((arg) => /^[a-z]+$/.test(arg))
 		.join(' ')}`,
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-query'],
 	args: [...restoreScriptArguments(site.layout), wholeSecondsArgument(timeoutMs), ...argv],
 	timeoutMs: timeoutMs + 15_000,
-	mostBytes: _scratch_member_js__WEBPACK_IMPORTED_MODULE_5__/* .MAX_ANSWER_BYTES */ .gB,
+	maxBytes: _scratch_member_js__WEBPACK_IMPORTED_MODULE_5__/* .MAX_ANSWER_BYTES */ .gB,
 });
 const revokeLeasesWithEtcdctl = async (site, etcdctl, ids) => {
-	const { stderr } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	const { stderr } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'revoke leases',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['revoke-leases'],
 		args: [...restoreScriptArguments(site.layout), etcdctl, ...ids],
@@ -14104,10 +14042,10 @@ const writeRestoreRecord = (site, record) => runRestoreScript(site, {
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-record'],
 	args: [record.phase === 'done' ? 'restored' : 'restore', JSON.stringify(record)],
 });
-const openRestored = (site, record, how) => runRestoreScript(site, {
+const activateRestoredData = (site, record, mode) => runRestoreScript(site, {
 	label: 'start the restored member',
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-activate'],
-	args: [JSON.stringify(record), how, record.token],
+	args: [JSON.stringify(record), mode, record.token],
 }, {
 	21: {
 		why: `its new data in ${site.layout.dataDir} is missing, or is not the data that was verified`,
@@ -14119,7 +14057,7 @@ const discardUnrecordedData = (site) => runRestoreScript(site, {
 	label: 'delete the new data of an abandoned restore',
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-discard'],
 });
-const putOldDataBack = (site, { suffix, wasRunning }, { keepsRecord = false } = {}) => runRestoreScript(site, {
+const rollBackRestore = (site, { suffix, wasRunning }, { keepsRecord = false } = {}) => runRestoreScript(site, {
 	label: 'roll back to the old data',
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-roll-back'],
 	args: [suffix, wasRunning ? 'start' : '', keepsRecord ? 'keep' : ''],
@@ -14128,149 +14066,93 @@ const putOldDataBack = (site, { suffix, wasRunning }, { keepsRecord = false } = 
 
 /***/ }),
 
-/***/ 33411:
+/***/ 15687:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ev: function() { return /* binding */ swapStaged; },
-/* harmony export */   GH: function() { return /* binding */ ROOTS; },
-/* harmony export */   OL: function() { return /* binding */ rollStateDir; },
-/* harmony export */   Qf: function() { return /* binding */ clearStaged; },
-/* harmony export */   Wl: function() { return /* binding */ rolledFiles; },
-/* harmony export */   cT: function() { return /* binding */ stageNext; },
-/* harmony export */   m: function() { return /* binding */ memberState; },
-/* harmony export */   vW: function() { return /* binding */ readUnconfirmedChange; },
-/* harmony export */   vr: function() { return /* binding */ revertUnit; },
-/* harmony export */   x2: function() { return /* binding */ lockFailures; }
+/* harmony export */   IV: function() { return /* binding */ explainStderr; },
+/* harmony export */   Ys: function() { return /* binding */ describeHost; },
+/* harmony export */   _I: function() { return /* binding */ commandFailure; },
+/* harmony export */   j3: function() { return /* binding */ runScript; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(73285);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(4978);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
-/* harmony import */ var _service_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39609);
 
 
 
-
-
-
-
-const ROOTS = { stateDir: _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$, unitDir: _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC };
-const rollStateDir = ({ serviceName }, { stateDir } = ROOTS) => `${stateDir}/${serviceName}`;
-const rolledFiles = (layout, { unitDir } = ROOTS) => {
-	if (layout.adopted) {
-		const { dropIn, config } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout, unitDir);
-		return [
-			{ name: 'config', path: config, mode: '640', owner: `root:${layout.adopted.serviceGroup}` },
-			{ name: 'unit', path: dropIn, mode: '644', owner: 'root' },
-		];
+const describeHost = (session) => `${session.member} (${session.target})`;
+const EXIT_UNSAFE_PATH = 29;
+const NOTHING_DONE = 'nothing was changed by this step';
+const UNSAFE_PATH_STEP = {
+	next: 'find out who changed the owner or mode of that directory; the plan operation shows how to fix it',
+	nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .advisedRun */ .oF)('plan'),
+};
+const KNOWN_ERRORS = [
+	[
+		/no space left on device/i,
+		'no space left on the disk',
+		(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryAfter */ .P9)(`free some space there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `df -h`} and ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `df -i`})`),
+	],
+	[/disk quota exceeded/i, 'the disk quota is used up', (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryAfter */ .P9)('free some space there')],
+	[
+		/read-only file system/i,
+		'the file system is read-only',
+		{ next: 'mount it writable, or choose another directory' },
+	],
+	[
+		/permission denied|operation not permitted/i,
+		'permission denied, even for root',
+		{ next: 'look for an immutable flag (lsattr) or a security policy there' },
+	],
+	[
+		/but not mounted/,
+		'its disk is missing',
+		{ next: 'mount it, then run again; if that disk is gone, correct /etc/fstab', nextRun: {} },
+	],
+	[/input\/output error/i, 'the disk reports an input/output error', { next: 'check `dmesg` there' }],
+	[/not found$/im, 'a required command is missing', { next: 'install it there' }],
+];
+const stderrTail = (stderr) => stderr.trim().split('\n').slice(-3).join(' / ').slice(0, 500);
+const commandFailure = (session, what, { code, stderr }, known = {}, state) => {
+	const lastLines = stderrTail(stderr);
+	if (code === EXIT_UNSAFE_PATH) {
+		return new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
+			what,
+			where: describeHost(session),
+			why: lastLines,
+			state: state ?? NOTHING_DONE,
+			...UNSAFE_PATH_STEP,
+		});
 	}
-	const { ca, serverCertificate, serverKey } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout);
-	return [
-		{ name: 'unit', path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout, unitDir), mode: '644', owner: 'root' },
-		{ name: 'ca.pem', path: ca, mode: '644', owner: 'root' },
-		{ name: 'etcd-key.pem', path: serverKey, mode: '600', owner: layout.serviceUser },
-		{ name: 'etcd.pem', path: serverCertificate, mode: '644', owner: 'root' },
-	];
+	const reason = explainStderr(stderr);
+	const why = reason ? `${reason.why} (${lastLines})` : lastLines || `exit status ${code}`;
+	return new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR((0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .replaceFacts */ .sQ)({ what, where: describeHost(session), why, state, ...reason?.step }, known[code]));
 };
-const revertUnit = (serviceName) => `etcd-deploy-revert-${serviceName}`;
-const readUnconfirmedChange = async (site, roots = ROOTS) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
-		label: 'read the state of an unconfirmed change',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['unconfirmed-change'],
-		args: [rollStateDir(site.layout, roots), site.layout.serviceName],
-		timeoutMs: 15_000,
-	});
-	const output = stdout.trim();
-	return output === 'same-process' || output === 'started' ? output : undefined;
+const explainStderr = (stderr) => {
+	const loginStep = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .stepOnAuthenticationError */ .e2)(stderr);
+	if (loginStep !== undefined)
+		return { why: "etcd's authentication refuses it", step: loginStep };
+	const [, why, step] = KNOWN_ERRORS.find(([pattern]) => pattern.test(stderr)) ?? [];
+	return why === undefined || step === undefined ? undefined : { why, step };
 };
-const memberState = async (site, timeoutMs, roots = ROOTS) => {
-	const { layout } = site;
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
-		label: `inspect ${layout.serviceName}`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['member-state'],
-		args: [layout.serviceName, rollStateDir(layout, roots)],
-		timeoutMs,
-		what: `cannot read the state of the service ${layout.serviceName}`,
-	});
-	const lines = stdout.split('\n');
-	return { ...(0,_service_js__WEBPACK_IMPORTED_MODULE_6__/* .parseServiceState */ .Et)(lines), unconfirmed: lines.includes('Unconfirmed=yes') };
-};
-const stageNext = async (site, { release, unit, config, ca, pair }, roots = ROOTS) => {
-	const state = rollStateDir(site.layout, roots);
-	const file = (name, content) => content === undefined
-		? []
-		: [{ path: `${state}/next/${name}`, mode: '600', owner: 'root', group: 'root', content }];
-	await runOnState(site, state, 'prepare the change of the member', _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['create-staging']);
-	await (0,_files_js__WEBPACK_IMPORTED_MODULE_3__/* .putFiles */ .po)(site, [
-		...file('unit', unit),
-		...file('config', config),
-		...file('ca.pem', ca),
-		...file('etcd-key.pem', pair?.privateKeyPem()),
-		...file('etcd.pem', pair?.certificatePem),
-		...file('release', release && `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .releaseName */ ["do"])(release.version, release.sha256)}\n`),
-	]);
-};
-const clearStaged = (site, roots = ROOTS) => runOnState(site, rollStateDir(site.layout, roots), 'remove the files staged for the member', _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['clear-staging']);
-const runOnState = async (session, state, label, script) => {
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
-		label,
-		script,
-		args: [state],
-		timeoutMs: 90_000,
-		state: 'the running member is untouched',
-		failures: lockFailures(state),
-	});
-};
-const lockFilePath = (folder) => {
-	const name = folder.lastIndexOf('/') + 1;
-	return `${folder.slice(0, name)}.${folder.slice(name)}.lock`;
-};
-const lockFailures = (state) => ({
-	31: { why: 'the host has no flock', next: 'install util-linux there' },
-	32: {
-		why: `another process has been using ${state} for a minute`,
-		next: `find that process on the host: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `fuser -v ${lockFilePath(state)}`}`,
-	},
-});
-const HOST_REVERTS = 'the host rolls back any replaced files automatically';
-const swapStaged = async (site, roots = ROOTS) => {
-	const { layout } = site;
-	const state = rollStateDir(layout, roots);
-	const files = rolledFiles(layout, roots);
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
-		label: 'put the new files of the member in place',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh.swap,
-		args: [
-			state,
-			revertUnit(layout.serviceName),
-			layout.binDir,
-			_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .RELEASE_STORE */ ._,
-			...files.flatMap(({ name, path, mode, owner }) => [name, path, mode, owner]),
-		],
-		timeoutMs: 90_000,
-		state: HOST_REVERTS,
-		failures: ({ stderr }) => ({
-			...lockFailures(state),
-			21: {
-				why: 'the rollback timer is not running',
-				state: 'the member was not touched',
-				...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryAfter */ .P9)(`see the journal of that host (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `journalctl -t etcd-deploy`})`),
-			},
-			22: { why: 'no files are staged on the host', state: 'the member was not touched', ..._failure_js__WEBPACK_IMPORTED_MODULE_2__/* .RETRY */ .p6 },
-			23: {
-				why: `the release ${stderr.trim()} is missing, or has changed since it was verified`,
-				state: 'the member was not touched',
-				next: 'run again: that uploads the archive again',
-				nextRun: {},
-			},
-			25: {
-				why: `${stderr.trim()} is a directory`,
-				next: 'move it away: the binary of that name belongs there',
-			},
-		}),
+const runScript = async (session, script) => {
+	const { what = `cannot ${script.label}`, state, failures, requiredRows = {}, ...command } = script;
+	const result = await session.run(command);
+	if (result.code !== 0) {
+		const known = typeof failures === 'function' ? failures(result) : failures;
+		throw commandFailure(session, what, result, known, state);
+	}
+	const missing = Object.entries(requiredRows).flatMap(([start, subject]) => `\n${result.stdout}`.includes(`\n${start}`) ? [] : subject);
+	if (missing.length === 0)
+		return result;
+	const errors = stderrTail(result.stderr);
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
+		what,
+		where: describeHost(session),
+		why: `its output is incomplete, and lacks ${missing.join(' and ')}${errors && ` (${errors})`}`,
+		state,
+		...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryAfter */ .P9)(`check its free memory and disk space, and that systemd responds (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl status`})`),
 	});
 };
 
@@ -14281,13 +14163,13 @@ const swapStaged = async (site, roots = ROOTS) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   AA: function() { return /* binding */ unprivilegedTools; },
+/* harmony export */   Cc: function() { return /* binding */ withScratchDir; },
 /* harmony export */   De: function() { return /* binding */ withScratchEtcd; },
 /* harmony export */   T0: function() { return /* binding */ withNewSnapshotRestored; },
-/* harmony export */   eN: function() { return /* binding */ toolkitIn; },
 /* harmony export */   gB: function() { return /* binding */ MAX_ANSWER_BYTES; },
 /* harmony export */   j: function() { return /* binding */ whileScriptRuns; },
 /* harmony export */   oV: function() { return /* binding */ dataEtcdctl; },
-/* harmony export */   pk: function() { return /* binding */ withScratchFolder; },
 /* harmony export */   sI: function() { return /* binding */ withScratchRelease; }
 /* harmony export */ });
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
@@ -14300,7 +14182,7 @@ const swapStaged = async (site, roots = ROOTS) => {
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48992);
 /* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2831);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63869);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(15687);
 /* harmony import */ var _release_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(87790);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(57568);
 /* harmony import */ var _temporary_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(69097);
@@ -14317,8 +14199,8 @@ const swapStaged = async (site, roots = ROOTS) => {
 
 
 const HEARTBEAT_MS = 15_000;
-const SILENCE_S = String((4 * HEARTBEAT_MS) / 1000);
-const PARENT = '/var/lib';
+const HEARTBEAT_TIMEOUT_S = String((4 * HEARTBEAT_MS) / 1000);
+const SCRATCH_PARENT = '/var/lib';
 const newScratchPath = (parent) => `${parent}/.etcd-deploy-scratch-${(0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomBytes)(8).toString('hex')}`;
 const whileScriptRuns = async (session, { args = [], stdin: firstLine, ...command }, work, explain = explainForRestore) => {
 	const stdin = new node_stream__WEBPACK_IMPORTED_MODULE_1__.Readable({ read: () => { } });
@@ -14327,12 +14209,12 @@ const whileScriptRuns = async (session, { args = [], stdin: firstLine, ...comman
 	const timer = setInterval(() => stdin.push('.'), HEARTBEAT_MS).unref();
 	try {
 		const held = await session
-			.hold({ ...command, args: [SILENCE_S, ...args], stdin })
+			.hold({ ...command, args: [HEARTBEAT_TIMEOUT_S, ...args], stdin })
 			.catch((error) => {
-			// A lost connection has its advice already.
+			// The Failure for a lost connection already has advice.
 			if (!(error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_4__/* .Failure */ .HR) || error.facts.next !== undefined)
 				throw error;
-			throw explain(refusalIn(error), error);
+			throw explain(toStartError(error), error);
 		});
 		try {
 			return await work();
@@ -14345,14 +14227,14 @@ const whileScriptRuns = async (session, { args = [], stdin: firstLine, ...comman
 		clearInterval(timer);
 	}
 };
-const refusalIn = ({ facts }) => {
-	const said = (0,_text_js__WEBPACK_IMPORTED_MODULE_11__/* .visibleLine */ .P8)(facts.why ?? '', 500);
-	const step = said.includes('MiB are needed')
+const toStartError = ({ facts }) => {
+	const message = (0,_text_js__WEBPACK_IMPORTED_MODULE_11__/* .visibleLine */ .P8)(facts.why ?? '', 500);
+	const step = message.includes('MiB are needed')
 		? (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .retryAfter */ .P9)('free some space there')
-		: (0,_refusal_js__WEBPACK_IMPORTED_MODULE_7__/* .explainStderr */ .IV)(said)?.step;
-	const [, rejection] = said.split('rejected: ');
+		: (0,_run_script_js__WEBPACK_IMPORTED_MODULE_7__/* .explainStderr */ .IV)(message)?.step;
+	const [, rejection] = message.split('rejected: ');
 	return {
-		why: (0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutQuotedRecord */ .gy)(rejection ?? said),
+		why: (0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutQuotedRecord */ .gy)(rejection ?? message),
 		isRejected: rejection !== undefined && step === undefined,
 		step,
 	};
@@ -14365,38 +14247,38 @@ const explainForRestore = ({ why, isRejected, step }, failure) => isRejected
 			: 'use an etcd release that is not older than the snapshot, or set restore-from to another complete file from the backup operation or etcdctl snapshot save',
 	})
 	: failure.withFacts({ why, ...step });
-const withFolder = (session, { parent, mode, markerDir = '', }, work) => {
-	const folder = newScratchPath(parent);
-	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_9__.sh['scratch-directory'], args: [folder, mode, markerDir], timeoutMs: 60_000 };
-	return whileScriptRuns(session, { label: 'create a temporary directory', ...command }, () => work(folder));
+const withTempDir = (session, { parent, mode, markerDir = '', }, work) => {
+	const dir = newScratchPath(parent);
+	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_9__.sh['scratch-directory'], args: [dir, mode, markerDir], timeoutMs: 60_000 };
+	return whileScriptRuns(session, { label: 'create a temporary directory', ...command }, () => work(dir));
 };
-const withScratchFolder = (session, work, parent = PARENT) => withFolder(session, { parent, mode: '0700' }, work);
+const withScratchDir = (session, work, parent = SCRATCH_PARENT) => withTempDir(session, { parent, mode: '0700' }, work);
 const withScratchRelease = async (session, { markerDir = _temporary_js__WEBPACK_IMPORTED_MODULE_10__/* .MARKER_DIR */ .$, ...release }, work) => {
 	const label = `look for ${release.binDir}`;
 	const command = { label, script: _scripts_js__WEBPACK_IMPORTED_MODULE_9__.sh['nearest-directory'], args: [release.binDir], timeoutMs: 15_000 };
-	const [parent = ''] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__/* .linesIn */ .hl)((await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_7__/* .runScript */ .j3)(session, command)).stdout);
-	return withFolder(session, { parent, mode: '0711', markerDir }, async (binDir) => {
+	const [parent = ''] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__/* .nonEmptyLines */ .yw)((await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_7__/* .runScript */ .j3)(session, command)).stdout);
+	return withTempDir(session, { parent, mode: '0711', markerDir }, async (binDir) => {
 		await (0,_release_js__WEBPACK_IMPORTED_MODULE_8__/* .uploadArchive */ .wG)(session, { ...release, binDir });
 		return work((0,_release_js__WEBPACK_IMPORTED_MODULE_8__/* .releasePath */ .bD)({ ...release, binDir }));
 	});
 };
 const MAX_ANSWER_BYTES = 16 * 1024 * 1024;
-const ANSWER_S = 120;
-const dataEtcdctl = (session, start, seconds = ANSWER_S) => (words, stdin = '') => session.run({
-	label: `run etcdctl ${words[0]}`,
+const ANSWER_TIMEOUT_S = 120;
+const dataEtcdctl = (session, prefix, seconds = ANSWER_TIMEOUT_S) => (args, stdin = '') => session.run({
+	label: `run etcdctl ${args[0]}`,
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_9__.sh['etcdctl-data'],
-	args: [MAX_ANSWER_BYTES, seconds, ...start, `--command-timeout=${seconds}s`, ...words].map(String),
+	args: [MAX_ANSWER_BYTES, seconds, ...prefix, `--command-timeout=${seconds}s`, ...args].map(String),
 	stdin,
 	timeoutMs: 3 * seconds * 1000,
-	mostBytes: MAX_ANSWER_BYTES,
+	maxBytes: MAX_ANSWER_BYTES,
 });
 const NO_ACCOUNT = { pid: 0, uid: 65533, gid: 65533, groups: '', container: '' };
-const toolkitIn = (folder) => ({
+const unprivilegedTools = (dir) => ({
 	process: NO_ACCOUNT,
-	programs: { etcd: `${folder}/etcd`, etcdctl: `${folder}/etcdctl`, etcdutl: `${folder}/etcdutl` },
+	programs: { etcd: `${dir}/etcd`, etcdctl: `${dir}/etcdctl`, etcdutl: `${dir}/etcdutl` },
 });
-const STEP_S = 1800;
-const CONNECTION = [
+const STEP_TIMEOUT_S = 1800;
+const CONNECTION_FLAGS = [
 	'--endpoints=unixs://client:0',
 	'--cert=/proc/self/cwd/pair.pem',
 	'--key=/proc/self/cwd/pair.pem',
@@ -14405,37 +14287,37 @@ const CONNECTION = [
 	'--dial-timeout=30s',
 	'--write-out=json',
 ];
-const scratchCommands = ({ path, toolkit: { process, programs }, pair, bump = '0', skipHash }, { folder, kind, stepS, }) => {
+const scratchCommands = ({ path, clientTools: { process, programs }, pair, bump = '0', skipHash }, { folder: dir, kind, stepS, }) => {
 	const flags = [
 		...(bump === '0' ? [] : [`--bump-revision=${BigInt(bump)}`, '--mark-compacted']),
 		...(skipHash ? ['--skip-hash-check'] : []),
 	].join(' ');
-	const prefix = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .memberPrefix */ .nu)({ process, programs }, folder);
+	const prefix = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .asMemberPrefix */ .n4)({ process, programs }, dir);
 	const { etcd, etcdctl, etcdutl } = programs;
 	const command = {
 		label: 'open the snapshot in a temporary etcd',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_9__.sh['scratch-member'],
-		args: [folder, path, etcd, etcdctl, etcdutl, String(stepS), flags, kind, ...prefix],
+		args: [dir, path, etcd, etcdctl, etcdutl, String(stepS), flags, kind, ...prefix],
 		stdin: Buffer.from(pair()).toString('base64'),
 		timeoutMs: 4 * stepS * 1000,
 	};
-	return { command, client: [...prefix, etcdctl, ...CONNECTION] };
+	return { command, client: [...prefix, etcdctl, ...CONNECTION_FLAGS] };
 };
 const withScratchEtcd = (session, request, work) => {
-	const folder = newScratchPath(PARENT);
-	const { command, client } = scratchCommands(request, { folder, kind: 'stored', stepS: STEP_S });
+	const dir = newScratchPath(SCRATCH_PARENT);
+	const { command, client } = scratchCommands(request, { folder: dir, kind: 'stored', stepS: STEP_TIMEOUT_S });
 	return whileScriptRuns(session, command, async () => {
-		const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_7__/* .runScript */ .j3)(session, {
+		const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_7__/* .runScript */ .j3)(session, {
 			label: 'read the snapshot',
 			script: _scripts_js__WEBPACK_IMPORTED_MODULE_9__.sh['print-file'],
-			args: [`${folder}/facts`],
+			args: [`${dir}/facts`],
 			timeoutMs: 30_000,
-			mostBytes: MAX_ANSWER_BYTES,
+			maxBytes: MAX_ANSWER_BYTES,
 		});
-		const [status = '', ...pages] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__/* .linesIn */ .hl)(stdout);
+		const [status = '', ...pages] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__/* .nonEmptyLines */ .yw)(stdout);
 		return work({
 			etcdctl: dataEtcdctl(session, client),
-			tryLogin: (login) => dataEtcdctl(session, [...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .loggedIn */ .eY)(login, 'always'), ...client])(['role', 'list'], (0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .passwordLine */ .A6)({ login })),
+			tryLogin: (login) => dataEtcdctl(session, [...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .withLoginScript */ .HH)(login, 'always'), ...client])(['role', 'list'], (0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .passwordLine */ .A6)({ login })),
 			status,
 			pages,
 			bump: request.bump ?? '0',
@@ -14443,9 +14325,9 @@ const withScratchEtcd = (session, request, work) => {
 	});
 };
 const withNewSnapshotRestored = (site, { stepMs, explain, ...snapshot }, work) => {
-	const [folder, stepS] = [newScratchPath((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .parentOf */ .gN)(snapshot.path)), Math.ceil(stepMs / 1000)];
-	const request = { ...snapshot, toolkit: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .toolkitOf */ .IR)(site) ?? toolkitIn(site.layout.binDir) };
-	const { command, client } = scratchCommands(request, { folder, kind: 'new', stepS });
+	const [dir, stepS] = [newScratchPath((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .parentOf */ .gN)(snapshot.path)), Math.ceil(stepMs / 1000)];
+	const request = { ...snapshot, clientTools: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .clientToolsOf */ .KS)(site) ?? unprivilegedTools(site.layout.binDir) };
+	const { command, client } = scratchCommands(request, { folder: dir, kind: 'new', stepS });
 	return whileScriptRuns(site, command, () => work(dataEtcdctl(site, client, stepS)), explain);
 };
 
@@ -14462,17 +14344,17 @@ __webpack_require__.d(__webpack_exports__, {
 });
 
 ;// CONCATENATED MODULE: ./src/host/assemble.ts
-const assembleScript = (script, partAt) => {
+const assembleScript = (script, readInclude) => {
 	const included = new Set();
-	const textOf = (piece) => {
+	const expand = (piece) => {
 		if (typeof piece === 'string')
 			return piece;
 		if (included.has(piece.include))
 			return '';
 		included.add(piece.include);
-		return partAt(piece.include).map(textOf).join('');
+		return readInclude(piece.include).map(expand).join('');
 	};
-	return script.map(textOf).join('');
+	return script.map(expand).join('');
 };
 
 ;// CONCATENATED MODULE: ./src/host/sh.json
@@ -14501,7 +14383,6 @@ for (const [name, script] of Object.entries(sh_namespaceObject.P)) {
 /* harmony export */   Hb: function() { return /* binding */ awaitInitialCheck; },
 /* harmony export */   IJ: function() { return /* binding */ startStopped; },
 /* harmony export */   K7: function() { return /* binding */ walDirectoryExists; },
-/* harmony export */   Lj: function() { return /* binding */ serviceState; },
 /* harmony export */   PE: function() { return /* binding */ restartService; },
 /* harmony export */   QM: function() { return /* binding */ peersWithOpenStream; },
 /* harmony export */   bd: function() { return /* binding */ parseAuditLine; },
@@ -14510,11 +14391,12 @@ for (const [name, script] of Object.entries(sh_namespaceObject.P)) {
 /* harmony export */   kk: function() { return /* binding */ auditLine; },
 /* harmony export */   kl: function() { return /* binding */ rejectedConnections; },
 /* harmony export */   v3: function() { return /* binding */ writeAuditEntry; },
-/* harmony export */   xq: function() { return /* binding */ enableAndStart; }
+/* harmony export */   xq: function() { return /* binding */ enableAndStart; },
+/* harmony export */   zl: function() { return /* binding */ readServiceState; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57568);
 /* harmony import */ var _site_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37451);
 
@@ -14556,9 +14438,9 @@ const parseServiceState = (lines) => {
 		...(healthBaselineFile ? { healthBaselineFile } : {}),
 	};
 };
-const serviceState = async (site, { awaitsStart = false } = {}) => {
+const readServiceState = async (site, { awaitsStart = false } = {}) => {
 	const { serviceName } = site.layout;
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
 		label: `inspect ${serviceName}`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['service-state'],
 		args: [serviceName, ...(awaitsStart ? ['100'] : [])],
@@ -14600,13 +14482,13 @@ const readDiagnostic = async (session, label, script, args) => {
 	}
 };
 const auditLine = ({ member, layout }, { what, run, actor }) => {
-	const words = [
+	const parts = [
 		`${member}: ${what} service=${layout.serviceName}`,
 		run === '' ? '' : `run=${run}`,
 		actor === '' ? '' : `actor=${actor}`,
 	];
-	return words
-		.filter((word) => word !== '')
+	return parts
+		.filter((part) => part !== '')
 		.join(' ')
 		.replace(/\p{Cc}+/gu, ' ');
 };
@@ -14616,7 +14498,7 @@ const parseAuditLine = (line) => {
 	return member === undefined ? undefined : { member, what, service };
 };
 const writeAuditEntry = async (site, entry) => {
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
 		label: 'write a line into the journal',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh.audit,
 		args: [auditLine(site, entry)],
@@ -14625,7 +14507,7 @@ const writeAuditEntry = async (site, entry) => {
 	});
 };
 const walDirectoryExists = async (session, directory) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(session, {
 		label: 'look for the log of the member',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['wal-exists'],
 		args: [directory],
@@ -14636,7 +14518,7 @@ const walDirectoryExists = async (session, directory) => {
 };
 const enableAndStart = async (site, until) => {
 	const { serviceName } = site.layout;
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
 		label: `start ${serviceName}`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['start-service'],
 		args: [serviceName, ...(until ? [String(until.listensOn)] : [])],
@@ -14646,7 +14528,7 @@ const enableAndStart = async (site, until) => {
 };
 const startStopped = async (site) => {
 	const { serviceName } = site.layout;
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
 		label: `start ${serviceName} again`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['start-stopped'],
 		args: [serviceName, ...(site.layout.adopted ? ['adopted'] : [])],
@@ -14656,7 +14538,7 @@ const startStopped = async (site) => {
 };
 const restartService = async (site, killAfterSeconds) => {
 	const { serviceName } = site.layout;
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
 		label: `restart ${serviceName}`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['restart-service'],
 		args: [
@@ -14677,8 +14559,8 @@ const restartService = async (site, killAfterSeconds) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   H1: function() { return /* binding */ siteDataDir; },
 /* harmony export */   I1: function() { return /* binding */ systemctlOn; },
-/* harmony export */   Nk: function() { return /* binding */ dataDirAt; },
 /* harmony export */   dh: function() { return /* binding */ socketOnHost; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
@@ -14691,13 +14573,13 @@ const restartService = async (site, killAfterSeconds) => {
 
 
 
-const dataDirAt = ({ discovery, layout }) => discovery ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .dataDirOnHost */ .Pc)(discovery) : layout.dataDir;
+const siteDataDir = ({ discovery, layout }) => discovery ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .dataDirOnHost */ .Pc)(discovery) : layout.dataDir;
 const socketOnHost = ({ detours }, url) => [
 	(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__/* .applyDetours */ .LA)(detours, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .bareHost */ .n0)(new URL(url).hostname)),
 	String((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .portOf */ .HM)(url)),
 ];
 const systemctlOn = (verb, sites) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(sites, ({ layout }) => layout.serviceName)
-	.map((alike) => `${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl ${verb} ${alike[0].layout.serviceName}`} on ${alike.map(({ member }) => member).join(', ')}`)
+	.map((group) => `${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl ${verb} ${group[0].layout.serviceName}`} on ${group.map(({ member }) => member).join(', ')}`)
 	.join(' and ');
 
 
@@ -14736,7 +14618,7 @@ const systemctlOn = (verb, sites) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_M
 /* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(71243);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56622);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(63869);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(57568);
 
 
@@ -14753,34 +14635,34 @@ const systemctlOn = (verb, sites) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_M
 
 
 
-const LONG_MS = 900_000;
-const prepareSnapshot = async (session, dir, need, markerDir) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
+const LARGE_FILE_TIMEOUT_MS = 900_000;
+const prepareSnapshot = async (session, dir, neededBytes, markerDir) => {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
 		label: 'prepare a snapshot',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['prepare-snapshot'],
-		args: [dir, String(need), markerDir],
+		args: [dir, String(neededBytes), markerDir],
 		timeoutMs: 30_000,
 		what: 'cannot take a snapshot',
 		state: 'no member was touched',
 		failures: ({ stderr }) => ({
 			21: {
-				why: `${dir} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .inMebibytes */ .Ko)(Number(stderr.trim()))} free, the snapshot needs ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .inMebibytes */ .Ko)(need)}`,
+				why: `${dir} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .inMebibytes */ .Ko)(Number(stderr.trim()))} free, the snapshot needs ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .inMebibytes */ .Ko)(neededBytes)}`,
 				next: 'free some space there, or choose another snapshot-dir',
 			},
 		}),
 	});
 	return `${stdout.trim()}/snapshot.db`;
 };
-const checkSnapshot = async (session, saved) => {
+const checkSnapshot = async (session, path) => {
 	const broken = {
 		why: 'the file does not match the checksum that etcd sent with it: it was damaged during or after the write to disk',
 		...(0,_failure_js__WEBPACK_IMPORTED_MODULE_9__/* .retryAfter */ .P9)('check that disk (dmesg)'),
 	};
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
 		label: 'check the snapshot',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['check-snapshot'],
-		args: [saved],
-		timeoutMs: LONG_MS,
+		args: [path],
+		timeoutMs: LARGE_FILE_TIMEOUT_MS,
 		what: 'cannot keep the snapshot',
 		state: 'no member was touched',
 		failures: { 22: broken },
@@ -14801,7 +14683,7 @@ const recordLine = ({ release, proven, sha256, size, compared, takenBy, keep, })
 	.flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`))
 	.join(' ');
 const keepSnapshot = async (session, { dir, saved, name, deletes, record }, markerDir) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
 		label: 'keep the snapshot',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['keep-snapshot'],
 		args: [
@@ -14812,14 +14694,14 @@ const keepSnapshot = async (session, { dir, saved, name, deletes, record }, mark
 			markerDir,
 			...deletes.map((path) => path.slice(path.lastIndexOf('/') + 1)),
 		],
-		timeoutMs: LONG_MS,
+		timeoutMs: LARGE_FILE_TIMEOUT_MS,
 		state: 'no member was touched',
 	});
-	const [kept = name, ...deleted] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_12__/* .linesIn */ .hl)(stdout);
+	const [kept = name, ...deleted] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_12__/* .nonEmptyLines */ .yw)(stdout);
 	return { path: `${dir}/${kept}`, deleted };
 };
-const discardSnapshot = async (session, saved, markerDir) => {
-	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['discard-snapshot'], args: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__/* .parentOf */ .gN)(saved), markerDir], timeoutMs: 15_000 };
+const discardSnapshot = async (session, path, markerDir) => {
+	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['discard-snapshot'], args: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__/* .parentOf */ .gN)(path), markerDir], timeoutMs: 15_000 };
 	const removal = session.run({ label: 'remove an unfinished snapshot', ...command });
 	return removal.then(({ code }) => code === 0, () => false);
 };
@@ -14828,7 +14710,7 @@ const PROGRESS_STEP = 4 * MIB;
 const MIN_BYTES_PER_MS = 20;
 const MIN_MS = 300_000;
 const timeForTransfer = (size) => MIN_MS + size / MIN_BYTES_PER_MS;
-const storeOnRunner = async ({ to, sha256, size, seal, onProgress, warn }, fill) => {
+const storeOnRunner = async ({ to, sha256, size, encrypt, onProgress, warn }, fill) => {
 	await requireRunnerSpace((0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(to), size);
 	await (0,_git_js__WEBPACK_IMPORTED_MODULE_10__/* .ignoreInGit */ .es)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(to), _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_5__/* .SNAPSHOT_PATTERNS */ .V4, warn);
 	const { path, partial, file } = await reserveSnapshotPath(to);
@@ -14836,10 +14718,10 @@ const storeOnRunner = async ({ to, sha256, size, seal, onProgress, warn }, fill)
 	const content = tapStream((chunk) => hash.update(chunk), onProgress);
 	try {
 		void fill(content);
-		await writeAndClose(file, seal ? node_stream__WEBPACK_IMPORTED_MODULE_4__.Readable.fromWeb(await seal(node_stream__WEBPACK_IMPORTED_MODULE_4__.Readable.toWeb(content))) : content);
-		const found = hash.digest('hex');
-		if (found !== sha256)
-			throw new Error(`SHA-256 of what arrived is ${found}, expected ${sha256}`);
+		await writeAndClose(file, encrypt ? node_stream__WEBPACK_IMPORTED_MODULE_4__.Readable.fromWeb(await encrypt(node_stream__WEBPACK_IMPORTED_MODULE_4__.Readable.toWeb(content))) : content);
+		const digest = hash.digest('hex');
+		if (digest !== sha256)
+			throw new Error(`SHA-256 of what arrived is ${digest}, expected ${sha256}`);
 		await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.rename)(partial, path);
 		(0,_durable_js__WEBPACK_IMPORTED_MODULE_8__/* .syncDirectories */ .X1)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(path));
 		return path;
@@ -14860,12 +14742,12 @@ const fetchFile = async (session, file) => {
 		const why = (0,_failure_js__WEBPACK_IMPORTED_MODULE_9__/* .errorClause */ .Y7)(error);
 		throw new _failure_js__WEBPACK_IMPORTED_MODULE_9__/* .Failure */ .HR({
 			what: `cannot copy ${path} to this machine`,
-			where: (0,_refusal_js__WEBPACK_IMPORTED_MODULE_13__/* .describeHost */ .Ys)(session),
+			where: (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .describeHost */ .Ys)(session),
 			why,
 			state: `the file on the host is untouched, and nothing is left at ${to}`,
 			...(isRunnerError(error)
 				? { next: 'free some space on this machine, or choose another directory' }
-				: ((0,_refusal_js__WEBPACK_IMPORTED_MODULE_13__/* .explainStderr */ .IV)(why)?.step ?? _failure_js__WEBPACK_IMPORTED_MODULE_9__/* .RETRY */ .p6)),
+				: ((0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .explainStderr */ .IV)(why)?.step ?? _failure_js__WEBPACK_IMPORTED_MODULE_9__/* .RETRY */ .p6)),
 			cause: error,
 		});
 	}
@@ -14874,12 +14756,12 @@ class NoRunnerSpace extends Error {
 }
 const FILE_ERRORS = new Set('EACCES EDQUOT EFBIG EIO EISDIR ELOOP ENAMETOOLONG ENOENT ENOSPC ENOTDIR EPERM EROFS'.split(' '));
 const isRunnerError = (error) => (0,_failure_js__WEBPACK_IMPORTED_MODULE_9__/* .errorChain */ .eB)(error).some((one) => one instanceof NoRunnerSpace || FILE_ERRORS.has(one?.code));
-const requireRunnerSpace = async (folder, size) => {
-	const { bavail, bsize } = await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.statfs)(folder);
-	const need = Math.ceil(size * 1.001) + MIB;
-	if (bavail * bsize >= need)
+const requireRunnerSpace = async (directory, size) => {
+	const { bavail, bsize } = await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.statfs)(directory);
+	const neededBytes = Math.ceil(size * 1.001) + MIB;
+	if (bavail * bsize >= neededBytes)
 		return;
-	throw new NoRunnerSpace(`this machine has ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_11__/* .formatByteProgress */ .d9)(bavail * bsize, undefined)} free in ${folder}, and ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_11__/* .formatByteProgress */ .d9)(need, undefined)} are needed`);
+	throw new NoRunnerSpace(`this machine has ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_11__/* .formatByteProgress */ .d9)(bavail * bsize, undefined)} free in ${directory}, and ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_11__/* .formatByteProgress */ .d9)(neededBytes, undefined)} are needed`);
 };
 const reserveSnapshotPath = async (preferred) => {
 	for (const name of (0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_5__/* .candidateSnapshotNames */ .YE)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.basename)(preferred))) {
@@ -14926,7 +14808,7 @@ const tapStream = (onChunk, onProgress) => {
 };
 const streamFromHost = async (session, { path, size }, content) => {
 	try {
-		await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
+		await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
 			label: `read ${path}`,
 			script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['print-file'],
 			args: [path],
@@ -14940,7 +14822,7 @@ const streamFromHost = async (session, { path, size }, content) => {
 	}
 };
 const queryFreeSpace = async (session, directory) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
 		label: 'read the free space',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['free-space'],
 		args: [directory],
@@ -14948,6 +14830,155 @@ const queryFreeSpace = async (session, directory) => {
 		what: `cannot read the free space of ${directory}`,
 	});
 	return Number(stdout.trim());
+};
+
+
+/***/ }),
+
+/***/ 33296:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   C5: function() { return /* binding */ replaceableFiles; },
+/* harmony export */   Ev: function() { return /* binding */ swapStaged; },
+/* harmony export */   Qf: function() { return /* binding */ clearStaged; },
+/* harmony export */   _4: function() { return /* binding */ rollbackUnitName; },
+/* harmony export */   _u: function() { return /* binding */ readMemberState; },
+/* harmony export */   cT: function() { return /* binding */ stageNext; },
+/* harmony export */   lH: function() { return /* binding */ memberStateDir; },
+/* harmony export */   vW: function() { return /* binding */ readUnconfirmedChange; },
+/* harmony export */   wL: function() { return /* binding */ HOST_DIRS; },
+/* harmony export */   x2: function() { return /* binding */ lockFailures; }
+/* harmony export */ });
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(73285);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
+/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
+/* harmony import */ var _service_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39609);
+
+
+
+
+
+
+
+const HOST_DIRS = { stateDir: _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$, unitDir: _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC };
+const memberStateDir = ({ serviceName }, { stateDir } = HOST_DIRS) => `${stateDir}/${serviceName}`;
+const replaceableFiles = (layout, { unitDir } = HOST_DIRS) => {
+	if (layout.adopted) {
+		const { dropIn, config } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout, unitDir);
+		return [
+			{ name: 'config', path: config, mode: '640', owner: `root:${layout.adopted.serviceGroup}` },
+			{ name: 'unit', path: dropIn, mode: '644', owner: 'root' },
+		];
+	}
+	const { ca, serverCertificate, serverKey } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout);
+	return [
+		{ name: 'unit', path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout, unitDir), mode: '644', owner: 'root' },
+		{ name: 'ca.pem', path: ca, mode: '644', owner: 'root' },
+		{ name: 'etcd-key.pem', path: serverKey, mode: '600', owner: layout.serviceUser },
+		{ name: 'etcd.pem', path: serverCertificate, mode: '644', owner: 'root' },
+	];
+};
+const rollbackUnitName = (serviceName) => `etcd-deploy-revert-${serviceName}`;
+const readUnconfirmedChange = async (site, roots = HOST_DIRS) => {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+		label: 'read the state of an unconfirmed change',
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['unconfirmed-change'],
+		args: [memberStateDir(site.layout, roots), site.layout.serviceName],
+		timeoutMs: 15_000,
+	});
+	const output = stdout.trim();
+	return output === 'same-process' || output === 'started' ? output : undefined;
+};
+const readMemberState = async (site, timeoutMs, roots = HOST_DIRS) => {
+	const { layout } = site;
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+		label: `inspect ${layout.serviceName}`,
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['member-state'],
+		args: [layout.serviceName, memberStateDir(layout, roots)],
+		timeoutMs,
+		what: `cannot read the state of the service ${layout.serviceName}`,
+	});
+	const lines = stdout.split('\n');
+	return { ...(0,_service_js__WEBPACK_IMPORTED_MODULE_6__/* .parseServiceState */ .Et)(lines), unconfirmed: lines.includes('Unconfirmed=yes') };
+};
+const stageNext = async (site, { release, unit, config, ca, pair }, roots = HOST_DIRS) => {
+	const stateDir = memberStateDir(site.layout, roots);
+	const file = (name, content) => content === undefined
+		? []
+		: [{ path: `${stateDir}/next/${name}`, mode: '600', owner: 'root', group: 'root', content }];
+	await runStagingScript(site, stateDir, 'prepare the change of the member', _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['create-staging']);
+	await (0,_files_js__WEBPACK_IMPORTED_MODULE_3__/* .putFiles */ .po)(site, [
+		...file('unit', unit),
+		...file('config', config),
+		...file('ca.pem', ca),
+		...file('etcd-key.pem', pair?.privateKeyPem()),
+		...file('etcd.pem', pair?.certificatePem),
+		...file('release', release && `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .releaseName */ ["do"])(release.version, release.sha256)}\n`),
+	]);
+};
+const clearStaged = (site, roots = HOST_DIRS) => runStagingScript(site, memberStateDir(site.layout, roots), 'remove the files staged for the member', _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['clear-staging']);
+const runStagingScript = async (session, stateDir, label, script) => {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
+		label,
+		script,
+		args: [stateDir],
+		timeoutMs: 90_000,
+		state: 'the running member is untouched',
+		failures: lockFailures(stateDir),
+	});
+};
+const lockFilePath = (directory) => {
+	const nameStart = directory.lastIndexOf('/') + 1;
+	return `${directory.slice(0, nameStart)}.${directory.slice(nameStart)}.lock`;
+};
+const lockFailures = (stateDir) => ({
+	31: { why: 'the host has no flock', next: 'install util-linux there' },
+	32: {
+		why: `another process has been using ${stateDir} for a minute`,
+		next: `find that process on the host: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `fuser -v ${lockFilePath(stateDir)}`}`,
+	},
+});
+const HOST_ROLLS_BACK = 'the host rolls back any replaced files automatically';
+const swapStaged = async (site, roots = HOST_DIRS) => {
+	const { layout } = site;
+	const stateDir = memberStateDir(layout, roots);
+	const files = replaceableFiles(layout, roots);
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+		label: 'put the new files of the member in place',
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh.swap,
+		args: [
+			stateDir,
+			rollbackUnitName(layout.serviceName),
+			layout.binDir,
+			_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .RELEASE_STORE */ ._,
+			...files.flatMap(({ name, path, mode, owner }) => [name, path, mode, owner]),
+		],
+		timeoutMs: 90_000,
+		state: HOST_ROLLS_BACK,
+		failures: ({ stderr }) => ({
+			...lockFailures(stateDir),
+			21: {
+				why: 'the rollback timer is not running',
+				state: 'the member was not touched',
+				...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryAfter */ .P9)(`see the journal of that host (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `journalctl -t etcd-deploy`})`),
+			},
+			22: { why: 'no files are staged on the host', state: 'the member was not touched', ..._failure_js__WEBPACK_IMPORTED_MODULE_2__/* .RETRY */ .p6 },
+			23: {
+				why: `the release ${stderr.trim()} is missing, or has changed since it was verified`,
+				state: 'the member was not touched',
+				next: 'run again: that uploads the archive again',
+				nextRun: {},
+			},
+			25: {
+				why: `${stderr.trim()} is a directory`,
+				next: 'move it away: the binary of that name belongs there',
+			},
+		}),
+	});
 };
 
 
@@ -15052,8 +15083,8 @@ const settingsWindow = (entries) => {
 
 // EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/host/refusal.ts
-var refusal = __webpack_require__(4978);
+// EXTERNAL MODULE: ./src/host/run-script.ts
+var run_script = __webpack_require__(15687);
 // EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
 // EXTERNAL MODULE: ./src/host/service.ts
@@ -15072,7 +15103,7 @@ const RESTART_SCHEDULED = '5eb03494b6584870a536b337290809b3';
 const readMemberHistory = async (site, version) => {
 	const what = 'cannot check whether etcd has crashed since its last change';
 	const service = site.layout.serviceName;
-	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label: 'read the history of the service',
 		script: scripts.sh['start-history'],
 		args: [service],
@@ -15092,9 +15123,9 @@ const parseMemberHistory = (output, { member, version, service }) => {
 	const agoMs = (index) => Math.max(0, nowMs - Number(entries[index]?.get('__REALTIME_TIMESTAMP')) / 1000) || 0;
 	const exits = unexpectedExits(entries);
 	const counter = /^\d+$/.test(header?.get('NRestarts') ?? '') ? Number(header?.get('NRestarts')) : undefined;
-	const counted = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : [];
+	const countedBySystemd = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : [];
 	const isCrash = ({ isFailedStart }) => !isFailedStart;
-	const crashesAfter = (start) => Math.max((counter ?? 0) - counted.filter((exit) => !isCrash(exit)).length, exits.filter((exit) => exit.index > start && isCrash(exit)).length);
+	const crashesAfter = (start) => Math.max((counter ?? 0) - countedBySystemd.filter((exit) => !isCrash(exit)).length, exits.filter((exit) => exit.index > start && isCrash(exit)).length);
 	const historyOf = ({ changedAt, start, isPartial }) => {
 		const crashes = crashesAfter(start);
 		const last = exits.findLast((exit) => exit.index > start && isCrash(exit));
@@ -15168,7 +15199,7 @@ const unexpectedExits = (entries) => {
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49024);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
 /* harmony import */ var _snapshot_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(1472);
 
@@ -15183,7 +15214,7 @@ const parseListedSnapshots = (stdout) => stdout.split('\n').flatMap((line) => {
 	const [size = '', name = '', ...record] = line.split(' ');
 	if (!/^\d{1,15}$/.test(size) || !/^[\w.:+@=-]{1,255}$/.test(name))
 		return [];
-	const field = (pattern) => record.find((word) => pattern.test(word))?.split('=')[1] ?? '';
+	const field = (pattern) => record.find((pair) => pattern.test(pair))?.split('=')[1] ?? '';
 	const [compared, takenBy] = [field(/^compared=(?:true|false)$/), field(/^by=[a-z-]{1,30}$/)];
 	const keep = {
 		count: Number(field(/^keep=[1-9]\d{0,3}$/)),
@@ -15203,19 +15234,19 @@ const parseListedSnapshots = (stdout) => stdout.split('\n').flatMap((line) => {
 	};
 });
 const listSnapshots = async (session, dir) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
 		label: 'list the snapshots',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['list-snapshots'],
 		args: [dir],
 		timeoutMs: 60_000,
-		mostBytes: 8 * MIB,
+		maxBytes: 8 * MIB,
 		what: `cannot list the snapshots in ${dir}`,
 	});
 	return parseListedSnapshots(stdout);
 };
 const findSnapshotOnHost = async (session, path) => {
 	const command = { label: 'look for the snapshot', script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['find-file'], args: [path], timeoutMs: 30_000 };
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, { ...command, what: `cannot look for ${path}` });
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, { ...command, what: `cannot look for ${path}` });
 	const [kind, detail = '', real = ''] = stdout.slice(0, -1).split('\t');
 	if (kind === '')
 		return undefined;
@@ -15223,7 +15254,7 @@ const findSnapshotOnHost = async (session, path) => {
 		return { path: real, size: Number(detail) };
 	throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({
 		what: `cannot restore from ${path}`,
-		where: (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .describeHost */ .Ys)(session),
+		where: (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .describeHost */ .Ys)(session),
 		...(kind === 'exposed'
 			? {
 				why: `${detail} is not owned by root, or others can write to it, so the file could be replaced`,
@@ -15233,26 +15264,28 @@ const findSnapshotOnHost = async (session, path) => {
 	});
 };
 const inspectSnapshot = async (session, { path, size: listedSize }) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
 		label: 'read the snapshot',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['inspect-snapshot'],
 		args: [path],
 		timeoutMs: 2 * (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .timeForDatabase */ .eH)(listedSize),
-		mostBytes: 8 * MIB,
+		maxBytes: 8 * MIB,
 		what: `cannot read ${path}`,
 	});
-	const [size, head = '', end, ofPages = '', ofFile = '', ...pages] = stdout.trimEnd().split('\n');
+	const [size, head = '', appendedDigest, pagesDigest = '', fileDigest = '', ...pages] = stdout
+		.trimEnd()
+		.split('\n');
 	return {
 		size: Number(size),
 		head: Buffer.from(head, 'base64'),
-		sha256: /^[0-9a-f]{64}/.exec(ofFile)?.[0] ?? '',
-		digestMatches: ofPages.slice(0, 64) === end,
+		sha256: /^[0-9a-f]{64}/.exec(fileDigest)?.[0] ?? '',
+		digestMatches: pagesDigest.slice(0, 64) === appendedDigest,
 		pages,
 	};
 };
 const protectSnapshot = async (session, dir, name) => {
 	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['protect-snapshot'], args: [dir, name], timeoutMs: 30_000 };
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
 		label: 'record the snapshot in use',
 		...command,
 		what: `cannot record which snapshot in ${dir} is in use`,
@@ -15266,7 +15299,7 @@ const readStoredSnapshot = (session, snapshot) => {
 };
 const receiveSnapshot = async ({ session, path }, snapshot, stdin) => {
 	const { size, sha256 } = snapshot;
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
 		label: 'receive the snapshot',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['receive-snapshot'],
 		args: [path, String(size), sha256, stdin ? '' : snapshot.path],
@@ -15332,21 +15365,21 @@ const deliverSnapshot = async (snapshot, destinations, read) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $: function() { return /* binding */ MARKER_DIR; },
-/* harmony export */   c: function() { return /* binding */ removeTemporary; }
+/* harmony export */   v: function() { return /* binding */ removeTemporaryFiles; }
 /* harmony export */ });
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(4978);
-/* harmony import */ var _roll_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33411);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15687);
+/* harmony import */ var _staged_files_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33296);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57568);
 
 
 
 const MARKER_DIR = '/var/lib';
-const removeTemporary = async (site, snapshotDir, { roots = _roll_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOTS */ .GH, locks = '/run/etcd-deploy' } = {}) => {
+const removeTemporaryFiles = async (site, snapshotDir, { roots = _staged_files_js__WEBPACK_IMPORTED_MODULE_1__/* .HOST_DIRS */ .wL, locks = '/run/etcd-deploy' } = {}) => {
 	const { layout } = site;
 	const label = 'delete the temporary files of an earlier run';
 	const { binDir, caDir, dataDir, walDir } = layout;
 	const args = [
-		(0,_roll_js__WEBPACK_IMPORTED_MODULE_1__/* .rollStateDir */ .OL)(layout, roots),
+		(0,_staged_files_js__WEBPACK_IMPORTED_MODULE_1__/* .memberStateDir */ .lH)(layout, roots),
 		binDir,
 		caDir,
 		snapshotDir,
@@ -15355,7 +15388,7 @@ const removeTemporary = async (site, snapshotDir, { roots = _roll_js__WEBPACK_IM
 		dataDir,
 		walDir,
 	];
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_0__/* .runScript */ .j3)(site, { label, script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['remove-temporary'], args, timeoutMs: 90_000 });
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_0__/* .runScript */ .j3)(site, { label, script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['remove-temporary'], args, timeoutMs: 90_000 });
 };
 
 
@@ -15369,7 +15402,7 @@ const removeTemporary = async (site, snapshotDir, { roots = _roll_js__WEBPACK_IM
 /* harmony export */   l: function() { return /* binding */ tryPortByForwarding; }
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _ssh_port_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18143);
+/* harmony import */ var _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87955);
 /* harmony import */ var _network_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26256);
 
 
@@ -15391,7 +15424,7 @@ const tryPortByForwarding = async (session, address, port) => {
 		return OPEN;
 	}
 	catch (error) {
-		if (!(error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_1__/* .OpenFailure */ .B))
+		if (!(error instanceof _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_1__/* .OpenFailure */ .B))
 			return { outcome: 'unknown', reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorClause */ .Y7)(error) };
 		if (error.kind === 'prohibited')
 			return { outcome: 'unknown', reason: 'SSH port forwarding is disabled' };
@@ -15400,15 +15433,15 @@ const tryPortByForwarding = async (session, address, port) => {
 };
 const tryPortWithBash = async (session, address, port) => {
 	try {
-		const reach = await (0,_network_js__WEBPACK_IMPORTED_MODULE_2__/* .reachFromHost */ .gK)(session, address, port, {
+		const result = await (0,_network_js__WEBPACK_IMPORTED_MODULE_2__/* .connectFromHost */ .lr)(session, address, port, {
 			timeoutSeconds: CONNECT_SECONDS,
 			readSeconds: 0,
 		});
-		if (reach.kind === 'connected')
+		if (result.kind === 'connected')
 			return OPEN;
-		if (reach.kind === 'timeout')
+		if (result.kind === 'timeout')
 			return TIMED_OUT;
-		return failedAttempt(reach.kind === 'refused' ? 'connection refused' : reach.reason);
+		return failedAttempt(result.kind === 'refused' ? 'connection refused' : result.reason);
 	}
 	catch (error) {
 		return { outcome: 'unknown', reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorClause */ .Y7)(error) };
@@ -15432,7 +15465,7 @@ const tryPortWithBash = async (session, address, port) => {
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
 /* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59938);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
 
 
@@ -15449,11 +15482,11 @@ const turnMarkerText = (marker) => JSON.stringify({
 	hooks: marker.mayBeDrained ? 'both' : marker.needsHook ? 'after' : 'none',
 	endpoint: marker.removal?.endpoint,
 });
-const parseTurnMarkers = (member, rows) => rows.flatMap(([file = '', coded]) => {
+const parseTurnMarkers = (member, rows) => rows.flatMap(([file = '', encoded]) => {
 	const [name, id] = /^turn(?:-([0-9a-f]{1,16}))?$/.exec(file) ?? [];
 	if (name === undefined)
 		return [];
-	const field = (key) => (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .visibleLine */ .P8)((0,_history_js__WEBPACK_IMPORTED_MODULE_2__/* .jsonStringField */ .GX)((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(coded), key));
+	const field = (key) => (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .visibleLine */ .P8)((0,_history_js__WEBPACK_IMPORTED_MODULE_2__/* .jsonStringField */ .GX)((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(encoded), key));
 	const turn = {
 		act: _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .TURN_ACTIONS */ .w.find((act) => act === field('act')) ?? (id ? 'remove' : 'roll'),
 		needsSoak: field('soak') !== 'passed',
@@ -15466,7 +15499,7 @@ const parseTurnMarkers = (member, rows) => rows.flatMap(([file = '', coded]) => 
 	return [{ member: field('member') || id, ...turn, removal: { id, endpoint: field('endpoint') } }];
 });
 const putTurnMarker = async (session, paths, marker) => {
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, {
 		label: `${marker ? 'write' : 'delete'} the marker file of the turn`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_4__.sh['turn-marker'],
 		args: [marker ? turnMarkerText(marker) : '', ...paths],
@@ -15482,14 +15515,14 @@ const putTurnMarker = async (session, paths, marker) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   A8: function() { return /* binding */ runEtcdctlCalls; },
-/* harmony export */   Kt: function() { return /* binding */ endSwitch; },
-/* harmony export */   LF: function() { return /* binding */ switchOnWithTimer; }
+/* harmony export */   FK: function() { return /* binding */ enableAuthWithTimer; },
+/* harmony export */   nz: function() { return /* binding */ endAuthTimer; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2831);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(4978);
-/* harmony import */ var _roll_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33411);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
+/* harmony import */ var _staged_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33296);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
 
 
@@ -15498,7 +15531,7 @@ const putTurnMarker = async (session, paths, marker) => {
 
 
 const CALL_SECONDS = 20;
-const etcdctlAt = (endpoint) => [
+const etcdctlPrefix = (endpoint) => [
 	'etcdctl',
 	`--endpoints=${endpoint}`,
 	'--dial-timeout=8000ms',
@@ -15506,8 +15539,8 @@ const etcdctlAt = (endpoint) => [
 	'--write-out=json',
 ];
 const STDIN = '/proc/self/fd/0';
-const lineOfCall = (site, endpoint, call) => {
-	const { words, input = '', pair, harmless = '\u0001' } = call;
+const encodeCall = (site, endpoint, call) => {
+	const { args, input = '', pair, toleratedError = '\u0001' } = call;
 	const login = pair ? undefined : (call.login ?? site.login);
 	const files = { ...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .clientFiles */ .LL)(site), ...(pair && { certificate: STDIN, key: STDIN }) };
 	const stdin = [
@@ -15516,64 +15549,70 @@ const lineOfCall = (site, endpoint, call) => {
 		pair ? `${pair.certificatePem}${pair.privateKeyPem()}` : '',
 	];
 	// The program and its endpoint are the script's arguments.
-	const flags = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .withClientFiles */ .rv)(etcdctlAt(endpoint), files).slice(2);
-	const fields = [login?.user ?? '', pair ? 'file' : '', harmless, stdin.join(''), ...flags, ...words];
+	const flags = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .withClientFiles */ .rv)(etcdctlPrefix(endpoint), files).slice(2);
+	const fields = [login?.user ?? '', pair ? 'file' : '', toleratedError, stdin.join(''), ...flags, ...args];
 	return fields.map((field) => `=${Buffer.from(field).toString('base64')}`).join(' ');
 };
 const runEtcdctlCalls = async (site, { label, endpoint }, calls) => {
 	if (calls.length === 0)
 		return [];
 	const timeoutMs = CALL_SECONDS * 1000;
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(site, {
 		label,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['etcdctl-calls'],
 		args: [
 			String(CALL_SECONDS),
 			_scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['logged-in'],
 			_scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['stdin-as-file'],
-			...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .toolCommand */ .WQ)(site, etcdctlAt(endpoint).slice(0, 2)),
+			...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .toolCommand */ .WQ)(site, etcdctlPrefix(endpoint).slice(0, 2)),
 		],
-		stdin: ['', ...calls.map((call) => lineOfCall(site, endpoint, call)), ''].join('\n'),
+		stdin: ['', ...calls.map((call) => encodeCall(site, endpoint, call)), ''].join('\n'),
 		timeoutMs: 2 * timeoutMs + calls.length * 2000,
-		mostBytes: 16 * 1024 * 1024,
+		maxBytes: 16 * 1024 * 1024,
 	});
-	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchResults */ .Hu)(site, calls.map(({ words: argv }) => ({ argv, timeoutMs })), (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchRows */ .e1)(stdout));
+	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchResults */ .Hu)(site, calls.map(({ args: argv }) => ({ argv, timeoutMs })), (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchRows */ .e1)(stdout));
 };
-const stateOfService = ({ layout }) => `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${layout.serviceName}`;
-const SWITCH_MS = 120_000;
-const switchOnWithTimer = async (site, { endpoint, clusterId, seconds }) => {
-	const state = stateOfService(site);
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(site, {
+const serviceStateDir = ({ layout }) => `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${layout.serviceName}`;
+const AUTH_TIMEOUT_MS = 120_000;
+const enableAuthWithTimer = async (site, { endpoint, clusterId, seconds }) => {
+	const stateDir = serviceStateDir(site);
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(site, {
 		label: 'set the timer and enable authentication',
 		what: 'cannot enable authentication',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['enable-auth'],
-		args: [state, clusterId, String(seconds), _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['auth-timer'], ...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .commandAt */ .N1)(site, etcdctlAt(endpoint))],
+		args: [
+			stateDir,
+			clusterId,
+			String(seconds),
+			_scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['auth-timer'],
+			...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .commandOnHost */ .$$)(site, etcdctlPrefix(endpoint)),
+		],
 		stdin: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .passwordLine */ .A6)(site) || '\n',
-		timeoutMs: SWITCH_MS,
+		timeoutMs: AUTH_TIMEOUT_MS,
 		failures: {
-			...(0,_roll_js__WEBPACK_IMPORTED_MODULE_4__/* .lockFailures */ .x2)(state),
+			...(0,_staged_files_js__WEBPACK_IMPORTED_MODULE_4__/* .lockFailures */ .x2)(stateDir),
 			22: { what: 'cannot start the timer that would disable authentication again' },
 			23: { why: 'the host has no systemd-run, which starts the timer that would disable it again' },
 		},
 	});
 };
-const LABELS_OF_ENDS = {
+const ACTION_LABELS = {
 	confirm: 'confirm the change of authentication',
 	undo: 'have the timer disable authentication',
 	forget: 'remove the authentication rollback timer',
 };
 const NOT_DONE = 21;
-const endSwitch = async (site, how) => {
-	const [label, state] = [LABELS_OF_ENDS[how], stateOfService(site)];
+const endAuthTimer = async (site, action) => {
+	const [label, stateDir] = [ACTION_LABELS[action], serviceStateDir(site)];
 	const result = await site.run({
 		label,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['end-auth-timer'],
-		args: [state, how],
-		timeoutMs: SWITCH_MS,
+		args: [stateDir, action],
+		timeoutMs: AUTH_TIMEOUT_MS,
 	});
 	if (result.code === 0 || result.code === NOT_DONE)
 		return result.code === 0;
-	throw (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFailure */ ._I)(site, `cannot ${label}`, result, (0,_roll_js__WEBPACK_IMPORTED_MODULE_4__/* .lockFailures */ .x2)(state));
+	throw (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFailure */ ._I)(site, `cannot ${label}`, result, (0,_staged_files_js__WEBPACK_IMPORTED_MODULE_4__/* .lockFailures */ .x2)(stateDir));
 };
 
 
@@ -20999,97 +21038,6 @@ const renderMessage = (message) => {
 
 /***/ }),
 
-/***/ 33309:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Il: function() { return /* binding */ hashAt; },
-/* harmony export */   Nn: function() { return /* binding */ askEndpoint; },
-/* harmony export */   Pg: function() { return /* binding */ HEALTH; },
-/* harmony export */   Pu: function() { return /* binding */ ALARMS; },
-/* harmony export */   RX: function() { return /* binding */ NEWEST; },
-/* harmony export */   XQ: function() { return /* binding */ STATUS; },
-/* harmony export */   _P: function() { return /* binding */ runAndParse; },
-/* harmony export */   cJ: function() { return /* binding */ COMMIT; },
-/* harmony export */   kH: function() { return /* binding */ MEMBERS; },
-/* harmony export */   z6: function() { return /* binding */ probeRootAccess; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50322);
-/* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
-/* harmony import */ var _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51462);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
-/* harmony import */ var _token_client_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53481);
-
-
-
-
-
-
-const HASH_TIMEOUT_MS = 30_000;
-const HEALTH = {
-	command: _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointHealth */ .ck,
-	read: _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .healthAnswer */ .FY,
-	call: (client, timeoutMs) => client.health?.(timeoutMs),
-};
-const STATUS = {
-	command: _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointStatus */ .WR,
-	read: _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .statusAnswer */ .p6,
-	call: async (client, timeoutMs, endpoint) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toStatusEntry */ .aB)(endpoint, await client.call(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS_RPC */ .dX, timeoutMs)),
-};
-const MEMBERS = {
-	command: _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .memberList */ .JD,
-	read: (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toAnswer */ .Gl)(result, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseMemberList */ .Gv),
-	call: async (client, timeoutMs) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toMemberList */ .U8)(await client.call(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS_RPC */ .ys, timeoutMs)),
-};
-const ALARMS = {
-	command: _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .alarmList */ .yx,
-	read: (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toAnswer */ .Gl)(result, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAlarmList */ .Bc),
-	call: async (client, timeoutMs) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .alarmEntries */ .sw)(await client.call(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARMS_RPC */ .XE, timeoutMs)),
-};
-const COMMIT = { ...ALARMS, read: (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toAnswer */ .Gl)(result, String) };
-const NEWEST = '0';
-const hashAt = (revision) => ({
-	command: (access) => (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointHashKv */ .jd)({ ...access, commandTimeoutMs: HASH_TIMEOUT_MS }, revision),
-	read: _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .hashKvAnswer */ .qj,
-	call: async (client, _, endpoint) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toHashKvEntry */ .V1)(endpoint, await client.call((0,_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .hashKvRpc */ .Br)(revision), HASH_TIMEOUT_MS)),
-});
-const askEndpoint = async ({ run, access, client }, { command, read, call }) => {
-	const { endpoint, commandTimeoutMs = _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMAND_TIMEOUT_MS */ .Pg } = access;
-	try {
-		const reply = client && call(client, commandTimeoutMs, endpoint);
-		if (reply)
-			return { ok: true, value: await reply };
-	}
-	catch (error) {
-		// Without a login, etcdctl has made the health check, so it may connect where this client cannot.
-		if (error instanceof _token_client_js__WEBPACK_IMPORTED_MODULE_5__/* .RpcError */ .Qc && (client?.health || error.failedAt !== 'connection'))
-			return { ok: false, reason: error.message };
-		// etcdctl decides whether a connection is possible, because Go and Node.js differ in the TLS they accept.
-	}
-	return runAndParse(run, command(access), (result) => read(result, endpoint));
-};
-const runAndParse = async (run, { argv, timeoutMs }, read) => {
-	try {
-		return read(await run(argv, timeoutMs));
-	}
-	catch (error) {
-		return { ok: false, reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutPeriod */ .Kx)((0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .errorSentence */ .O8)(error)) };
-	}
-};
-const UNREACHABLE_REVISION = '9223372036854775807';
-const PROBE_TIMEOUT_MS = 3000;
-const probeRootAccess = async (run, endpoint) => {
-	const access = { endpoint, commandTimeoutMs: PROBE_TIMEOUT_MS };
-	const { argv, timeoutMs } = (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointHashKv */ .jd)(access, UNREACHABLE_REVISION);
-	const result = await run(argv, timeoutMs).catch(() => undefined);
-	const refusal = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(result?.stderr ?? '');
-	return refusal && `etcdserver: ${refusal.message}`;
-};
-
-
-/***/ }),
-
 /***/ 61506:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -21103,7 +21051,7 @@ const probeRootAccess = async (run, endpoint) => {
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
 /* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78663);
-/* harmony import */ var _ask_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33309);
+/* harmony import */ var _query_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79096);
 
 
 
@@ -21112,7 +21060,7 @@ const probeRootAccess = async (run, endpoint) => {
 const ROUNDS = 4;
 const PAUSE_MS = 500;
 const HASH_TRIES = 5;
-const HASH_PROOFS = 3;
+const REQUIRED_MISMATCHES = 3;
 const TOO_LARGE = `a database is larger than ${_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .FAST_HASH_BYTES */ .CK / 1024 ** 2} MiB, and a member applies no writes while it hashes; at a quiet time, compare them with ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_1__/* .shell */ .vf) `etcdctl endpoint hashkv --cluster`}`;
 const compareData = async (members, queries, pauseMs = PAUSE_MS) => {
 	// Equal member IDs do not show that two endpoints lead to one member, so each endpoint is compared.
@@ -21121,13 +21069,13 @@ const compareData = async (members, queries, pauseMs = PAUSE_MS) => {
 		return { unknown: 'fewer than two voters answer at the checked URLs' };
 	if (new Set(voters.map(({ status }) => status.clusterId)).size > 1)
 		return { unknown: 'they belong to different clusters' };
-	const doubtful = (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .suggestsDivergence */ .kP)(voters.map(toSample));
-	const recheck = doubtful ? await recheckStatuses(voters, queries, pauseMs) : NO_DOUBT;
+	const isSuspect = (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .suggestsDivergence */ .kP)(voters.map(toSample));
+	const recheck = isSuspect ? await recheckStatuses(voters, queries, pauseMs) : NOT_SUSPECT;
 	const pace = (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .hashPaceFor */ .FG)(voters.map(({ status }) => status));
 	const isSmall = pace === 'together';
-	if (!isSmall && !recheck.doubtful)
+	if (!isSmall && !recheck.isSuspect)
 		return { unknown: TOO_LARGE };
-	const revision = (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(voters.map(({ status }) => status.revision)) ?? _ask_js__WEBPACK_IMPORTED_MODULE_4__/* .NEWEST */ .RX;
+	const revision = (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(voters.map(({ status }) => status.revision)) ?? _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC;
 	const hash = () => compareHashes(voters, queries, { revision, pace, pauseMs });
 	if (recheck.divergence === undefined)
 		return hash();
@@ -21136,52 +21084,52 @@ const compareData = async (members, queries, pauseMs = PAUSE_MS) => {
 		divergence: hashed?.divergence ? { ...hashed.divergence, historiesDiffer: true } : recheck.divergence,
 	};
 };
-const NO_DOUBT = { divergence: undefined, doubtful: false };
+const NOT_SUSPECT = { divergence: undefined, isSuspect: false };
 const recheckStatuses = async (voters, queries, pauseMs) => {
 	const rounds = [];
 	for (let count = 0; count < ROUNDS; count++) {
-		// The first round needs no pause: under write load, most doubts come only from the order of the answers.
+		// The first round needs no pause: under write load, most differences come from the order of the answers.
 		if (count > 0)
 			await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(pauseMs);
-		const round = await askVoterStatuses(voters, queries);
+		const round = await queryVoterStatuses(voters, queries);
 		if (round.length < 2 || !(0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .suggestsDivergence */ .kP)(round))
-			return NO_DOUBT;
+			return NOT_SUSPECT;
 		rounds.push(round);
 	}
-	return { divergence: (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .findDivergence */ .WS)(rounds), doubtful: true };
+	return { divergence: (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .findDivergence */ .WS)(rounds), isSuspect: true };
 };
-const askVoterStatuses = async (voters, queries) => {
+const queryVoterStatuses = async (voters, queries) => {
 	const isLeader = ({ status }) => status.leader === status.memberId;
-	const ask = async (asked) => {
-		const answers = asked.length === 0 ? [] : await queries.statuses(asked);
+	const query = async (group) => {
+		const answers = group.length === 0 ? [] : await queries.statuses(group);
 		return answers.flatMap((answer, index) => {
-			const member = asked[index];
+			const member = group[index];
 			// One address may lead to several members.
 			const isSameMember = answer.ok && answer.value.memberId === member.status.memberId;
 			return isSameMember ? [{ name: member.name, status: answer.value }] : [];
 		});
 	};
-	const followers = await ask(voters.filter((member) => !isLeader(member)));
-	return [...followers, ...(await ask(voters.filter(isLeader)))];
+	const followers = await query(voters.filter((member) => !isLeader(member)));
+	return [...followers, ...(await query(voters.filter(isLeader)))];
 };
 const compareHashes = async (voters, queries, { revision, pace, pauseMs = PAUSE_MS }) => {
 	let unknown = COMPACTING;
-	let proofs = 0;
+	let mismatches = 0;
 	for (let triesLeft = HASH_TRIES; triesLeft > 0; triesLeft--) {
 		const at = revision;
-		const answers = await (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .queryAtHashPace */ .jf)(voters, pace, (some) => queries.hashes(some, at));
+		const answers = await (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .queryAtHashPace */ .jf)(voters, pace, (group) => queries.hashes(group, at));
 		const failed = answers.findIndex((answer) => !answer.ok);
 		const newest = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []));
-		const common = at === _ask_js__WEBPACK_IMPORTED_MODULE_4__/* .NEWEST */ .RX ? commonValue(newest) : at;
+		const common = at === _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC ? commonValue(newest) : at;
 		const hashes = memberHashes(voters, answers);
 		const verdict = common === undefined ? UNCLEAR : (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .evaluateHashes */ .Ii)(hashes, common);
-		if (verdict.kind === 'differ' && ++proofs === HASH_PROOFS)
+		if (verdict.kind === 'differ' && ++mismatches === REQUIRED_MISMATCHES)
 			return { divergence: verdict.divergence };
 		if (verdict.kind !== 'differ') {
 			const answer = answers[failed];
 			if (verdict.kind === 'same' && !answer)
 				return { matching: hashes.map(({ name }) => name) };
-			proofs = 0;
+			mismatches = 0;
 			unknown = answer?.ok === false ? `${voters[failed]?.name}: ${answer.reason}` : COMPACTING;
 			if (isAccessDenied(unknown))
 				break;
@@ -21190,9 +21138,9 @@ const compareHashes = async (voters, queries, { revision, pace, pauseMs = PAUSE_
 		const allAnswered = newest.length === voters.length;
 		const known = allAnswered
 			? newest
-			: (await askVoterStatuses(voters, queries)).map(({ status }) => status.revision);
-		const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== _ask_js__WEBPACK_IMPORTED_MODULE_4__/* .NEWEST */ .RX;
-		revision = isUnclear ? _ask_js__WEBPACK_IMPORTED_MODULE_4__/* .NEWEST */ .RX : ((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(known) ?? revision);
+			: (await queryVoterStatuses(voters, queries)).map(({ status }) => status.revision);
+		const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC;
+		revision = isUnclear ? _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC : ((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(known) ?? revision);
 	}
 	const isExpected = unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAccessDenied(unknown);
 	return isExpected ? { unknown } : { unknown, isUnexpected: true };
@@ -21257,9 +21205,9 @@ const observedComparison = ({ cluster, silent = [] }) => {
 const SLACK_MS = 3000;
 const gatewayPost = (agent, endpoint, requestMs = _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .DEFAULT_REQUEST_MS */ .H5, login, session = { token: '' }) => {
 	return async (path, body, timeoutMs = requestMs + SLACK_MS) => {
-		const post = (to, what) => {
+		const post = (urlPath, payload) => {
 			const headers = gatewayHeaders(session.token, login !== undefined);
-			return postJson((0,node_http__WEBPACK_IMPORTED_MODULE_0__.request)(new URL(to, endpoint), { agent, method: 'POST', headers }), what, timeoutMs);
+			return postJson((0,node_http__WEBPACK_IMPORTED_MODULE_0__.request)(new URL(urlPath, endpoint), { agent, method: 'POST', headers }), payload, timeoutMs);
 		};
 		try {
 			return await post(path, body);
@@ -21276,7 +21224,7 @@ const gatewayPost = (agent, endpoint, requestMs = _etcd_api_etcdctl_js__WEBPACK_
 };
 const gatewayHeaders = (token, hasLogin) => ({
 	'Content-Type': 'application/json',
-	// Without it, etcd takes a request that has no token for one of the member itself, and never asks for the
+	// Without this header, etcd treats a request that has no token as the member's own, and never requires the
 	// login (server/auth/store.go, AuthInfoFromTLS).
 	...(hasLogin && { Accept: 'application/json' }),
 	...(token !== '' && { Authorization: token }),
@@ -21302,17 +21250,17 @@ const gatewayErrorMessage = (text) => {
 };
 const gatewayReader = (agent, endpoint, login) => {
 	const post = gatewayPost(agent, endpoint, undefined, login);
-	const ask = async (path, body, timeoutMs, read) => {
+	const query = async (path, body, timeoutMs, parse) => {
 		try {
-			return { ok: true, value: read(await post(path, body, timeoutMs)) };
+			return { ok: true, value: parse(await post(path, body, timeoutMs)) };
 		}
 		catch (error) {
 			return { ok: false, reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutPeriod */ .Kx)((0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .errorSentence */ .O8)(error)) };
 		}
 	};
 	return {
-		status: (timeoutMs) => ask('/v3/maintenance/status', {}, timeoutMs, (text) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseGatewayStatus */ .g1)(text, endpoint)),
-		members: (timeoutMs) => ask('/v3/cluster/member/list', {}, timeoutMs, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseMemberList */ .Gv),
+		status: (timeoutMs) => query('/v3/maintenance/status', {}, timeoutMs, (text) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseGatewayStatus */ .g1)(text, endpoint)),
+		members: (timeoutMs) => query('/v3/cluster/member/list', {}, timeoutMs, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseMemberList */ .Gv),
 	};
 };
 const isLeaseGone = (error) => error instanceof Error && error.message.includes('requested lease not found');
@@ -21372,8 +21320,8 @@ const openGateways = (desired, sites, tls) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   ZE: function() { return /* binding */ clientPortProbe; },
 /* harmony export */   bu: function() { return /* binding */ connectWithFallback; },
-/* harmony export */   hM: function() { return /* binding */ startClientPortSurvey; },
-/* harmony export */   n2: function() { return /* binding */ sourceHosts; }
+/* harmony export */   n2: function() { return /* binding */ sourceHosts; },
+/* harmony export */   we: function() { return /* binding */ startClientPortChecks; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
@@ -21399,11 +21347,11 @@ const probeClientPort = async ({ name, address, clientUrl }, sessions, connect) 
 	}));
 	const all = Promise.all(pending);
 	const attempts = await Promise.race(pending.map((one) => one.then((attempt) => (attempt.outcome === 'open' ? [attempt] : all))));
-	const made = attempts.filter(({ outcome }) => outcome !== 'unknown');
-	if (made.length === 0)
+	const conclusive = attempts.filter(({ outcome }) => outcome !== 'unknown');
+	if (conclusive.length === 0)
 		return { ok: false, reason: attempts[0].reason };
-	const isOpen = made.some(({ outcome }) => outcome === 'open');
-	const evidence = isOpen ? '' : made.map(({ from, reason }) => `from ${from}: ${reason}`).join(', ');
+	const isOpen = conclusive.some(({ outcome }) => outcome === 'open');
+	const evidence = isOpen ? '' : conclusive.map(({ from, reason }) => `from ${from}: ${reason}`).join(', ');
 	return { ok: true, value: { address: `${(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .urlHostname */ .ry)(clientUrl)}:${port}`, isOpen, evidence } };
 };
 const connectByForwarding = async (from, address, port) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .isIpAddress */ .oX)(address)
@@ -21415,7 +21363,7 @@ const connectWithFallback = async (...route) => {
 };
 const isPortOpen = (answer) => answer?.ok === true && answer.value.isOpen;
 const clientPortProbe = (sessions) => (member) => probeClientPort(member, sessions, connectWithFallback);
-const startClientPortSurvey = (members, sessions) => {
+const startClientPortChecks = (members, sessions) => {
 	const probe = (member) => probeClientPort(member, sessions, connectByForwarding);
 	const answers = new Map();
 	for (const member of members)
@@ -21520,7 +21468,7 @@ const timeGatewayWrites = async (probe, { connect }, writer, lease) => {
 	// Some releases grant a lease without a login, so only a write is sure to get the token.
 	if (probe.login)
 		await writer.put(keys[0], 'x', lease);
-	const startsClock = { url: new URL('/version', probe.endpoint) };
+	const clockStartRequest = { url: new URL('/version', probe.endpoint) };
 	const timeoutMs = (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .consensusTimeoutMs */ .JJ)(probe.requestMs ?? _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .DEFAULT_REQUEST_MS */ .H5);
 	const timings = [];
 	const connection = await connect();
@@ -21529,7 +21477,7 @@ const timeGatewayWrites = async (probe, { connect }, writer, lease) => {
 			const puts = keys
 				.splice(0, Math.ceil(keys.length / trips))
 				.map((key) => writer.putRequest(key, 'x', lease));
-			timings.push(await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .untilAborted */ .Eu)((0,_pipeline_js__WEBPACK_IMPORTED_MODULE_6__/* .timePipelined */ .ul)(connection, [startsClock, ...puts], timeoutMs), probe.signal));
+			timings.push(await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .untilAborted */ .Eu)((0,_pipeline_js__WEBPACK_IMPORTED_MODULE_6__/* .timePipelined */ .ul)(connection, [clockStartRequest, ...puts], timeoutMs), probe.signal));
 		}
 		return timings;
 	}
@@ -21545,11 +21493,16 @@ const timeEtcdctlWrites = async (probe, writer, lease) => {
 	const timings = [];
 	for (const key of probeKeys(probe)) {
 		probe.signal?.throwIfAborted();
-		const onHost = timings.at(-1)?.isUpperBound ? undefined : await probe.fallback.timeWrite?.(key, lease);
+		const hostTimedMs = timings.at(-1)?.isUpperBound
+			? undefined
+			: await probe.fallback.timeWrite?.(key, lease);
 		const began = performance.now();
-		if (onHost === undefined)
+		if (hostTimedMs === undefined)
 			await writer.put(key, 'x', lease);
-		timings.push({ samples: [onHost ?? performance.now() - began], isUpperBound: onHost === undefined });
+		timings.push({
+			samples: [hostTimedMs ?? performance.now() - began],
+			isUpperBound: hostTimedMs === undefined,
+		});
 	}
 	return timings;
 };
@@ -21621,7 +21574,7 @@ const inspectMemberHost = async (site, files = {}) => {
 		isInContainer: Boolean(discovery?.process?.container),
 		hasUnknownPaths: settings?.configFile?.isRead === false || (!discovery && settings?.value('data-dir') === ''),
 		sentMs,
-		gotMs: Date.now(),
+		receivedMs: Date.now(),
 	});
 	const rows = signalRows(stdout);
 	const [holder] = rows('locked');
@@ -21641,72 +21594,72 @@ const signalRows = (text) => {
 const DISK_TIMED_OUT = (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unexpectedGap */ .wu)('the disk did not respond in time');
 const parseHostSignals = (text, context) => {
 	const rows = signalRows(text);
-	const service = serviceInRows(rows, context);
+	const service = parseService(rows, context);
 	const unknownPaths = context.hasUnknownPaths && (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)("etcd's data-dir setting could not be read");
 	return {
 		service,
-		restarts: service.ok ? restartsInRows(rows, service.value) : service,
-		boot: service.ok ? bootInRows(rows, service.value) : service,
-		process: processInRows(rows, context),
-		lostFiles: unknownPaths || lostFilesInRows(rows),
-		disks: unknownPaths || disksInRows(rows),
-		clock: clockInRows(rows, context),
+		restarts: service.ok ? parseRestarts(rows, service.value) : service,
+		boot: service.ok ? parseBoot(rows, service.value) : service,
+		process: parseProcess(rows, context),
+		lostFiles: unknownPaths || parseLostFiles(rows),
+		disks: unknownPaths || parseDisks(rows),
+		clock: parseClock(rows, context),
 	};
 };
 const wasPartRead = (rows, part) => rows('read').some(([name]) => name === part);
-const unitPropertyInRows = (rows, name) => rows('unit')
+const unitProperty = (rows, name) => rows('unit')
 	.map(([line = '']) => (0,_text_js__WEBPACK_IMPORTED_MODULE_10__/* .splitOnce */ .E2)(line, '='))
 	.find(([key]) => key === name)?.[1];
-const serviceInRows = (rows, { serviceName }) => {
+const parseService = (rows, { serviceName }) => {
 	if (serviceName === undefined)
 		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)('etcd is not a systemd service');
-	if (!unitPropertyInRows(rows, 'ActiveState'))
+	if (!unitProperty(rows, 'ActiveState'))
 		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unexpectedGap */ .wu)('systemd did not respond');
 	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)({
 		...(0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .parseServiceState */ .Et)(rows('unit').map(([line = '']) => line)),
 		name: serviceName,
 		pulledInBy: ['WantedBy', 'RequiredBy', 'BoundBy', 'UpheldBy', 'TriggeredBy']
-			.flatMap((name) => unitPropertyInRows(rows, name)?.split(' ') ?? [])
+			.flatMap((name) => unitProperty(rows, name)?.split(' ') ?? [])
 			.filter(Boolean),
 		forcesNewClusterIn: rows('forces')[0]?.[0],
 		lastExit: (0,_etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__/* .exitReasonInJournal */ .rH)((0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey)(rows('journal')[0]?.[0])),
 	});
 };
-const restartsInRows = (rows, service) => unitPropertyInRows(rows, 'NRestarts') === undefined
+const parseRestarts = (rows, service) => unitProperty(rows, 'NRestarts') === undefined
 	? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)('this needs systemd 235 or later')
 	: (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 });
-const bootInRows = (rows, service) => wasPartRead(rows, 'files')
+const parseBoot = (rows, service) => wasPartRead(rows, 'files')
 	? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)({
 		service,
 		missing: [...new Set(rows('missing').map(([path = '']) => path))],
-		foreign: foreignPaths(rows('foreign')),
-		unreadable: foreignPaths(rows('unreadable')),
+		unwritable: inaccessiblePaths(rows('foreign')),
+		unreadable: inaccessiblePaths(rows('unreadable')),
 		shadowed: rows('shadowed').map(([variable = '']) => variable),
 	})
 	: DISK_TIMED_OUT;
-const foreignPaths = (rows) => [
+const inaccessiblePaths = (rows) => [
 	...new Map(rows.map(([path = '', uid]) => [path, { path, uid: Number(uid) }])).values(),
 ];
 const NOT_RUNNING = (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)('no etcd process was found');
-const processInRows = (rows, { serviceName, isInContainer }) => {
+const parseProcess = (rows, { serviceName, isInContainer }) => {
 	const pid = Number(rows('state')[0]?.[0]);
 	if (!(pid > 0))
 		return NOT_RUNNING;
-	const frozen = freezeInRows(rows);
+	const frozen = parseFrozen(rows);
 	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)({
 		pid,
 		...(serviceName && !isInContainer && { serviceName }),
 		...(frozen && { frozen }),
 	});
 };
-const freezeInRows = (rows) => {
+const parseFrozen = (rows) => {
 	const file = rows('freezer')[0]?.[0];
 	if (file)
-		return unitPropertyInRows(rows, 'FreezerState') === 'frozen' ? { by: 'systemd' } : { by: 'cgroup', file };
+		return unitProperty(rows, 'FreezerState') === 'frozen' ? { by: 'systemd' } : { by: 'cgroup', file };
 	// The state `t` does not count: a tracer causes it at every system call.
 	return rows('state')[0]?.[1] === 'T' ? { by: 'signal' } : undefined;
 };
-const lostFilesInRows = (rows) => {
+const parseLostFiles = (rows) => {
 	if (rows('state').length === 0)
 		return NOT_RUNNING;
 	if (!wasPartRead(rows, 'all'))
@@ -21719,7 +21672,7 @@ const lostFilesInRows = (rows) => {
 		...(!['', path].includes(target) && !target.endsWith(' (deleted)') && { movedTo: target }),
 	})));
 };
-const disksInRows = (rows) => {
+const parseDisks = (rows) => {
 	if (!wasPartRead(rows, 'disks'))
 		return DISK_TIMED_OUT;
 	const disks = rows('disk').map(([holds, figures = '', path = '']) => {
@@ -21741,13 +21694,13 @@ const disksInRows = (rows) => {
 		? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)(disks)
 		: (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)('the file system does not report its size');
 };
-const clockInRows = (rows, { sentMs, gotMs }) => {
+const parseClock = (rows, { sentMs, receivedMs }) => {
 	const hostMs = Number(rows('now')[0]?.[0]) * 1000;
 	if (!(hostMs > 0))
 		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unexpectedGap */ .wu)('the host did not report its time');
 	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)({
-		clockSkewMs: hostMs + 500 - (sentMs + gotMs) / 2,
-		clockErrorMs: 500 + Math.abs(gotMs - sentMs) / 2,
+		clockSkewMs: hostMs + 500 - (sentMs + receivedMs) / 2,
+		clockErrorMs: 500 + Math.abs(receivedMs - sentMs) / 2,
 	});
 };
 
@@ -21758,8 +21711,8 @@ const clockInRows = (rows, { sentMs, gotMs }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   b0: function() { return /* binding */ metricsInReply; },
 /* harmony export */   i3: function() { return /* binding */ readMetricsAsRoot; },
+/* harmony export */   jA: function() { return /* binding */ toMetricsReading; },
 /* harmony export */   qr: function() { return /* binding */ ALL_METRICS; },
 /* harmony export */   vF: function() { return /* binding */ readRoundTrips; },
 /* harmony export */   zc: function() { return /* binding */ noMetrics; }
@@ -21782,9 +21735,9 @@ const noMetrics = (why, { isUnexpected = false } = {}) => ({
 	reason: `no metrics: ${why}`,
 	...(isUnexpected && { isUnexpected }),
 });
-const metricsInReply = (reply) => {
+const toMetricsReading = (reply) => {
 	if (reply.kind !== 'answered')
-		return noMetrics((0,_self_report_js__WEBPACK_IMPORTED_MODULE_3__/* .whyUnanswered */ .Vc)(reply), {
+		return noMetrics((0,_self_report_js__WEBPACK_IMPORTED_MODULE_3__/* .noReplyReason */ .O1)(reply), {
 			isUnexpected: reply.kind === 'failed' && !reply.wasNotForwarded,
 		});
 	if (reply.status !== 200 || (0,_etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__/* .memberIdIn */ .J4)(reply.body) === '')
@@ -21794,7 +21747,7 @@ const metricsInReply = (reply) => {
 };
 const readMetricsAsRoot = async (site, { clientUrl }, ask) => {
 	const reply = await ask(ALL_METRICS);
-	const forwarded = metricsInReply(reply);
+	const forwarded = toMetricsReading(reply);
 	// A second attempt would only wait for a silent member again.
 	if (forwarded.ok || reply.kind === 'failed')
 		return forwarded;
@@ -21807,15 +21760,15 @@ const readMetricsAsRoot = async (site, { clientUrl }, ask) => {
 };
 const readOnHost = async (site, url) => {
 	try {
-		const { text, complaint } = await (0,_host_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .downloadMetrics */ .Qo)(site, url, _etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__/* .METRICS_PATTERN */ .Ts);
+		const { text, lastError } = await (0,_host_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .downloadMetrics */ .Qo)(site, url, _etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__/* .METRICS_PATTERN */ .Ts);
 		const date = text.startsWith('Date: ') ? text.slice('Date: '.length, text.indexOf('\n')) : undefined;
-		const reading = metricsInReply({ kind: 'answered', status: 200, body: text, date });
+		const reading = toMetricsReading({ kind: 'answered', status: 200, body: text, date });
 		if (reading.ok)
 			return { ok: true, value: { ...reading.value, wasReadOnHost: true } };
 		// bash prints the error's text, and openssl its number.
-		if (complaint.includes('Connection refused') || complaint.includes('errno=111'))
+		if (lastError.includes('Connection refused') || lastError.includes('errno=111'))
 			return noMetrics('the member refuses connections');
-		return noMetrics(`the host could not download them${complaint ? `: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(complaint, 160)}` : ''}; that takes bash for http, and openssl for https or else an http URL in --listen-metrics-urls`);
+		return noMetrics(`the host could not download them${lastError ? `: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(lastError, 160)}` : ''}; that takes bash for http, and openssl for https or else an http URL in --listen-metrics-urls`);
 	}
 	catch (error) {
 		return noMetrics((0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .errorClause */ .Y7)(error), { isUnexpected: true });
@@ -21854,15 +21807,15 @@ const percentilesOf = (samples) => {
 /* harmony export */   n1: function() { return /* binding */ PipelineRefused; },
 /* harmony export */   ul: function() { return /* binding */ timePipelined; }
 /* harmony export */ });
-/* unused harmony export timingsOf */
+/* unused harmony export toTimings */
 const MIN_TIMED_RESPONSES = 3;
-const responsesIn = (arrivals) => arrivals.reduce((sum, { responses }) => sum + responses, 0);
-const timingsOf = (arrivals) => {
+const countResponses = (arrivals) => arrivals.reduce((sum, { responses }) => sum + responses, 0);
+const toTimings = (arrivals) => {
 	const last = arrivals.at(-1);
 	// A final batch may have been held back long after the server had finished.
 	const timed = arrivals.slice(1, last.responses > 1 ? -1 : undefined);
-	if (responsesIn(timed) < MIN_TIMED_RESPONSES)
-		return { samples: [last.atMs / (responsesIn(arrivals) - 1)], isUpperBound: true };
+	if (countResponses(timed) < MIN_TIMED_RESPONSES)
+		return { samples: [last.atMs / (countResponses(arrivals) - 1)], isUpperBound: true };
 	const samples = timed.map(({ atMs, responses }, before) => (atMs - arrivals[before].atMs) / responses);
 	return { samples, isUpperBound: false };
 };
@@ -21883,8 +21836,8 @@ const timePipelined = (connection, requests, timeoutMs) => {
 			return closed();
 		const timer = setTimeout(() => reject(new Error(`no answer within ${timeoutMs / 1000} s`)), timeoutMs);
 		const arrivals = [];
-		let [missing, rest, isSameTurn] = [requests.length, '', false];
-		const outgoing = requests.map(pipelinedText).join('');
+		let [missing, rest, isSameTick] = [requests.length, '', false];
+		const outgoing = requests.map(formatRequest).join('');
 		const began = performance.now();
 		const receive = (piece) => {
 			const now = performance.now();
@@ -21892,15 +21845,15 @@ const timePipelined = (connection, requests, timeoutMs) => {
 			rest = text.slice(1 - STATUS_LINE_LENGTH);
 			for (const { 1: status = '', index } of text.matchAll(STATUS_LINE)) {
 				if (status !== '200')
-					return reject(new PipelineRefused(status, jsonLineIn(text.slice(index))));
-				// Pieces in one turn of the event loop were waiting in the same buffer.
-				const { atMs, responses } = isSameTurn ? arrivals.pop() : { atMs: now - began, responses: 0 };
+					return reject(new PipelineRefused(status, extractJsonBody(text.slice(index))));
+				// Pieces that arrive in one iteration of the event loop were waiting in the same buffer.
+				const { atMs, responses } = isSameTick ? arrivals.pop() : { atMs: now - began, responses: 0 };
 				arrivals.push({ atMs, responses: responses + 1 });
-				if (!isSameTurn)
-					setImmediate(() => (isSameTurn = false));
-				isSameTurn = true;
+				if (!isSameTick)
+					setImmediate(() => (isSameTick = false));
+				isSameTick = true;
 				if (--missing === 0)
-					return resolve(timingsOf(arrivals));
+					return resolve(toTimings(arrivals));
 				timer.refresh();
 			}
 		};
@@ -21911,11 +21864,11 @@ const timePipelined = (connection, requests, timeoutMs) => {
 		connection.on('data', receive).on('close', closed).write(outgoing);
 	}).finally(() => stopListening());
 };
-const jsonLineIn = (response) => response
+const extractJsonBody = (response) => response
 	.split('HTTP/1.')[1]
 	?.split('\n')
 	.find((line) => line.startsWith('{')) ?? '';
-const pipelinedText = ({ url, headers = {}, body }) => [
+const formatRequest = ({ url, headers = {}, body }) => [
 	`${body === undefined ? 'GET' : 'POST'} ${url.pathname}${url.search} HTTP/1.1`,
 	`Host: ${url.host}`,
 	...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
@@ -21940,7 +21893,7 @@ const pipelinedText = ({ url, headers = {}, body }) => [
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
 /* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(10415);
 /* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2343);
-/* harmony import */ var _ask_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(33309);
+/* harmony import */ var _query_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79096);
 /* harmony import */ var _token_client_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53481);
 
 
@@ -21949,34 +21902,34 @@ const pipelinedText = ({ url, headers = {}, body }) => [
 
 
 const probeHealth = async (probe, attempt = 0) => {
-	const { endpoints, from, prefetch } = probe;
+	const { endpoints, runners: from, prefetch } = probe;
 	if (from.length === 0)
 		return noAnswers(endpoints);
-	const runners = from.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run);
-	const checks = endpoints.map((target) => checkEndpoint({ ...probe, from: runners }, target, attempt));
-	const row = async ({ endpoint, name, own }, index) => {
+	const prefetching = from.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run);
+	const checks = endpoints.map((target) => checkEndpoint({ ...probe, runners: prefetching }, target, attempt));
+	const collectAnswers = async ({ endpoint, name, ownRunner }, index) => {
 		const check = await checks[index];
 		const { runner } = check;
-		const status = await askIfReached(check, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
+		const status = await queryIfReached(check, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
 		const mayLackWriteTest = probe.mayHaveOldEtcdctl || (status.ok && status.value.version.startsWith('3.4.'));
 		const health = mayLackWriteTest ? await withWriteTested(check) : check.health;
 		const isDenied = !status.ok && (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(status.reason)?.cause === 'no-role';
-		const identity = isDenied && probe.mayLackRights && (await askIfReached(check, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH));
+		const identity = isDenied && probe.mayLackPermissions && (await queryIfReached(check, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH));
 		return {
 			endpoint,
 			name,
 			health,
 			status,
 			...(identity && { identity }),
-			...(runner !== own && { askedBy: runner }),
+			...(runner !== ownRunner && { askedBy: runner }),
 		};
 	};
 	const checked = Promise.all(checks);
-	const listed = checked.then((all) => askIfReached(all.find(({ health }) => isHealthy(health)) ?? all.find(({ health }) => isReached(health)) ?? all[0], _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH));
-	const [members, ...rows] = await Promise.all([listed, ...endpoints.map(row)]);
+	const listed = checked.then((all) => queryIfReached(all.find(({ health }) => isHealthy(health)) ?? all.find(({ health }) => isReached(health)) ?? all[0], _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH));
+	const [members, ...rows] = await Promise.all([listed, ...endpoints.map(collectAnswers)]);
 	const inStatuses = alarmsFromStatuses(rows);
-	const denying = (await checked).find((_, index) => rows[index].identity?.ok);
-	const alarms = inStatuses.ok || !denying ? inStatuses : await askIfReached(denying, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARMS */ .Pu);
+	const statusDenied = (await checked).find((_, index) => rows[index].identity?.ok);
+	const alarms = inStatuses.ok || !statusDenied ? inStatuses : await queryIfReached(statusDenied, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARMS */ .Pu);
 	return { endpoints: await withOwnLists(rows, await checked), members, alarms };
 };
 const noAnswers = (endpoints) => {
@@ -21990,42 +21943,42 @@ const noAnswers = (endpoints) => {
 const withWriteTested = async ({ health, route }) => {
 	if (!health.ok || !health.value.healthy)
 		return health;
-	const commit = await (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .COMMIT */ .cJ);
+	const commit = await (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(route, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .COMMIT */ .cJ);
 	if (commit.ok)
 		return health;
 	const error = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(commit.reason) ? commit.reason : _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .NO_ALARM_LIST */ .Ny;
 	return { ok: true, value: { ...health.value, healthy: false, error } };
 };
 const withOwnLists = (rows, checks) => Promise.all(rows.map(async (row, index) => {
-	const id = (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .whoAnswered */ .Wi)(row)?.memberId;
-	const isShared = id && rows.some((other) => other !== row && (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .whoAnswered */ .Wi)(other)?.memberId === id);
-	return isShared ? { ...row, ownList: await askIfReached(checks[index], _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH) } : row;
+	const id = (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .responderIds */ .Xf)(row)?.memberId;
+	const isShared = id && rows.some((other) => other !== row && (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .responderIds */ .Xf)(other)?.memberId === id);
+	return isShared ? { ...row, ownList: await queryIfReached(checks[index], _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH) } : row;
 }));
-const routeVia = ({ from, commandTimeoutMs }, { endpoint, client }, runner) => ({ run: from[runner], access: { endpoint, commandTimeoutMs }, client });
+const routeVia = ({ runners, commandTimeoutMs }, { endpoint, client }, runner) => ({ run: runners[runner], access: { endpoint, commandTimeoutMs }, client });
 const SECOND_HOST_MS = 2000;
 const checkEndpoint = async (probe, target, attempt) => {
 	const checkFrom = async (runner, commandTimeoutMs = probe.commandTimeoutMs) => {
 		const route = routeVia({ ...probe, commandTimeoutMs }, target, runner);
-		return { health: await withCause(await (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg), route), route, runner };
+		return { health: await withCause(await (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(route, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg), route), route, runner };
 	};
-	const own = target.own === undefined ? undefined : await checkFrom(target.own);
+	const own = target.ownRunner === undefined ? undefined : await checkFrom(target.ownRunner);
 	if (own && isReached(own.health))
 		return own;
-	const others = [...probe.from.keys()].filter((runner) => runner !== target.own);
+	const others = [...probe.runners.keys()].filter((runner) => runner !== target.ownRunner);
 	let failed = own;
-	for (const turn of others.keys()) {
-		const runner = others[(attempt + turn) % others.length];
+	for (const offset of others.keys()) {
+		const runner = others[(attempt + offset) % others.length];
 		const other = await checkFrom(runner, own?.health.ok ? SECOND_HOST_MS : undefined);
 		failed ??= other;
 		if (!other.health.ok)
 			continue;
-		// An endpoint without a name is asked from the CI runner.
+		// An endpoint without a name is queried from the CI runner.
 		if (other.health.value.healthy || target.name === '')
 			return other;
 		const ownHealth = own?.health;
 		if (ownHealth?.ok)
 			break;
-		return { ...other, health: withFirewallNamed(other.health.value, ownHealth?.reason) };
+		return { ...other, health: withFirewallHint(other.health.value, ownHealth?.reason) };
 	}
 	return failed;
 };
@@ -22033,16 +21986,16 @@ const withCause = async (health, { client }) => client && health.ok && health.va
 	? { ok: true, value: { ...health.value, cause: await (0,_token_client_js__WEBPACK_IMPORTED_MODULE_4__/* .connectionError */ .$t)(client, SECOND_HOST_MS) } }
 	: health;
 const isReached = (health) => health.ok && health.value.failedAt !== 'connection';
-const askIfReached = async ({ health, route }, question) => {
+const queryIfReached = async ({ health, route }, query) => {
 	if (!health.ok)
 		return health;
 	const { error, cause } = health.value;
 	return isReached(health)
-		? (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, question)
+		? (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(route, query)
 		: { ok: false, reason: cause === '' ? error : `${error} (${cause})` };
 };
 const HOST_MAY_BE_OFF = 'a firewall may close its client port to the other hosts, or the host is off';
-const withFirewallNamed = (entry, ownReason) => {
+const withFirewallHint = (entry, ownReason) => {
 	const own = `its own host could not query it${ownReason === undefined ? '' : `: ${ownReason}`}`;
 	const causes = [entry.cause, own, HOST_MAY_BE_OFF];
 	return {
@@ -22051,12 +22004,12 @@ const withFirewallNamed = (entry, ownReason) => {
 	};
 };
 const commandsIfHealthy = ({ endpoints, commandTimeoutMs, mayHaveOldEtcdctl }, runner) => {
-	const target = endpoints.find(({ own }) => own === runner);
+	const target = endpoints.find(({ ownRunner }) => ownRunner === runner);
 	if (target === undefined)
 		return [];
-	const reads = target === endpoints[0] ? [_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH] : [_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ];
-	const questions = mayHaveOldEtcdctl ? [...reads, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .COMMIT */ .cJ] : reads;
-	return questions.map(({ command }) => command({ endpoint: target.endpoint, commandTimeoutMs }));
+	const reads = target === endpoints[0] ? [_query_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH] : [_query_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ];
+	const queries = mayHaveOldEtcdctl ? [...reads, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .COMMIT */ .cJ] : reads;
+	return queries.map(({ command }) => command({ endpoint: target.endpoint, commandTimeoutMs }));
 };
 const comparableMembers = ({ endpoints, members }) => endpoints.flatMap(({ endpoint, name, health, status, ownList }) => {
 	if (!status.ok || !isHealthy(health))
@@ -22067,14 +22020,14 @@ const comparableMembers = ({ endpoints, members }) => endpoints.flatMap(({ endpo
 	return [{ name: known || endpoint, status: status.value }];
 });
 const dataQueries = (probe, answers) => {
-	const askAll = (members, question) => Promise.all(members.map(({ status }) => {
+	const queryAll = (members, query) => Promise.all(members.map(({ status }) => {
 		const index = probe.endpoints.findIndex(({ endpoint }) => endpoint === status.endpoint);
 		const target = probe.endpoints[index];
-		return (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(routeVia(probe, target, answers.endpoints[index].askedBy ?? target.own), question);
+		return (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(routeVia(probe, target, answers.endpoints[index].askedBy ?? target.ownRunner), query);
 	}));
 	return {
-		statuses: (members) => askAll(members, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ),
-		hashes: (members, revision) => askAll(members, (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .hashAt */ .Il)(revision)),
+		statuses: (members) => queryAll(members, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ),
+		hashes: (members, revision) => queryAll(members, (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .hashAt */ .Il)(revision)),
 	};
 };
 const isHealthy = (health) => health.ok && health.value.healthy;
@@ -22114,13 +22067,13 @@ const checksToRuleOutElection = ({ endpoints, problems }) => {
 		return 1;
 	const kinds = problems.map(({ kind }) => kind);
 	// A dropped write shows as `latency` of an unhealthy endpoint.
-	const dropped = [
+	const droppedRequestKinds = [
 		'down',
 		'status',
 		'unread',
 		...(endpoints.every(({ healthy }) => healthy) ? [] : ['latency']),
 	];
-	if (!kinds.every((kind) => ['leader', 'term', ...dropped].includes(kind)))
+	if (!kinds.every((kind) => ['leader', 'term', ...droppedRequestKinds].includes(kind)))
 		return 1;
 	return kinds.includes('leader') || kinds.includes('term') ? 3 : 2;
 };
@@ -22132,8 +22085,8 @@ const checksToRuleOutElection = ({ endpoints, problems }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Vc: function() { return /* binding */ whyUnanswered; },
-/* harmony export */   ry: function() { return /* binding */ askMemberItself; }
+/* harmony export */   O1: function() { return /* binding */ noReplyReason; },
+/* harmony export */   TQ: function() { return /* binding */ querySelfReport; }
 /* harmony export */ });
 /* unused harmony export parseSelfReport */
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
@@ -22141,7 +22094,7 @@ const checksToRuleOutElection = ({ endpoints, problems }) => {
 /* harmony import */ var _etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77584);
 /* harmony import */ var _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78059);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
-/* harmony import */ var _loopback_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34567);
+/* harmony import */ var _metrics_client_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51149);
 
 
 
@@ -22158,43 +22111,43 @@ const parseSelfReport = (metrics) => {
 	return {
 		memberId,
 		version,
-		clusterVersion: (0,_loopback_js__WEBPACK_IMPORTED_MODULE_1__/* .parseClusterVersion */ .UW)(metrics),
+		clusterVersion: (0,_metrics_client_js__WEBPACK_IMPORTED_MODULE_1__/* .parseClusterVersion */ .UW)(metrics),
 		hasLeader: hasLeader === 1,
 		isLeader: gauge('etcd_server_is_leader') === 1,
 		isLearner: gauge('etcd_server_is_learner') === 1,
 		dbSize: gauge('etcd_mvcc_db_total_size_in_bytes') ?? 0,
 		dbSizeQuota: gauge('etcd_server_quota_backend_bytes') || undefined,
-		peers: (0,_loopback_js__WEBPACK_IMPORTED_MODULE_1__/* .parseActivePeers */ .bo)(metrics) ?? [],
+		peers: (0,_metrics_client_js__WEBPACK_IMPORTED_MODULE_1__/* .parseActivePeers */ .bo)(metrics) ?? [],
 	};
 };
-const askMemberItself = async (ask, timeoutMs) => {
-	const report = reportIn(await ask({ path: '/metrics', timeoutMs, compressed: true }));
-	return { report, check: report.ok ? await runSelfCheck(ask, report.value.version, timeoutMs) : undefined };
+const querySelfReport = async (get, timeoutMs) => {
+	const report = toSelfReport(await get({ path: '/metrics', timeoutMs, compressed: true }));
+	return { report, check: report.ok ? await runSelfCheck(get, report.value.version, timeoutMs) : undefined };
 };
-const reportIn = (reply) => {
+const toSelfReport = (reply) => {
 	if (reply.kind !== 'answered')
-		return { ok: false, reason: whyUnanswered(reply) };
+		return { ok: false, reason: noReplyReason(reply) };
 	const value = reply.status === 200 ? parseSelfReport(reply.body) : undefined;
 	return value
 		? { ok: true, value }
 		: { ok: false, reason: `its answer (HTTP ${reply.status}) is not the metrics of an etcd member` };
 };
-const whyUnanswered = (reply) => {
+const noReplyReason = (reply) => {
 	if (reply.kind === 'failed')
 		return (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visibleLine */ .P8)(reply.reason);
-	return reply.kind === 'nobody' ? _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__/* .NOBODY_LISTENS */ .lY : _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__/* .NO_FORWARDING */ .WM;
+	return reply.kind === 'nobody' ? _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__/* .METRICS_PORT_CLOSED */ .XB : _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__/* .NO_FORWARDING */ .WM;
 };
-const runSelfCheck = async (ask, version, timeoutMs) => {
+const runSelfCheck = async (get, version, timeoutMs) => {
 	const hasHealth = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(version) !== undefined && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareMinors */ .I2)(version, '3.5.0') >= 0;
 	const began = performance.now();
-	const reply = await ask({ path: hasHealth ? '/health' : '/readyz', timeoutMs });
+	const reply = await get({ path: hasHealth ? '/health' : '/readyz', timeoutMs });
 	const tookMs = Math.round((performance.now() - began) * 1000) / 1000;
 	if (reply.kind !== 'answered')
-		return { tookMs, error: whyUnanswered(reply), alarm: hasHealth ? '' : undefined };
+		return { tookMs, error: noReplyReason(reply), alarm: hasHealth ? '' : undefined };
 	if (!hasHealth && reply.status === 404)
 		return undefined;
-	const said = (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .jsonFields */ .yX)(reply.body)['reason'];
-	const reason = (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visibleLine */ .P8)(typeof said === 'string' ? said : reply.body);
+	const jsonReason = (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .jsonFields */ .yX)(reply.body)['reason'];
+	const reason = (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visibleLine */ .P8)(typeof jsonReason === 'string' ? jsonReason : reply.body);
 	const alarm = reason.startsWith(ALARM_REASON) ? reason.slice(ALARM_REASON.length) : '';
 	const error = reply.status === 200 || alarm !== '' ? '' : reason || `HTTP ${reply.status}`;
 	return { tookMs, error, alarm: hasHealth ? alarm : undefined };
@@ -22215,7 +22168,7 @@ const ALARM_REASON = 'ALARM ';
 
 const MAX_CHARACTERS = 4 * 1024 * 1024;
 const MAX_LINE_LENGTH = 1000;
-const readResponse = (request, { timeoutMs, timeoutMessage, enough, keepAlive = false }) => new Promise((resolve, reject) => {
+const readResponse = (request, { timeoutMs, timeoutMessage, stopAt, keepAlive = false }) => new Promise((resolve, reject) => {
 	const timer = setTimeout(() => {
 		reject(new Error(timeoutMessage));
 		request.destroy();
@@ -22234,7 +22187,7 @@ const readResponse = (request, { timeoutMs, timeoutMessage, enough, keepAlive = 
 			// Only the new chunk is searched, together with the unfinished line before it.
 			const unsearched = line + chunk;
 			line = unsearched.slice(Math.max(unsearched.lastIndexOf('\n'), 0)).slice(-MAX_LINE_LENGTH);
-			if (!enough?.test(unsearched))
+			if (!stopAt?.test(unsearched))
 				return;
 			done();
 			body.off('data', read);
@@ -22284,10 +22237,10 @@ const readResponse = (request, { timeoutMs, timeoutMessage, enough, keepAlive = 
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
 /* harmony import */ var _host_network_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26256);
 /* harmony import */ var _host_service_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39609);
-/* harmony import */ var _ssh_port_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(18143);
+/* harmony import */ var _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87955);
 /* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(2343);
 /* harmony import */ var _time_poll_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(99136);
-/* harmony import */ var _loopback_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34567);
+/* harmony import */ var _metrics_client_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51149);
 
 
 
@@ -22300,34 +22253,34 @@ const readResponse = (request, { timeoutMs, timeoutMessage, enough, keepAlive = 
 
 
 
-const OPEN_MS = 3000;
-const WORD_MS = 1000;
-const tryConnection = async (session, address, port, word) => {
+const CONNECT_TIMEOUT_MS = 3000;
+const GREETING_TIMEOUT_MS = 1000;
+const tryConnection = async (session, address, port, token) => {
 	try {
-		const stream = await session.openTcp(address, port, OPEN_MS);
-		const greeting = word === undefined ? '' : await firstLine(stream);
+		const stream = await session.openTcp(address, port, CONNECT_TIMEOUT_MS);
+		const greeting = token === undefined ? '' : await firstLine(stream);
 		stream.destroy();
-		return classifyConnection(greeting, word);
+		return classifyConnection(greeting, token);
 	}
 	catch (error) {
-		if (!(error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_5__/* .OpenFailure */ .B))
+		if (!(error instanceof _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_5__/* .OpenFailure */ .B))
 			throw error;
 		switch (error.kind) {
 			case 'refused':
 				return { outcome: 'refused', reason: '' };
 			case 'prohibited':
-				return await tryWithBash(session, address, port, word);
+				return await tryWithBash(session, address, port, token);
 			case 'timeout':
 			case 'failed':
 				return { outcome: 'failed', reason: error.message };
 		}
 	}
 };
-const tryWithBash = async (session, address, port, word) => {
-	const reach = await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_3__/* .reachFromHost */ .gK)(session, address, port, { timeoutSeconds: 4, readSeconds: 1 });
+const tryWithBash = async (session, address, port, token) => {
+	const reach = await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_3__/* .connectFromHost */ .lr)(session, address, port, { timeoutSeconds: 4, readSeconds: 1 });
 	switch (reach.kind) {
 		case 'connected':
-			return classifyConnection(reach.word, word);
+			return classifyConnection(reach.greeting, token);
 		case 'refused':
 			return { outcome: 'refused', reason: '' };
 		case 'timeout':
@@ -22337,8 +22290,8 @@ const tryWithBash = async (session, address, port, word) => {
 			return { outcome: 'not-checked', reason: reach.reason };
 	}
 };
-const classifyConnection = (greeting, word) => ({
-	outcome: word !== undefined && greeting === word ? 'probed' : 'reached',
+const classifyConnection = (greeting, token) => ({
+	outcome: token !== undefined && greeting === token ? 'probed' : 'reached',
 	reason: '',
 });
 const firstLine = (stream) => new Promise((resolve) => {
@@ -22347,7 +22300,7 @@ const firstLine = (stream) => new Promise((resolve) => {
 		clearTimeout(timer);
 		resolve(text.split('\n')[0] ?? '');
 	};
-	const timer = setTimeout(done, WORD_MS);
+	const timer = setTimeout(done, GREETING_TIMEOUT_MS);
 	stream.on('data', (chunk) => {
 		text += chunk.toString('utf8');
 		if (text.includes('\n') || text.length > 1000)
@@ -22359,16 +22312,16 @@ const firstLine = (stream) => new Promise((resolve) => {
 });
 const isHostOf = ({ host, member }, row) => host.dataOf?.memberId === row.id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)(row, member.peerUrl);
 const observeLinks = async (desired, hosts) => {
-	const own = hosts.filter(({ host }) => !host.hasMemberData).map(blockedOwnPort);
+	const own = hosts.filter(({ host }) => !host.hasMemberData).map(testOwnClientPort);
 	return (await Promise.all([observePeerLinks(desired, hosts), ...own])).flat();
 };
-const blockedOwnPort = async ({ member, site }) => {
+const testOwnClientPort = async ({ member, site }) => {
 	const address = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .applyDetours */ .LA)(site.detours, member.address);
 	const tryPort = (url) => tryConnection(site, address, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .portOf */ .HM)(url), undefined);
-	const found = await tryPort(member.clientUrl);
-	if (found.outcome !== 'failed' || (await tryPort(member.peerUrl)).outcome === 'failed')
+	const result = await tryPort(member.clientUrl);
+	if (result.outcome !== 'failed' || (await tryPort(member.peerUrl)).outcome === 'failed')
 		return [];
-	return [{ from: member.name, to: member.name, ...found }];
+	return [{ from: member.name, to: member.name, ...result }];
 };
 const observePeerLinks = async ({ etcd }, hosts) => {
 	if (hosts.length < 2)
@@ -22376,32 +22329,32 @@ const observePeerLinks = async ({ etcd }, hosts) => {
 	const listeners = new Map();
 	try {
 		await Promise.all(hosts.map(async (seen) => {
-			const listener = await listenOn(seen, etcd.peerPort);
+			const listener = await startProbeListener(seen, etcd.peerPort);
 			if (listener)
 				listeners.set(seen.member.name, listener);
 		}));
 		const pairs = hosts.flatMap((from) => hosts.filter((to) => to !== from).map((to) => ({ from, to })));
 		return await Promise.all(pairs.map(async ({ from, to }) => {
-			const word = listeners.get(to.member.name)?.word;
-			const found = await tryConnection(from.site, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .peerAddressOf */ .uN)(to.member), etcd.peerPort, word);
-			return { from: from.member.name, to: to.member.name, ...found };
+			const token = listeners.get(to.member.name)?.token;
+			const result = await tryConnection(from.site, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .peerAddressOf */ .uN)(to.member), etcd.peerPort, token);
+			return { from: from.member.name, to: to.member.name, ...result };
 		}));
 	}
 	finally {
 		await Promise.all([...listeners.values()].map(({ held }) => held.release()));
 	}
 };
-const listenOn = async ({ member, site, host }, port) => {
-	const taken = host.listeners.some((listener) => listener.port === port);
+const startProbeListener = async ({ member, site, host }, port) => {
+	const isPortTaken = host.listeners.some((listener) => listener.port === port);
 	// A member in a restart loop may need its port at any moment.
-	const ours = host.process !== undefined || host.service.activeState === 'activating';
-	if (taken || ours || host.init !== 'systemd')
+	const isMemberRunning = host.process !== undefined || host.service.activeState === 'activating';
+	if (isPortTaken || isMemberRunning || host.init !== 'systemd')
 		return undefined;
-	const word = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomBytes)(16).toString('hex');
+	const token = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomBytes)(16).toString('hex');
 	try {
 		const [bound = ''] = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .bindAddresses */ .Yu)(member).peer;
 		const address = (0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIP)(bound) === 0 || bound === _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .EVERY_ADDRESS */ .rI ? '' : bound;
-		return { word, held: await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_3__/* .holdProbeListener */ .ky)(site, address, port, word) };
+		return { token, held: await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_3__/* .holdProbeListener */ .ky)(site, address, port, token) };
 	}
 	catch (error) {
 		// A connection attempt shows whether the route is open even without a listener.
@@ -22410,10 +22363,10 @@ const listenOn = async ({ member, site, host }, port) => {
 		throw error;
 	}
 };
-const METRICS_MS = 3000;
+const METRICS_TIMEOUT_MS = 3000;
 const POLL_INTERVAL_MS = 250;
-const PATIENCE_MS = 5000;
-const metricsForObservation = (site) => (0,_loopback_js__WEBPACK_IMPORTED_MODULE_8__/* .readMemberMetrics */ .o9)(site, METRICS_MS);
+const LINK_TIMEOUT_MS = 5000;
+const metricsForObservation = (site) => (0,_metrics_client_js__WEBPACK_IMPORTED_MODULE_8__/* .readMemberMetrics */ .o9)(site, METRICS_TIMEOUT_MS);
 const withOpenStreams = (reports, siteOf) => {
 	const dead = (0,_cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_11__/* .deadLinks */ .GK)(reports);
 	return Promise.all(reports.map(async (report) => {
@@ -22422,23 +22375,23 @@ const withOpenStreams = (reports, siteOf) => {
 		if (!site)
 			return report;
 		const ids = reports.flatMap(({ name, memberId }) => (to.includes(name) ? memberId : []));
-		const open = (await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_6__/* .undefinedIfLate */ .Sq)((0,_host_service_js__WEBPACK_IMPORTED_MODULE_4__/* .peersWithOpenStream */ .QM)(site, ids), METRICS_MS)) ?? [];
+		const open = (await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_6__/* .undefinedIfLate */ .Sq)((0,_host_service_js__WEBPACK_IMPORTED_MODULE_4__/* .peersWithOpenStream */ .QM)(site, ids), METRICS_TIMEOUT_MS)) ?? [];
 		return { ...report, peers: [...(report.peers ?? []), ...open] };
 	}));
 };
-const waitForPeerLinks = async (hosts, cluster, peers, patienceMs = PATIENCE_MS) => {
+const waitForPeerLinks = async (hosts, cluster, peers, timeoutMs = LINK_TIMEOUT_MS) => {
 	const siteOf = (name) => hosts.find(({ member }) => member.name === name)?.site;
-	const unused = [peers];
+	const firstReading = [peers];
 	const readAll = () => Promise.all(hosts.map(async ({ site, host }) => host.service.activeState === 'active' ? (await metricsForObservation(site)).peers : undefined));
-	const observe = async () => withOpenStreams(peerReports(hosts, cluster, unused.pop() ?? (await readAll())), siteOf);
-	const reports = await (0,_time_poll_js__WEBPACK_IMPORTED_MODULE_7__/* .pollUntil */ .g)(observe, areAllLinked, { timeoutMs: patienceMs, everyMs: POLL_INTERVAL_MS });
+	const observe = async () => withOpenStreams(peerReports(hosts, cluster, firstReading.pop() ?? (await readAll())), siteOf);
+	const reports = await (0,_time_poll_js__WEBPACK_IMPORTED_MODULE_7__/* .pollUntil */ .g)(observe, areAllLinked, { timeoutMs, everyMs: POLL_INTERVAL_MS });
 	return reports.map((report) => report.peers);
 };
 const withoutDeadPeers = (hosts, cluster, peers) => {
-	const doubtful = (cluster?.members ?? []).filter((row) => cluster?.answering?.includes(row.id) !== true &&
+	const unconfirmed = (cluster?.members ?? []).filter((row) => cluster?.answering?.includes(row.id) !== true &&
 		!hosts.some((seen) => seen.host.process && isHostOf(seen, row)));
 	const mayBeUp = async (site, id) => {
-		const urls = doubtful.find((row) => row.id === id)?.peerUrls.filter((url) => URL.canParse(url)) ?? [];
+		const urls = unconfirmed.find((row) => row.id === id)?.peerUrls.filter((url) => URL.canParse(url)) ?? [];
 		const tried = await Promise.all(urls.map((url) => tryConnection(site, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .urlHostname */ .ry)(url)), (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .portOf */ .HM)(url), undefined)));
 		return urls.length === 0 || tried.some(({ outcome }) => outcome !== 'refused' && outcome !== 'failed');
 	};
@@ -22452,37 +22405,37 @@ const mayBePartitioned = (hosts, cluster, peers) => hosts.filter(({ host }) => h
 	(cluster === undefined || (0,_cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_11__/* .deadLinks */ .GK)(peerReports(hosts, cluster, peers)).length > 0);
 const peerReports = (hosts, cluster, peers) => hosts.map(({ member: { name, peerUrl }, host }, index) => {
 	const listed = cluster?.members.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)(row, peerUrl));
-	const runs = host.service.activeState === 'active';
-	return { name, memberId: runs ? (listed?.id ?? '') : '', peers: peers[index] };
+	const isActive = host.service.activeState === 'active';
+	return { name, memberId: isActive ? (listed?.id ?? '') : '', peers: peers[index] };
 });
 
 
 /***/ }),
 
-/***/ 34567:
+/***/ 51149:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $s: function() { return /* binding */ readQuota; },
 /* harmony export */   B0: function() { return /* binding */ startMetricsRequest; },
+/* harmony export */   KB: function() { return /* binding */ keepAliveClient; },
 /* harmony export */   LJ: function() { return /* binding */ revisionFromMetrics; },
 /* harmony export */   UW: function() { return /* binding */ parseClusterVersion; },
 /* harmony export */   V_: function() { return /* binding */ readMetricsPort; },
-/* harmony export */   Z1: function() { return /* binding */ askLoopback; },
 /* harmony export */   bo: function() { return /* binding */ parseActivePeers; },
-/* harmony export */   cv: function() { return /* binding */ keptLoopback; },
+/* harmony export */   bv: function() { return /* binding */ metricsGetter; },
 /* harmony export */   i_: function() { return /* binding */ isReady; },
 /* harmony export */   kZ: function() { return /* binding */ preconnect; },
 /* harmony export */   o9: function() { return /* binding */ readMemberMetrics; }
 /* harmony export */ });
-/* unused harmony export loopbackAgent */
+/* unused harmony export metricsAgent */
 /* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37067);
 /* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http__WEBPACK_IMPORTED_MODULE_0__);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(75632);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _ssh_forward_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5587);
-/* harmony import */ var _ssh_port_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(18143);
+/* harmony import */ var _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87955);
 /* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
 /* harmony import */ var _http_response_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(13492);
 
@@ -22493,16 +22446,16 @@ const peerReports = (hosts, cluster, peers) => hosts.map(({ member: { name, peer
 
 
 
-const loopbackAgent = (site) => (0,_ssh_forward_js__WEBPACK_IMPORTED_MODULE_2__/* .forwardedAgent */ .cH)(site.metricsUrl ? site : NO_METRICS, ...metricsSocket(site));
+const metricsAgent = (site) => (0,_ssh_forward_js__WEBPACK_IMPORTED_MODULE_2__/* .forwardedAgent */ .cH)(site.metricsUrl ? site : NO_METRICS, ...metricsSocket(site));
 const metricsSocket = ({ metricsUrl }) => {
 	const url = new URL(metricsUrl ?? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_URL */ ._O);
 	return [(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)(url.hostname), (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .portOf */ .HM)(url)];
 };
 const NO_METRICS = {
-	openTcp: () => Promise.reject(new _ssh_port_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B('refused', 'the member serves no metrics')),
+	openTcp: () => Promise.reject(new _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B('refused', 'the member serves no metrics')),
 };
-const askLoopback = (site) => async (request) => {
-	const agent = loopbackAgent(site);
+const metricsGetter = (site) => async (request) => {
+	const agent = metricsAgent(site);
 	try {
 		return await startMetricsRequest(agent, request).reply;
 	}
@@ -22523,16 +22476,19 @@ const preconnect = (site, timeoutMs) => {
 		return stream?.destroyed === false ? stream : connect(timeoutMs);
 	};
 };
-const startMetricsRequest = (agent, { path, timeoutMs, enough, compressed, spentMs = 0 }, keep = false) => {
+const startMetricsRequest = (agent, { path, timeoutMs, stopAt, compressed, spentMs = 0 }, keepAlive = false) => {
 	const call = (0,node_http__WEBPACK_IMPORTED_MODULE_0__.request)(new URL(path, _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_URL */ ._O), {
 		agent,
-		headers: { Connection: keep ? 'keep-alive' : 'close', ...(compressed && { 'Accept-Encoding': 'gzip' }) },
+		headers: {
+			Connection: keepAlive ? 'keep-alive' : 'close',
+			...(compressed && { 'Accept-Encoding': 'gzip' }),
+		},
 	});
 	const reply = (0,_http_response_js__WEBPACK_IMPORTED_MODULE_5__/* .readResponse */ .U)(call.end(), {
 		timeoutMs: Math.max(1, timeoutMs - spentMs),
 		timeoutMessage: `no answer within ${Math.round(timeoutMs)} ms`,
-		enough,
-		keepAlive: keep,
+		stopAt,
+		keepAlive,
 	}).then(({ status, headers, body }) => ({
 		kind: 'answered',
 		status,
@@ -22542,16 +22498,16 @@ const startMetricsRequest = (agent, { path, timeoutMs, enough, compressed, spent
 	return { reply, reused: () => call.reusedSocket };
 };
 const errorReply = (error) => {
-	if (error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'refused')
+	if (error instanceof _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'refused')
 		return { kind: 'nobody' };
-	if (error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'prohibited')
+	if (error instanceof _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'prohibited')
 		return { kind: 'no-forwarding' };
-	if (error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'failed')
+	if (error instanceof _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'failed')
 		return { kind: 'failed', reason: error.message, wasNotForwarded: true };
 	return { kind: 'failed', reason: error instanceof Error ? error.message : String(error) };
 };
-const isReady = async (ask, timeoutMs) => {
-	const reply = await ask({ path: '/readyz?exclude=data_corruption', timeoutMs });
+const isReady = async (get, timeoutMs) => {
+	const reply = await get({ path: '/readyz?exclude=data_corruption', timeoutMs });
 	const unavailable = reply.kind === 'no-forwarding' ||
 		reply.kind === 'nobody' ||
 		(reply.kind === 'answered' && reply.status === 404);
@@ -22562,39 +22518,39 @@ const parseClusterVersion = (metrics) => {
 	const minor = /^(\d+\.\d+)(?:\.\d+)?$/.exec(version)?.[1];
 	return minor === undefined ? undefined : `${minor}.0`;
 };
-const keptLoopback = (site) => {
-	let agent = loopbackAgent(site);
-	const renew = () => {
+const keepAliveClient = (site) => {
+	let agent = metricsAgent(site);
+	const reconnect = () => {
 		agent.destroy();
-		agent = loopbackAgent(site);
+		agent = metricsAgent(site);
 	};
 	return {
-		ask: async (request) => {
+		get: async (request) => {
 			const began = performance.now();
 			const first = startMetricsRequest(agent, request, true);
 			const early = await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .undefinedIfLate */ .Sq)(first.reply, request.timeoutMs / 2);
 			if (early?.kind === 'answered' || !first.reused())
 				return first.reply;
-			const second = askLoopback(site)({ ...request, spentMs: performance.now() - began });
+			const second = metricsGetter(site)({ ...request, spentMs: performance.now() - began });
 			return Promise.any([first.reply, second].map(requireAnswer)).catch(() => second);
 		},
-		renew,
+		reconnect,
 		close: () => agent.destroy(),
 	};
 };
-const requireAnswer = async (asked) => {
-	const reply = await asked;
+const requireAnswer = async (pending) => {
+	const reply = await pending;
 	if (reply.kind !== 'answered')
 		throw new Error(reply.kind);
 	return reply;
 };
 const AFTER_ACTIVE_PEERS = /^# HELP etcd_network_(?!active_peers )\w+ /m;
-const readMemberMetrics = (site, timeoutMs) => readMetricsPort(askLoopback(site), timeoutMs);
+const readMemberMetrics = (site, timeoutMs) => readMetricsPort(metricsGetter(site), timeoutMs);
 const AUTH_REVISION = 'etcd_debugging_auth_revision';
 const PROCESS_START = 'process_start_time_seconds';
-const readMetricsPort = async (ask, timeoutMs, { withStart = false } = {}) => {
+const readMetricsPort = async (get, timeoutMs, { withStart = false } = {}) => {
 	// Metrics are sorted by name, so the others have arrived before those of the network.
-	const body = await fetchMetrics(ask, timeoutMs, withStart ? (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .completeLinePattern */ .av)(PROCESS_START) : AFTER_ACTIVE_PEERS);
+	const body = await fetchMetrics(get, timeoutMs, withStart ? (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .completeLinePattern */ .av)(PROCESS_START) : AFTER_ACTIVE_PEERS);
 	const startedAt = withStart ? (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .metricValue */ .a3)(body, PROCESS_START) : undefined;
 	const authRevision = (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .metricValue */ .a3)(body, AUTH_REVISION);
 	return {
@@ -22607,11 +22563,11 @@ const readMetricsPort = async (ask, timeoutMs, { withStart = false } = {}) => {
 const parseActivePeers = (metrics) => AFTER_ACTIVE_PEERS.test(metrics)
 	? (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .samplesOf */ .lc)(metrics, 'etcd_network_active_peers').flatMap(({ labels: { Remote: id = '' }, value }) => value > 0 && /^[0-9a-f]+$/.test(id) ? [id.replace(/^0+(?=.)/, '')] : [])
 	: undefined;
-const fetchMetrics = async (ask, timeoutMs, enough) => {
-	const reply = await ask({ path: '/metrics', timeoutMs, enough });
+const fetchMetrics = async (get, timeoutMs, stopAt) => {
+	const reply = await get({ path: '/metrics', timeoutMs, stopAt });
 	return reply.kind === 'answered' && reply.status === 200 ? reply.body : '';
 };
-const fetchMetric = async (site, timeoutMs, name) => (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .metricValue */ .a3)(await fetchMetrics(askLoopback(site), timeoutMs, (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .completeLinePattern */ .av)(name)), name);
+const fetchMetric = async (site, timeoutMs, name) => (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .metricValue */ .a3)(await fetchMetrics(metricsGetter(site), timeoutMs, (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .completeLinePattern */ .av)(name)), name);
 const readQuota = async (site, timeoutMs) => {
 	const quota = (await fetchMetric(site, timeoutMs, 'etcd_server_quota_backend_bytes')) ?? 0;
 	// A negative value disables the quota.
@@ -22625,13 +22581,104 @@ const revisionFromMetrics = async (site, timeoutMs) => {
 
 /***/ }),
 
+/***/ 79096:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Il: function() { return /* binding */ hashAt; },
+/* harmony export */   Pg: function() { return /* binding */ HEALTH; },
+/* harmony export */   Pu: function() { return /* binding */ ALARMS; },
+/* harmony export */   XQ: function() { return /* binding */ STATUS; },
+/* harmony export */   _L: function() { return /* binding */ queryEndpoint; },
+/* harmony export */   _P: function() { return /* binding */ runAndParse; },
+/* harmony export */   cJ: function() { return /* binding */ COMMIT; },
+/* harmony export */   gC: function() { return /* binding */ LATEST_REVISION; },
+/* harmony export */   kH: function() { return /* binding */ MEMBERS; },
+/* harmony export */   z6: function() { return /* binding */ probeRootAccess; }
+/* harmony export */ });
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+/* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50322);
+/* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
+/* harmony import */ var _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51462);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
+/* harmony import */ var _token_client_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53481);
+
+
+
+
+
+
+const HASH_TIMEOUT_MS = 30_000;
+const HEALTH = {
+	command: _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointHealth */ .ck,
+	parse: _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .healthAnswer */ .FY,
+	call: (client, timeoutMs) => client.health?.(timeoutMs),
+};
+const STATUS = {
+	command: _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointStatus */ .WR,
+	parse: _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .statusAnswer */ .p6,
+	call: async (client, timeoutMs, endpoint) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toStatusEntry */ .aB)(endpoint, await client.call(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS_RPC */ .dX, timeoutMs)),
+};
+const MEMBERS = {
+	command: _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .memberList */ .JD,
+	parse: (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toAnswer */ .Gl)(result, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseMemberList */ .Gv),
+	call: async (client, timeoutMs) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toMemberList */ .U8)(await client.call(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS_RPC */ .ys, timeoutMs)),
+};
+const ALARMS = {
+	command: _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .alarmList */ .yx,
+	parse: (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toAnswer */ .Gl)(result, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAlarmList */ .Bc),
+	call: async (client, timeoutMs) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .alarmEntries */ .sw)(await client.call(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARMS_RPC */ .XE, timeoutMs)),
+};
+const COMMIT = { ...ALARMS, parse: (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toAnswer */ .Gl)(result, String) };
+const LATEST_REVISION = '0';
+const hashAt = (revision) => ({
+	command: (access) => (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointHashKv */ .jd)({ ...access, commandTimeoutMs: HASH_TIMEOUT_MS }, revision),
+	parse: _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .hashKvAnswer */ .qj,
+	call: async (client, _, endpoint) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toHashKvEntry */ .V1)(endpoint, await client.call((0,_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .hashKvRpc */ .Br)(revision), HASH_TIMEOUT_MS)),
+});
+const queryEndpoint = async ({ run, access, client }, { command, parse, call }) => {
+	const { endpoint, commandTimeoutMs = _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMAND_TIMEOUT_MS */ .Pg } = access;
+	try {
+		const reply = client && call(client, commandTimeoutMs, endpoint);
+		if (reply)
+			return { ok: true, value: await reply };
+	}
+	catch (error) {
+		// A client without `health` has no login, and etcdctl may be able to connect where that client cannot.
+		if (error instanceof _token_client_js__WEBPACK_IMPORTED_MODULE_5__/* .RpcError */ .Qc && (client?.health || error.failedAt !== 'connection'))
+			return { ok: false, reason: error.message };
+		// etcdctl decides whether a connection is possible, because Go and Node.js differ in the TLS they accept.
+	}
+	return runAndParse(run, command(access), (result) => parse(result, endpoint));
+};
+const runAndParse = async (run, { argv, timeoutMs }, parse) => {
+	try {
+		return parse(await run(argv, timeoutMs));
+	}
+	catch (error) {
+		return { ok: false, reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutPeriod */ .Kx)((0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .errorSentence */ .O8)(error)) };
+	}
+};
+const UNREACHABLE_REVISION = '9223372036854775807';
+const PROBE_TIMEOUT_MS = 3000;
+const probeRootAccess = async (run, endpoint) => {
+	const access = { endpoint, commandTimeoutMs: PROBE_TIMEOUT_MS };
+	const { argv, timeoutMs } = (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointHashKv */ .jd)(access, UNREACHABLE_REVISION);
+	const result = await run(argv, timeoutMs).catch(() => undefined);
+	const refusal = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(result?.stderr ?? '');
+	return refusal && `etcdserver: ${refusal.message}`;
+};
+
+
+/***/ }),
+
 /***/ 87503:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   N: function() { return /* binding */ observeRejected; },
-/* harmony export */   ov: function() { return /* binding */ askRaftMembers; },
-/* harmony export */   rg: function() { return /* binding */ memberRowsOn; },
+/* harmony export */   Hi: function() { return /* binding */ observeRejectedAddresses; },
+/* harmony export */   WG: function() { return /* binding */ observeMemberRows; },
+/* harmony export */   vW: function() { return /* binding */ queryRaftMembers; },
 /* harmony export */   z8: function() { return /* binding */ observeRaftMembers; }
 /* harmony export */ });
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
@@ -22648,37 +22695,37 @@ const revisionFromMetrics = async (site, timeoutMs) => {
 
 
 
-const observeRaftMembers = async (site, { version, runs, snapshotFile }) => {
+const observeRaftMembers = async (site, { version, isRunning, snapshotFile }) => {
 	if (!(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(version) || snapshotFile === undefined)
 		return undefined;
 	if (snapshotFile.length === 0)
 		return {};
 	const snapshot = (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .membersInSnapshot */ .PA)(snapshotFile);
-	if (snapshot !== undefined && (!runs || (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .sameRaftMembers */ .XQ)(snapshot.raft, snapshot.listed)))
+	if (snapshot !== undefined && (!isRunning || (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .sameRaftMembers */ .XQ)(snapshot.raft, snapshot.listed)))
 		return { snapshot };
-	const evidence = runs ? await (0,_host_raft_members_js__WEBPACK_IMPORTED_MODULE_5__/* .readRaftNow */ .cC)(site).catch(() => 'unknown') : 'unknown';
+	const evidence = isRunning ? await (0,_host_raft_members_js__WEBPACK_IMPORTED_MODULE_5__/* .readRaftConfig */ .IH)(site).catch(() => 'unknown') : 'unknown';
 	const now = currentRaftMembers(evidence, snapshot);
 	if (snapshot === undefined)
 		return now && { now };
 	return now === undefined ? { snapshot } : { snapshot, now };
 };
-const askRaftMembers = async (site, version) => {
+const queryRaftMembers = async (site, version) => {
 	if (!(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(version))
 		return undefined;
 	const snapshotFile = await (0,_host_raft_members_js__WEBPACK_IMPORTED_MODULE_5__/* .readRaftSnapshot */ .qb)(site).catch(() => undefined);
-	return observeRaftMembers(site, { version, runs: true, snapshotFile });
+	return observeRaftMembers(site, { version, isRunning: true, snapshotFile });
 };
 const currentRaftMembers = (evidence, snapshot) => {
 	if (evidence === 'snapshot')
 		return snapshot?.raft;
 	return evidence === 'unknown' ? undefined : (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .parseConfigSwitch */ .o8)(evidence.line);
 };
-const memberRowsOn = async (site) => {
-	const read = async (...how) => (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .knownMembers */ .ZR)(await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .readMemberRows */ .eb)(site, ...how).catch(() => []), '').rows;
+const observeMemberRows = async (site) => {
+	const read = async (...mode) => (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .knownMembers */ .ZR)(await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .readMemberRows */ .eb)(site, ...mode).catch(() => []), '').rows;
 	const rows = await read('quick');
 	return { member: site.member, rows: rows.length > 0 ? rows : await read() };
 };
-const observeRejected = async (hosts) => {
+const observeRejectedAddresses = async (hosts) => {
 	const rejectionsByHost = await Promise.all(hosts.map(async ({ site, host }) => host.process === undefined ? [] : (0,_etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__/* .rejectedPeers */ .Se)(await (0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .rejectedConnections */ .kl)(site))));
 	return hosts.map(({ member }) => {
 		const rejected = rejectionsByHost.flatMap((rejections, index) => hosts[index]?.member === member
@@ -22730,24 +22777,24 @@ class RpcError extends Error {
 }
 const tokenClient = (endpoint, tls, login) => {
 	let token;
-	const whileLoggedIn = async (timeoutMs, work) => {
+	const withSession = async (timeoutMs, action) => {
 		const session = await openHttp2(endpoint, tls, timeoutMs);
 		const logIn = () => (token ??= requestToken(session, login, timeoutMs).catch((error) => {
-			// A wrong password stays wrong, but an election may have dropped the request.
+			// Cache only the error of a wrong password. Other errors, as during an election, may be temporary.
 			if (refusalCauseOf(error) !== 'password')
 				token = undefined;
 			throw error;
 		}));
-		const workWith = (value) => work((rpc) => sendRpc(session, rpc, value, timeoutMs));
+		const runWithToken = (value) => action((rpc) => sendRpc(session, rpc, value, timeoutMs));
 		try {
-			const used = logIn();
-			return await workWith(await used).catch(async (error) => {
+			const usedToken = logIn();
+			return await runWithToken(await usedToken).catch(async (error) => {
 				// Tokens expire, and a member forgets them when it restarts.
 				if (refusalCauseOf(error) !== 'token')
 					throw error;
-				if (token === used)
+				if (token === usedToken)
 					token = undefined;
-				return workWith(await logIn());
+				return runWithToken(await logIn());
 			});
 		}
 		finally {
@@ -22756,7 +22803,7 @@ const tokenClient = (endpoint, tls, login) => {
 	};
 	const health = async (timeoutMs) => {
 		try {
-			return await whileLoggedIn(timeoutMs, (send) => checkReadAndAlarms(endpoint, send));
+			return await withSession(timeoutMs, (send) => checkReadAndAlarms(endpoint, send));
 		}
 		catch (error) {
 			if (!(error instanceof RpcError))
@@ -22765,7 +22812,7 @@ const tokenClient = (endpoint, tls, login) => {
 			return { endpoint, healthy: false, took: '', tookMs: undefined, error: message, cause: '', failedAt };
 		}
 	};
-	return { call: (rpc, timeoutMs) => whileLoggedIn(timeoutMs, (send) => send(rpc)), ...(login && { health }) };
+	return { call: (rpc, timeoutMs) => withSession(timeoutMs, (send) => send(rpc)), ...(login && { health }) };
 };
 const connectionError = (client, timeoutMs) => client.call(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_6__/* .STATUS_RPC */ .dX, timeoutMs).then(() => '', ({ code, syscall, reason, message }) => {
 	if (code === undefined || code.startsWith('ERR_HTTP2'))
@@ -22874,10 +22921,10 @@ const sendRpc = async (session, { method, request, reply }, token, timeoutMs) =>
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   JF: function() { return /* binding */ observeUnmanagedUsers; },
-/* harmony export */   Q$: function() { return /* binding */ queryIsEnabled; },
-/* harmony export */   Y$: function() { return /* binding */ withUsersSeen; },
+/* harmony export */   R5: function() { return /* binding */ withObservedUsers; },
+/* harmony export */   U4: function() { return /* binding */ callRunnerOn; },
 /* harmony export */   bY: function() { return /* binding */ queryAccounts; },
-/* harmony export */   nl: function() { return /* binding */ askOnHost; }
+/* harmony export */   cG: function() { return /* binding */ queryAuthEnabled; }
 /* harmony export */ });
 /* harmony import */ var _cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90863);
 /* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(46501);
@@ -22905,14 +22952,14 @@ const sendRpc = async (session, { method, request, reply }, token, timeoutMs) =>
 
 
 
-const askOnHost = ({ member, site }) => (calls) => (0,_host_users_js__WEBPACK_IMPORTED_MODULE_8__/* .runEtcdctlCalls */ .A8)(site, { label: 'read the users', endpoint: member.clientUrl }, calls);
+const callRunnerOn = ({ member, site }) => (calls) => (0,_host_users_js__WEBPACK_IMPORTED_MODULE_8__/* .runEtcdctlCalls */ .A8)(site, { label: 'read the users', endpoint: member.clientUrl }, calls);
 const mayHave34 = (hosts, cluster, clusterVersion = '') => [
 	clusterVersion,
 	...hosts.map(({ binaries }) => binaries.etcd?.version ?? ''),
 	...(cluster?.statuses ?? []).map(({ version }) => version),
 ].some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(version) === '3.4');
-const observeUnmanagedUsers = async (desired, { hosts: seenHosts, serving, metrics, cluster, clusterVersion }) => {
-	const hosts = seenHosts.map(({ host }) => host);
+const observeUnmanagedUsers = async (desired, { hosts: members, serving, metrics, cluster, clusterVersion }) => {
+	const hosts = members.map(({ host }) => host);
 	if (desired.operation !== 'deploy' || (0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .managesUsers */ .F8)(desired) || !hosts.some(({ process }) => process))
 		return {};
 	const reports = metrics.flatMap((one) => one?.hasUsers ?? []);
@@ -22922,11 +22969,11 @@ const observeUnmanagedUsers = async (desired, { hosts: seenHosts, serving, metri
 	if (!voter)
 		return { usersUnread: 'no member answers' };
 	try {
-		const { roleNames, ...seen } = await queryUsers(askOnHost(voter.seen), {
-			names: namesOfInterest(desired, hosts),
+		const { roleNames, ...seen } = await queryUsers(callRunnerOn(voter.seen), {
+			names: relevantUserNames(desired, hosts),
 			isOn34: mayHave34(hosts, cluster, clusterVersion),
 		});
-		const withOtherPair = membersWithOtherPair(seenHosts.map(({ site }) => site));
+		const withOtherPair = membersWithOtherPair(members.map(({ site }) => site));
 		return { users: { ...seen, roles: [], withOtherPair } };
 	}
 	catch (error) {
@@ -22939,7 +22986,7 @@ const mayIssueNewName = (desired, hosts) => {
 		(!host.hasMemberData || (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .commonNameOf */ .K)(host.files.serverCertificate?.text ?? '') !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .commonNameIn */ .cp)(subject));
 	return clients.length > 0 || hosts.some(getsNewName);
 };
-const withUsersSeen = async (desired, { sites, observed }, passwords) => {
+const withObservedUsers = async (desired, { sites, observed }, passwords) => {
 	const { cluster, hosts, silent = [] } = observed;
 	if (!(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .managesUsers */ .F8)(desired) || cluster === undefined)
 		return observed;
@@ -22953,23 +23000,23 @@ const withUsersSeen = async (desired, { sites, observed }, passwords) => {
 	});
 	if (!serving)
 		return { ...observed, usersUnread: silent[0]?.reason ?? 'no member answers' };
-	const ask = askOnHost(serving);
+	const run = callRunnerOn(serving);
 	const isOn34 = mayHave34(hosts, cluster, observed.clusterVersion);
 	try {
-		const names = namesOfInterest(desired, hosts);
-		const { roleNames, ...seen } = await queryUsers(ask, { names, isOn34 });
+		const names = relevantUserNames(desired, hosts);
+		const { roleNames, ...seen } = await queryUsers(run, { names, isOn34 });
 		const wanted = new Set([...seen.users.flatMap(({ roles }) => roles), ...names.map(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .roleOfUser */ .dV)]);
-		const roles = await queryRoles(ask, roleNames.filter((role) => role !== _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl && wanted.has(role)));
-		const asked = (desired.users ?? []).filter(({ name }) => seen.isOn && name !== desired.etcdUser);
-		const compared = new Map(asked.flatMap(({ name }) => (passwords.has(name) ? [[name, passwords.get(name)]] : [])));
-		const users = await comparePasswords(ask, seen.users, compared);
+		const roles = await queryRoles(run, roleNames.filter((role) => role !== _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl && wanted.has(role)));
+		const declared = (desired.users ?? []).filter(({ name }) => seen.isOn && name !== desired.etcdUser);
+		const compared = new Map(declared.flatMap(({ name }) => (passwords.has(name) ? [[name, passwords.get(name)]] : [])));
+		const users = await comparePasswords(run, seen.users, compared);
 		return { ...observed, users: { ...seen, users, roles, withOtherPair: membersWithOtherPair(sites) } };
 	}
 	catch (error) {
 		return { ...observed, usersUnread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .errorClause */ .Y7)(error) };
 	}
 };
-const namesOfInterest = ({ users = [], etcdUser, certificates }, hosts) => {
+const relevantUserNames = ({ users = [], etcdUser, certificates }, hosts) => {
 	const names = [
 		...users.map(({ name }) => name),
 		...(certificates.clients ?? []).flatMap(({ name, usesPassword }) => (usesPassword ? name : [])),
@@ -22983,53 +23030,53 @@ const namesOfInterest = ({ users = [], etcdUser, certificates }, hosts) => {
 const membersWithOtherPair = (sites) => sites.flatMap((site) => {
 	const { files, clientPair } = site.layout.adopted ?? {};
 	const own = files && clientPair && files[`${clientPair}Certificate`].path;
-	return own !== undefined && own !== (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_7__/* .toolkitOf */ .IR)(site)?.tls?.certificate ? site.member : [];
+	return own !== undefined && own !== (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_7__/* .clientToolsOf */ .KS)(site)?.tls?.certificate ? site.member : [];
 });
-const outputOfCall = (result) => {
+const stdoutOrThrow = (result) => {
 	if (result?.code === 0)
 		return result.stdout;
 	throw new Error(result ? (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .etcdctlError */ .W3)(result) : 'etcdctl did not run');
 };
-const AS_STRANGER = {
-	words: ['member', 'list'],
+const INVALID_LOGIN = {
+	args: ['member', 'list'],
 	login: { user: 'etcd-deploy-nobody', password: () => 'nothing' },
-	harmless: 'authentication failed',
+	toleratedError: 'authentication failed',
 };
-const AUTH_STATUS = { words: ['auth', 'status'] };
-const queryIsEnabled = async (ask) => {
-	const [login] = await ask([AS_STRANGER]);
-	return (login && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthenticationStatus */ .s_)(login)) ?? (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(outputOfCall(login));
+const AUTH_STATUS = { args: ['auth', 'status'] };
+const queryAuthEnabled = async (run) => {
+	const [login] = await run([INVALID_LOGIN]);
+	return (login && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthenticationStatus */ .s_)(login)) ?? (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(login));
 };
 const accountCalls = (names) => [
-	{ words: ['user', 'list'] },
-	...names.map((name) => ({ words: ['user', 'get', '--', name], harmless: 'user name not found' })),
+	{ args: ['user', 'list'] },
+	...names.map((name) => ({ args: ['user', 'get', '--', name], toleratedError: 'user name not found' })),
 ];
-const parseAccountResults = (names, [list, ...each]) => {
-	const all = (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUserNames */ .TN)(outputOfCall(list));
-	const users = names.flatMap((name, at) => all.includes(name) ? { name, roles: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseRoleNames */ .kJ)(outputOfCall(each[at])) } : []);
+const parseAccountResults = (names, [list, ...userResults]) => {
+	const all = (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUserNames */ .TN)(stdoutOrThrow(list));
+	const users = names.flatMap((name, index) => all.includes(name) ? { name, roles: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseRoleNames */ .kJ)(stdoutOrThrow(userResults[index])) } : []);
 	return { names: all, users };
 };
-const queryAccounts = async (ask, names) => parseAccountResults(names, await ask(accountCalls(names)));
-const queryUsers = async (ask, { names, isOn34 }) => {
-	const [status, roleList, ...accounts] = await ask([
-		isOn34 ? AS_STRANGER : AUTH_STATUS,
-		{ words: ['role', 'list'] },
+const queryAccounts = async (run, names) => parseAccountResults(names, await run(accountCalls(names)));
+const queryUsers = async (run, { names, isOn34 }) => {
+	const [status, roleList, ...accounts] = await run([
+		isOn34 ? INVALID_LOGIN : AUTH_STATUS,
+		{ args: ['role', 'list'] },
 		...accountCalls(names),
 	]);
-	const isOn = (isOn34 && status && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthenticationStatus */ .s_)(status)) || (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(outputOfCall(status));
-	return { isOn, roleNames: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseRoleNames */ .kJ)(outputOfCall(roleList)), ...parseAccountResults(names, accounts) };
+	const isOn = (isOn34 && status && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthenticationStatus */ .s_)(status)) || (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(status));
+	return { isOn, roleNames: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseRoleNames */ .kJ)(stdoutOrThrow(roleList)), ...parseAccountResults(names, accounts) };
 };
-const queryRoles = async (ask, names) => {
-	const answers = await ask(names.map((role) => ({ words: ['role', 'get', '--', role] })));
-	return names.map((name, at) => ({ name, permissions: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parsePermissions */ .cv)(outputOfCall(answers[at])) }));
+const queryRoles = async (run, names) => {
+	const answers = await run(names.map((role) => ({ args: ['role', 'get', '--', role] })));
+	return names.map((name, index) => ({ name, permissions: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parsePermissions */ .cv)(stdoutOrThrow(answers[index])) }));
 };
-const comparePasswords = async (ask, users, passwords) => {
+const comparePasswords = async (run, users, passwords) => {
 	const names = users.map(({ name }) => name).filter((name) => passwords.has(name));
-	const answers = await ask(names.map((name) => ({
-		// Every user may ask for itself.
-		words: ['user', 'get', '--', name],
+	const answers = await run(names.map((name) => ({
+		// Every user may read its own account.
+		args: ['user', 'get', '--', name],
 		login: { user: name, password: () => passwords.get(name) },
-		harmless: 'authentication failed',
+		toleratedError: 'authentication failed',
 	})));
 	return users.map((user) => {
 		if (!names.includes(user.name))
@@ -23038,7 +23085,7 @@ const comparePasswords = async (ask, users, passwords) => {
 		const refusal = answer && answer.code !== 0 ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .authenticationRefusal */ .dz)(answer.stderr) : undefined;
 		if (refusal?.cause === 'password')
 			return { ...user, password: refusal.message.endsWith('was given') ? 'none' : 'different' };
-		outputOfCall(answer);
+		stdoutOrThrow(answer);
 		return { ...user, password: 'same' };
 	});
 };
@@ -30392,7 +30439,7 @@ const columnsByLine = (widths, gap) => {
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
 /* harmony import */ var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35504);
 /* harmony import */ var _health_causes_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(93504);
-/* harmony import */ var _health_wording_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(76010);
+/* harmony import */ var _health_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69627);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
 /* harmony import */ var _columns_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(11197);
@@ -30429,14 +30476,14 @@ const prefixGrid = ({ prefixes }) => {
 		'\u2588'.repeat(cells(row.liveBytes)).padEnd(cells(row.liveBytes + row.historyBytes), '\u2591'),
 		(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(row.liveBytes),
 		(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(row.historyBytes),
-		(0,_health_wording_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(row.keys),
+		(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(row.keys),
 		(0,_health_causes_js__WEBPACK_IMPORTED_MODULE_3__/* .describePrefix */ .YF)(row),
 	]);
 	return [[BAR_LEGEND, 'Live', 'History', 'Keys', 'Prefix'], ...rows];
 };
 const spaceGrids = (diagnosis) => {
 	const { mostRewritten = [], largestValues = [] } = diagnosis.database ?? {};
-	const hot = mostRewritten.map(({ key, revisions, bytes }) => [(0,_health_wording_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(revisions), (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(bytes), key]);
+	const hot = mostRewritten.map(({ key, revisions, bytes }) => [(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(revisions), (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(bytes), key]);
 	return [
 		prefixGrid(diagnosis),
 		[['Revisions', 'In all', 'Most often rewritten'], ...hot],
@@ -30451,17 +30498,17 @@ const databaseFacts = (diagnosis) => {
 	const { dbSize, dbSizeInUse = 0 } = members.find(({ name }) => name === member) ?? {};
 	const pages = Math.max(0, dbSizeInUse - liveBytes - historyBytes);
 	const rest = dbSize ? `, ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(dbSize - dbSizeInUse)} free, ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(pages)} of overhead` : '';
-	const leased = `, ${(0,_health_wording_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(leases.withoutKeys)} without keys; the longest lasts ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAge */ .nV)(leases.longestTtlSeconds * 1000)}`;
+	const leased = `, ${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(leases.withoutKeys)} without keys; the longest lasts ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAge */ .nV)(leases.longestTtlSeconds * 1000)}`;
 	return [
 		[
 			'Database',
-			`${member} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(liveBytes)} live in ${(0,_health_wording_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(keys)} ${keys === 1 ? 'key' : 'keys'}, ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(historyBytes)} of history${rest}`,
+			`${member} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(liveBytes)} live in ${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(keys)} ${keys === 1 ? 'key' : 'keys'}, ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(historyBytes)} of history${rest}`,
 		],
 		['Compaction', (0,_health_causes_js__WEBPACK_IMPORTED_MODULE_3__/* .describeCompaction */ .XD)(diagnosis)],
-		['Leases', leases.count === 0 ? 'none' : `${(0,_health_wording_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(leases.count)}${leased}`],
+		['Leases', leases.count === 0 ? 'none' : `${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(leases.count)}${leased}`],
 	];
 };
-const latencyText = ({ samples, p99Ms }) => p99Ms === undefined ? 'no samples' : `\u2264 ${(0,_health_wording_js__WEBPACK_IMPORTED_MODULE_4__/* .shortMs */ .xc)(p99Ms)} (${(0,_health_wording_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(samples)})`;
+const latencyText = ({ samples, p99Ms }) => p99Ms === undefined ? 'no samples' : `\u2264 ${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .shortMs */ .xc)(p99Ms)} (${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(samples)})`;
 const timeLegend = ({ windowMs }) => `Now is a window of ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAge */ .nV)(windowMs)}. A time with \u2264 is the p99 of one of etcd's histograms, with the number of samples. Of round trips, the slowest is shown.`;
 const memberGrid = ({ members }) => {
 	const row = (title, cell, limit = '') => {
@@ -30470,18 +30517,18 @@ const memberGrid = ({ members }) => {
 	};
 	const speedRow = (title, cell, limit = '') => row(title, ({ speed }) => speed && cell(speed), limit);
 	const size = (bytes) => (bytes === undefined ? undefined : (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(bytes));
-	const tripLimit = (0,_health_wording_js__WEBPACK_IMPORTED_MODULE_4__/* .shortMs */ .xc)(Math.min(...members.filter(({ speed }) => speed).map(_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .roundTripLimitMs */ .RF)));
+	const tripLimit = (0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .shortMs */ .xc)(Math.min(...members.filter(({ speed }) => speed).map(_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .roundTripLimitMs */ .RF)));
 	const syncRows = (title, work) => [
 		...speedRow(`${title}, now`, (speed) => latencyText(speed[work].window), `${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .RECOMMENDED_MS */ .DF[work]} ms`),
 		...speedRow('\u2026 since start', (speed) => latencyText(speed[work].sinceStart), `${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .RECOMMENDED_MS */ .DF[work]} ms`),
 	];
 	const countRows = (title, counter) => [
-		...speedRow(`${title}, now`, (speed) => (0,_health_wording_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(speed[counter].window)),
-		...speedRow('\u2026 since start', (speed) => (0,_health_wording_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(speed[counter].sinceStart)),
+		...speedRow(`${title}, now`, (speed) => (0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(speed[counter].window)),
+		...speedRow('\u2026 since start', (speed) => (0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(speed[counter].sinceStart)),
 	];
 	const slowestNow = ({ roundTrips }) => {
 		const times = roundTrips.flatMap(({ nowMs }) => nowMs ?? []);
-		return times.length === 0 ? undefined : (0,_health_wording_js__WEBPACK_IMPORTED_MODULE_4__/* .shortMs */ .xc)(Math.max(...times));
+		return times.length === 0 ? undefined : (0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .shortMs */ .xc)(Math.max(...times));
 	};
 	const slowestProbed = ({ roundTrips }) => roundTrips
 		.map(({ sinceStart }) => sinceStart)
@@ -31051,7 +31098,7 @@ const healthLines = ({ endpoints }, from) => {
 		: ['successfully committed proposal', 'failed to commit proposal'];
 	return endpoints.map(({ endpoint, healthy, took, error }) => healthy
 		? `${endpoint} is healthy: ${took === '' ? 'it sees a leader' : `${success}: took = ${took}`}`
-		: `${endpoint} ${(0,answers/* isLockedOut */.Ne)(error) || (0,metrics_port/* isUnasked */.G7)(error) ? 'cannot be checked' : `is unhealthy: ${failure}`}: ${error}`);
+		: `${endpoint} ${(0,answers/* isLockedOut */.Ne)(error) || (0,metrics_port/* isPortInaccessible */.jm)(error) ? 'cannot be checked' : `is unhealthy: ${failure}`}: ${error}`);
 };
 const finalSentence = (outcome) => {
 	const total = outcome.timings.reduce((sum, { ms }) => sum + ms, 0);
@@ -31327,7 +31374,7 @@ const memberSamples = (outcome) => {
 		const { latencyMs } = health;
 		return {
 			labels: { member: member ?? '', endpoint },
-			isHealthy: health.healthy && !(0,health_verdict/* isStray */.oA)(verdict, health),
+			isHealthy: health.healthy && !(0,health_verdict/* isInOtherCluster */.W7)(verdict, health),
 			read: latencyMs !== undefined && (0,latency/* hasServedRead */.SJ)(health) ? { ...health, latencyMs } : undefined,
 			commit: commitLatencies.find((commit) => commit.endpoint === endpoint),
 		};
@@ -31469,7 +31516,7 @@ const plannedClusterId = (plan) => (plan?.kind === 'ready' && plan.clusterId) ||
 const latencyEntries = ({ verdict, targets = [], operation, cancelled, }) => {
 	// A health check without a verdict has reached no member.
 	if (!verdict && !cancelled && (0,operations/* isHealthCheck */.v9)((0,operations/* operationAndMode */.SQ)(operation).operation))
-		return targets.map(({ endpoint }) => [endpoint, latency/* UNASKED_LATENCY_MS */.Cc]);
+		return targets.map(({ endpoint }) => [endpoint, latency/* UNREACHABLE_LATENCY_MS */.xI]);
 	return (verdict?.endpoints ?? []).flatMap((health) => {
 		const ms = (0,latency/* exportedLatency */.yS)(health).latencyMs;
 		return ms === undefined ? [] : [[health.endpoint, ms]];
@@ -34050,7 +34097,7 @@ const downMembers = async (sites) => {
 const whyServiceIsDown = async (site) => {
 	const { member, layout, discovery } = site;
 	const { serviceName } = layout;
-	const state = await (0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .serviceState */ .Lj)(site);
+	const state = await (0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .readServiceState */ .zl)(site);
 	if (state.activeState === 'active')
 		return undefined;
 	// A deploy does not start containers, so a container is always `other`, which does not advise a deploy.
@@ -34263,7 +34310,7 @@ const openerWithPinnedKeys = (options) => {
 		options.onAcceptedKey?.(line, ...details);
 	};
 	return async (members) => {
-		const { sessions, failures } = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_2__/* .openReachable */ .AZ)(members, {
+		const { sessions, failures } = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_2__/* .openReachableSessions */ .rp)(members, {
 			...options,
 			knownHosts,
 			onAcceptedKey,
@@ -34341,7 +34388,7 @@ var ranking = __webpack_require__(18936);
 
 
 const SETTLE_MS = 10_000;
-const attemptOf = (from, to, { findings, endpoints }) => ({
+const toAttempt = (from, to, { findings, endpoints }) => ({
 	from,
 	to,
 	errors: findings.filter(({ severity }) => severity === 'error'),
@@ -34355,28 +34402,28 @@ const withAttempts = (verdict, attempts, followsChange) => {
 		const reads = attempts.flatMap((attempt) => attempt.endpoints[index]?.slowestReadMs ?? []);
 		return reads.length === 0 ? endpoint : { ...endpoint, slowestReadMs: Math.max(...reads) };
 	});
-	const whole = { ...verdict, endpoints, waitedMs };
+	const combined = { ...verdict, endpoints, waitedMs };
 	const isUnexpected = failed.some(({ from }) => !followsChange || from - began >= SETTLE_MS);
 	if (!verdict.healthy || !isUnexpected)
-		return whole;
+		return combined;
 	return {
-		...whole,
+		...combined,
 		findings: (0,ranking/* rankFindings */.J)([recoveredFinding(failed, waitedMs), ...verdict.findings]),
 		rules: [...verdict.rules, { kind: 'recovered', title: 'The first attempt passes', result: 'warning' }],
 	};
 };
 const recoveredFinding = (failed, waitedMs) => {
-	const sightings = failed.flatMap((attempt) => attempt.errors.map((error) => ({ attempt, error })));
-	// The text of a problem has figures that change between attempts.
-	const problems = (0,group_by/* groupBy */.$)(sightings, ({ error }) => [error.kind, ...error.members].join()).map((seen) => {
-		const attempts = [...new Set(seen.map(({ attempt }) => attempt))];
+	const occurrences = failed.flatMap((attempt) => attempt.errors.map((error) => ({ attempt, error })));
+	// Group by kind and members, because the figures in a problem's text change between attempts.
+	const problems = (0,group_by/* groupBy */.$)(occurrences, ({ error }) => [error.kind, ...error.members].join()).map((group) => {
+		const attempts = [...new Set(group.map(({ attempt }) => attempt))];
 		const lastedMs = attempts.at(-1).to - attempts[0].from;
-		return `for ${(0,format/* formatDuration */.a3)(lastedMs)}, ${(0,finding/* causeWithEvidence */.tw)(seen[0].error)}`;
+		return `for ${(0,format/* formatDuration */.a3)(lastedMs)}, ${(0,finding/* causeWithEvidence */.tw)(group[0].error)}`;
 	});
 	return {
 		kind: 'recovered',
 		severity: 'warning',
-		members: [...new Set(sightings.flatMap(({ error }) => error.members))].sort(),
+		members: [...new Set(occurrences.flatMap(({ error }) => error.members))].sort(),
 		cause: `the check failed for ${(0,format/* formatDuration */.a3)(waitedMs)}, in ${(0,src_text/* count */.U9)(failed.length, 'attempt')}, before it passed`,
 		evidence: problems.join('; '),
 		next: 'unless this was planned, check the journals of those members and their hosts for that time',
@@ -34427,7 +34474,7 @@ const assessHealth = async (run, collector) => {
 			const began = performance.now();
 			last = await probeOnce(collector, context, first === undefined);
 			first ??= last;
-			attempts.push(attemptOf(began, performance.now(), last.verdict));
+			attempts.push(toAttempt(began, performance.now(), last.verdict));
 			return last.verdict;
 		},
 		isHopeless: async (verdict) => {
@@ -34465,7 +34512,7 @@ const assessHealth = async (run, collector) => {
 	});
 	const signals = { ...context, ...last.probed, ...details, members, reads };
 	const verdict = withAttempts((0,health_evaluate/* evaluateHealth */.IL)(signals), attempts, run.progress.changed);
-	return { signals, verdict: (0,health_evaluate/* withChecksLeftOut */.Jj)(verdict, run.progress.leftOut), isStopped };
+	return { signals, verdict: (0,health_evaluate/* withSkippedChecks */.My)(verdict, run.progress.leftOut), isStopped };
 };
 const probeOnce = async (collector, context, isFirst) => {
 	const probed = await collector.probe();
@@ -34495,7 +34542,7 @@ const isAboutSpeed = ({ kind }) => ['latency', 'slow-disk', 'slow-link', 'slow-r
 const timeReads = (collector, verdict) => collector.timeReads?.((0,read_latency/* membersToTime */._s)(verdict)) ?? Promise.resolve([]);
 const HEAD_START_MS = 60;
 const collectDetails = (collector, probeResult) => (0,abort/* waitAtMost */._R)(probeResult.reads, HEAD_START_MS).then(() => collector.details(probeResult));
-const isWaitingPointless = (verdict, { expected }) => (0,advice/* cannotBeJudged */.ed)(verdict) ||
+const isWaitingPointless = (verdict, { expected }) => (0,advice/* isBlockedByAuthentication */.OD)(verdict) ||
 	(expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId);
 const ruleContext = ({ inputs: { desired, clusterName, secrets }, startedAt }, from) => {
 	const { health, members, operation, certificates } = desired;
@@ -34533,7 +34580,7 @@ const requireHealthy = (run, collector) => run.group(collector.from === 'metrics
 	throw failure.withFacts(isStopped ? { what: 'the cluster is not healthy, because it is stopped' } : {});
 });
 const verdictWarnings = (verdict) => [
-	...(0,advice/* alarmWarnings */.Z3)(verdict, (0,advice/* healthAdvice */.z8)(verdict, { askedFrom: 'hosts' })),
+	...(0,advice/* alarmWarnings */.Z3)(verdict, (0,advice/* healthAdvice */.z8)(verdict, { queriedFrom: 'hosts' })),
 	...verdict.findings.filter(({ severity }) => severity === 'warning').map(finding/* findingMessage */.pG),
 ];
 const releaseNotes = ({ endpoints }, operation) => {
@@ -34566,10 +34613,10 @@ const probeFromHosts = ({ inputs: { desired } }, sites) => {
 	const usable = sites.filter(_host_as_member_js__WEBPACK_IMPORTED_MODULE_0__/* .canQuery */ .Nt);
 	return {
 		endpoints: desired.members.map(({ name, clientUrl }) => {
-			const own = usable.findIndex(({ member }) => member === name);
-			return { name, endpoint: clientUrl, ...(own >= 0 && { own }) };
+			const ownRunner = usable.findIndex(({ member }) => member === name);
+			return { name, endpoint: clientUrl, ...(ownRunner >= 0 && { ownRunner }) };
 		}),
-		from: usable.map(_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .etcdctlOn */ .z$),
+		runners: usable.map(_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .etcdctlOn */ .z$),
 		mayHaveOldEtcdctl: usable.some(({ discovery }) => discovery !== undefined),
 		prefetch: (runner, commands) => (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .prefetchingEtcdctl */ .R4)(usable[runner], commands),
 	};
@@ -34752,7 +34799,7 @@ const unhealthyFailure = ({ inputs: { desired } }, verdict, elapsedMs) => {
 	const healthyCount = `${serving} of ${endpoints.length} endpoints ${serving === endpoints.length ? 'serve reads' : 'are healthy'}`;
 	const isIncomplete = serving === endpoints.length && problems.every(({ kind }) => kind === 'status' || kind === 'unread');
 	const what = isIncomplete ? 'the health check is incomplete' : 'the cluster is not healthy';
-	const hasOutdatedMembership = (0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .worksWithOldMembers */ .l0)(verdict);
+	const hasOutdatedMembership = (0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOutdatedRaftConfig */ .qV)(verdict);
 	const hasWaited = desired.health.timeoutMs > 0 && elapsedMs >= desired.health.timeoutMs;
 	const causes = [
 		// A warning is not among the problems, but can be their cause.
@@ -34774,7 +34821,7 @@ const unhealthyFailure = ({ inputs: { desired } }, verdict, elapsedMs) => {
 			: hasOutdatedMembership
 				? `${healthyCount}; while members disagree on who votes, acknowledged writes can be lost`
 				: healthyCount,
-		...(0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .healthNextStep */ .wf)(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
+		...(0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .healthNextStep */ .wf)(verdict, { queriedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
 		kinds: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .kindsOf */ .tG)(problems),
 		// Setting `member` adds its journal and the advice to start it.
 		member: (0,_health_rules_maintenance_js__WEBPACK_IMPORTED_MODULE_3__/* .isDisruptedByRun */ .BB)(verdict) ? undefined : (0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .memberToBlame */ .Rw)(verdict),
@@ -34791,7 +34838,7 @@ const unhealthyFailure = ({ inputs: { desired } }, verdict, elapsedMs) => {
 			next: `check ${desired.endpoints.length > 0 ? 'endpoints' : 'hosts'}, or correct expect-cluster-id`,
 		});
 	}
-	return (0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .cannotBeJudged */ .ed)(verdict)
+	return (0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .isBlockedByAuthentication */ .OD)(verdict)
 		? failure.withFacts({ what: _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .CANNOT_BE_CHECKED */ .MH, state: 'it may still serve its own clients' })
 		: failure;
 };
@@ -34844,7 +34891,7 @@ var try_port = __webpack_require__(43367);
 
 
 const UNRESOLVED = /name or service not known|failure in name resolution|no address associated/i;
-const resultOf = ({ outcome, reason }, { discovery }) => {
+const classifyAttempt = ({ outcome, reason }, { discovery }) => {
 	if (outcome === 'open')
 		return 'open';
 	// A container may resolve names that its host does not know.
@@ -34860,12 +34907,12 @@ const startAttempt = (site, member) => {
 			return { ...route, result: 'untested', reason: 'a peer URL is a loopback address' };
 		if (!serving.includes(route.from) || !serving.includes(route.to))
 			return { ...route, result: 'untested', reason: 'a member is down' };
-		// The member may have been starting. bash times its attempt on the host, so slow SSH cannot fail it.
+		// The member may have been starting. bash times the retry on the host, so slow SSH cannot fail it.
 		const last = (await first).outcome === 'open' ? await first : await (0,try_port/* tryPortWithBash */.T)(site, address, port);
-		return { ...route, result: resultOf(last, site), reason: last.reason };
+		return { ...route, result: classifyAttempt(last, site), reason: last.reason };
 	};
 };
-const startPeerPortSurvey = (members, sites) => {
+const startPeerPortChecks = (members, sites) => {
 	const attempts = members.flatMap((member) => (0,client_port/* sourceHosts */.n2)(member.name, sites).map((site) => startAttempt(site, member)));
 	return (serving) => Promise.all(attempts.map((finish) => finish(serving)));
 };
@@ -34904,14 +34951,14 @@ const INSPECTION_WAIT_MS = 1000;
 const hostCollector = (run, sites, windowMs) => {
 	const atStart = (0,running_members/* inspectRunningMembers */.v)(run, sites);
 	let running = atStart;
-	let finishSurvey = (0,client_port/* startClientPortSurvey */.hM)(run.inputs.desired.members, sites);
-	const finishPeerSurvey = startPeerPortSurvey(run.inputs.desired.members, sites);
+	let finishSurvey = (0,client_port/* startClientPortChecks */.we)(run.inputs.desired.members, sites);
+	const finishPeerSurvey = startPeerPortChecks(run.inputs.desired.members, sites);
 	const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
 		isStopped: () => (0,stopped/* isClusterStopped */.A)(run, sites),
 		details: async ({ verdict, passedFirstProbe }) => {
 			if (!passedFirstProbe) {
 				running = (0,running_members/* inspectRunningMembers */.v)(run, sites);
-				finishSurvey = (0,client_port/* startClientPortSurvey */.hM)(run.inputs.desired.members, sites);
+				finishSurvey = (0,client_port/* startClientPortChecks */.we)(run.inputs.desired.members, sites);
 			}
 			const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name));
 			const [{ members, otherRun }, peerPorts, raft, unfinishedRestore] = await Promise.all([
@@ -34952,7 +34999,7 @@ const hostCollector = (run, sites, windowMs) => {
 /* harmony import */ var _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(78059);
 /* harmony import */ var _health_signal_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34144);
 /* harmony import */ var _observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53874);
-/* harmony import */ var _observe_loopback_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34567);
+/* harmony import */ var _observe_metrics_client_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51149);
 /* harmony import */ var _runner_endpoint_connection_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39174);
 /* harmony import */ var _certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51055);
 
@@ -34971,21 +35018,21 @@ const metricsFromHosts = ({ inputs: { desired } }, sites) => desired.members.map
 	const site = sites.find((one) => one.member === member.name);
 	if (site === undefined)
 		return UNREACHED_SOURCE;
-	const { ask, close } = (0,_observe_loopback_js__WEBPACK_IMPORTED_MODULE_2__/* .keptLoopback */ .cv)(site);
+	const { get, close } = (0,_observe_metrics_client_js__WEBPACK_IMPORTED_MODULE_2__/* .keepAliveClient */ .KB)(site);
 	return {
-		...startReading(() => (0,_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .readMetricsAsRoot */ .i3)(site, member, ask)),
+		...startReading(() => (0,_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .readMetricsAsRoot */ .i3)(site, member, get)),
 		close,
 		roundTrips: () => (0,_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .readRoundTrips */ .vF)(site, member, desired.members),
 	};
 });
 const metricsFromProbe = (ask) => {
 	let first;
-	const again = () => ask(_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_METRICS */ .qr).then(_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .metricsInReply */ .b0);
+	const again = () => ask(_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_METRICS */ .qr).then(_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .toMetricsReading */ .jA);
 	return {
 		ask: (request) => {
 			const reply = ask(request);
 			if (request.path === _observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_METRICS */ .qr.path)
-				first ??= reply.then(_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .metricsInReply */ .b0);
+				first ??= reply.then(_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .toMetricsReading */ .jA);
 			return reply;
 		},
 		first: () => first ?? again(),
@@ -34997,7 +35044,7 @@ const metricsFromEndpoints = ({ inputs }) => inputs.desired.endpoints.map((endpo
 	const read = async () => {
 		try {
 			const path = new URL(_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_METRICS */ .qr.path, endpoint).href;
-			const reading = (0,_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .metricsInReply */ .b0)(await (0,_observe_loopback_js__WEBPACK_IMPORTED_MODULE_2__/* .startMetricsRequest */ .B0)(agent, { ..._observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_METRICS */ .qr, path }, true).reply);
+			const reading = (0,_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .toMetricsReading */ .jA)(await (0,_observe_metrics_client_js__WEBPACK_IMPORTED_MODULE_2__/* .startMetricsRequest */ .B0)(agent, { ..._observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_METRICS */ .qr, path }, true).reply);
 			// A client URL need not serve HTTP, for example behind a proxy or with --listen-client-http-urls.
 			return reading.ok ? reading : (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .expectedGap */ .Jz)(reading.reason);
 		}
@@ -35054,8 +35101,8 @@ const isSyncing = (signal, all) => signal.speed.logSyncs.window.samples === 0 &&
 var metrics = __webpack_require__(53874);
 // EXTERNAL MODULE: ./src/observe/links.ts
 var observe_links = __webpack_require__(43405);
-// EXTERNAL MODULE: ./src/observe/loopback.ts
-var loopback = __webpack_require__(34567);
+// EXTERNAL MODULE: ./src/observe/metrics-client.ts
+var metrics_client = __webpack_require__(51149);
 // EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
 // EXTERNAL MODULE: ./src/time/poll.ts
@@ -35192,7 +35239,7 @@ const peersInReadings = (run, { endpoints, members, healthy }, readings) => {
 		return {
 			name: isByUrl ? endpoint : name,
 			memberId: (0,vital_signs/* memberIdIn */.J4)(text) || memberId,
-			peers: (0,loopback/* parseActivePeers */.bo)(text),
+			peers: (0,metrics_client/* parseActivePeers */.bo)(text),
 		};
 	});
 	if (!isByUrl)
@@ -35221,7 +35268,7 @@ const findRaftMismatches = async ({ endpoints, members }, sites) => {
 	const replies = await Promise.all(endpoints.map(async ({ name, version }) => {
 		// Without a quorum there is no member list.
 		const site = members.length > 0 ? sites.find(({ member }) => member === name) : undefined;
-		const seen = site && (await (0,_observe_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .askRaftMembers */ .ov)(site, version).catch(() => undefined));
+		const seen = site && (await (0,_observe_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .queryRaftMembers */ .vW)(site, version).catch(() => undefined));
 		return { name, seen, mayDisagree: version === '' || (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(version) };
 	}));
 	return {
@@ -35275,12 +35322,12 @@ const linearizableReadPath = (version, { isClientPort }) => {
 		: '/readyz/linearizable_read';
 };
 const measureReadLatency = async (route, { version, tookMs = ASSUMED_READ_MS }) => {
-	const length = Math.min(MAX_READS, Math.floor(BUDGET_MS / tookMs));
-	if (length < MIN_READS)
+	const readCount = Math.min(MAX_READS, Math.floor(BUDGET_MS / tookMs));
+	if (readCount < MIN_READS)
 		return undefined;
 	try {
 		const url = new URL(linearizableReadPath(version, route), route.url);
-		const requests = Array.from({ length }, () => ({ url }));
+		const requests = Array.from({ length: readCount }, () => ({ url }));
 		const connection = await route.connect();
 		const { samples, isUpperBound } = await (0,abort/* rejectIfLate */.fF)((0,pipeline/* timePipelined */.ul)(connection, requests, BUDGET_MS), 2 * BUDGET_MS).finally(() => connection.destroy());
 		const { p50, max } = (0,percentiles/* percentilesOf */.i)(samples);
@@ -35338,8 +35385,8 @@ const withStalls = (measured, durations) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/observe/loopback.ts
-var loopback = __webpack_require__(34567);
+// EXTERNAL MODULE: ./src/observe/metrics-client.ts
+var metrics_client = __webpack_require__(51149);
 // EXTERNAL MODULE: ./src/runner/endpoint-connection.ts
 var endpoint_connection = __webpack_require__(39174);
 // EXTERNAL MODULE: ./src/run/certificates/client-tls.ts
@@ -35364,7 +35411,7 @@ const readTimerOverSsh = ({ members }, sites) => timerOnRoutes(members.map(({ na
 	if (site?.metricsUrl === undefined)
 		return undefined;
 	const url = site.metricsUrl;
-	return { url, isClientPort: (0,member/* portOf */.HM)(url) === (0,member/* portOf */.HM)(clientUrl), connect: (0,loopback/* preconnect */.kZ)(site, OPEN_MS) };
+	return { url, isClientPort: (0,member/* portOf */.HM)(url) === (0,member/* portOf */.HM)(clientUrl), connect: (0,metrics_client/* preconnect */.kZ)(site, OPEN_MS) };
 }));
 const readTimerAtEndpoints = ({ inputs }) => timerOnRoutes(inputs.desired.endpoints.map((url) => ({
 	url,
@@ -35458,8 +35505,8 @@ var host_signals = __webpack_require__(90605);
 var roll_history = __webpack_require__(2544);
 // EXTERNAL MODULE: ./src/health/timeline.ts
 var timeline = __webpack_require__(23471);
-// EXTERNAL MODULE: ./src/host/refusal.ts
-var refusal = __webpack_require__(4978);
+// EXTERNAL MODULE: ./src/host/run-script.ts
+var run_script = __webpack_require__(15687);
 // EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
 // EXTERNAL MODULE: ./src/host/service.ts
@@ -35486,7 +35533,7 @@ const readMemberJournal = async (site) => {
 	const { serviceName } = site.layout;
 	if (serviceName.startsWith('pid:'))
 		return (0,signal/* expectedGap */.Jz)('etcd is not a systemd service');
-	return (0,refusal/* runScript */.j3)(site, {
+	return (0,run_script/* runScript */.j3)(site, {
 		label: 'read the last hour of the journal',
 		script: scripts.sh['last-hour'],
 		args: [serviceName, String(timeline/* RECENT_OUTAGE_MINUTES */.mx * 60), ...UNIT_EVENTS.keys()],
@@ -35508,7 +35555,7 @@ const parseMemberJournal = (output, serviceName) => {
 		const type = result === 'failed' ? undefined : UNIT_EVENTS.get(id);
 		return [
 			...(boot === previousBoot ? [] : [{ type: 'booted', at, aliveAt }]),
-			...(type ? [{ type, at }] : ownEvents(message, at, serviceName)),
+			...(type ? [{ type, at }] : deployEvents(message, at, serviceName)),
 		];
 	});
 	const logged = rows('line').flatMap((fields) => loggedEvents(fields.join('\t')));
@@ -35522,7 +35569,7 @@ const parseMemberJournal = (output, serviceName) => {
 };
 const isTime = (ms) => !Number.isNaN(new Date(ms).getTime());
 const QUEUED_RESTART_MS = 5000;
-const ownEvents = (message, at, serviceName) => {
+const deployEvents = (message, at, serviceName) => {
 	if (message.startsWith(`the change of ${serviceName} was not confirmed`))
 		return [{ type: 'rolled-back', at: at + QUEUED_RESTART_MS }];
 	const { what = '', service = serviceName } = (0,host_service/* parseAuditLine */.bd)(message) ?? {};
@@ -35589,7 +35636,7 @@ var sites = __webpack_require__(33680);
 const LOSES_DATA = ['force-new-cluster', 'unsafe-no-fsync'];
 const runningWarnings = (desired, host, discovery) => {
 	const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer];
-	const isOurs = (0,unit/* isOurUnit */.ru)(host.heading);
+	const isOurs = (0,unit/* isOurUnit */.ru)(host.unitHeading);
 	const settings = (0,settings_settings/* knownSettings */.Xd)(host, config);
 	const { mismatches } = (0,in_force/* judgeInForce */._1)({ settings, sockets: host.sockets, quotaBytes: undefined });
 	const service = host.signals.service.ok ? host.signals.service.value : undefined;
@@ -35606,8 +35653,8 @@ const runningWarnings = (desired, host, discovery) => {
 		...(service?.activeState === 'activating' ? [] : mismatches.map(({ problem }) => problem)),
 		...(0,in_force/* misadvertisedUrls */.pY)(settings ?? []).map((url) => `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'the deploy operation corrects the unit' : 'correct --advertise-client-urls, then restart it'}`),
 		...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
-		...(host.switchTimer && desired.operation !== 'deploy'
-			? [(0,weak_settings/* unverifiedAuthenticationWarning */.KF)(host.switchTimer)]
+		...(host.authTimer && desired.operation !== 'deploy'
+			? [(0,weak_settings/* unverifiedAuthenticationWarning */.KF)(host.authTimer)]
 			: []),
 		// While a run holds the lock, the turn may be in progress.
 		...(!host.lockHolder && host.turns.some(turn/* waitsForHook */.ju) ? [MAY_BE_DRAINED] : []),
@@ -35694,7 +35741,7 @@ const isClusterStopped = async ({ inputs: { desired } }, sites) => {
 		return true;
 	// A container engine may start its containers at any moment.
 	const services = sites.filter(({ discovery }) => discovery === undefined || discovery.serviceName !== undefined);
-	const stopped = await Promise.all(services.map((site) => (0,_host_service_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceState */ .Lj)(site).then(staysStopped, () => false)));
+	const stopped = await Promise.all(services.map((site) => (0,_host_service_js__WEBPACK_IMPORTED_MODULE_1__/* .readServiceState */ .zl)(site).then(staysStopped, () => false)));
 	return 2 * stopped.filter(Boolean).length > desired.members.length;
 };
 
@@ -35722,7 +35769,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
 // to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 38467));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 29395));
 
 
 /***/ }),
@@ -35740,7 +35787,7 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
 /* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2831);
 /* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63869);
-/* harmony import */ var _observe_ask_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(33309);
+/* harmony import */ var _observe_query_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(79096);
 /* harmony import */ var _plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51394);
 /* harmony import */ var _plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(78332);
 /* harmony import */ var _plan_unset_inputs_kept_addresses_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(1260);
@@ -35853,7 +35900,7 @@ const withDataOf = (desired, model, dataDir = model.running?.dataDir ?? '') => {
 const requireMemberList = async (desired, sites) => {
 	const answers = await Promise.all(sites.map((site) => {
 		const command = (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .memberList */ .JD)({ endpoint: (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(desired, site).clientUrl });
-		return (0,_observe_ask_js__WEBPACK_IMPORTED_MODULE_7__/* .runAndParse */ ._P)((0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__/* .etcdctlOn */ .z$)(site), command, (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .toAnswer */ .Gl)(result, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseMemberList */ .Gv));
+		return (0,_observe_query_js__WEBPACK_IMPORTED_MODULE_7__/* .runAndParse */ ._P)((0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__/* .etcdctlOn */ .z$)(site), command, (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .toAnswer */ .Gl)(result, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseMemberList */ .Gv));
 	}));
 	const lists = answers.flatMap((answer) => (answer.ok ? [answer.value.members] : []));
 	const each = [...new Set(lists.flatMap((list) => (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .listMismatches */ .rx)(desired.members, list)))];
@@ -35921,7 +35968,7 @@ const searchHost = async (session, member, { withDestroyed = false } = {}) => {
 		(0,_host_find_etcds_js__WEBPACK_IMPORTED_MODULE_6__/* .findEtcds */ .h0)(session),
 		withDestroyed ? (0,_host_destroy_js__WEBPACK_IMPORTED_MODULE_4__/* .findDestroyed */ .zX)(session) : [],
 	]);
-	const aliases = await Promise.all((0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .possibleAliases */ .KP)({ member, etcds }).map(async (name) => (await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_7__/* .addressesOfName */ .TZ)(session, name)).includes(member.address) ? name : []));
+	const aliases = await Promise.all((0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .possibleAliases */ .KP)({ member, etcds }).map(async (name) => (await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveOwnAddresses */ .nk)(session, name)).includes(member.address) ? name : []));
 	return { session, member, etcds, destroyed, aliases: aliases.flat() };
 };
 const withPortsOf = (desired, model) => {
@@ -36044,7 +36091,7 @@ const sitesForStep = (sites, { target, stages, observed }) => sites.map((site) =
 	const wasInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey;
 	if (wasInterrupted || (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersInNewLayout */ .XL)(stages).includes(name))
 		return makeSite(site, target);
-	const isSetUp = Object.hasOwn(target.layouts ?? {}, name) && (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .toolkitOf */ .IR)(site) === undefined;
+	const isSetUp = Object.hasOwn(target.layouts ?? {}, name) && (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .clientToolsOf */ .KS)(site) === undefined;
 	return makeSite(site, target, (isSetUp && (0,_plan_locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_2__/* .discoveryFromLayout */ .xP)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .layoutOf */ .aH)(target, { name }))) || site.discovery);
 });
 const locksToTake = ({ desired: { layout, ownLayout }, sites }) => sites.flatMap((session) => {
@@ -36071,11 +36118,11 @@ const NEEDED_FILES = [
 	{ input: 'bin-dir', key: 'binDir', fileIn: (layout) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcdctl') },
 	{ input: 'ca-dir', key: 'caDir', fileIn: (layout) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate },
 ];
-const unitQuery = ({ layout }, unitDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC) => (0,_host_files_js__WEBPACK_IMPORTED_MODULE_1__/* .filesQuery */ .wX)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir), [
+const unitQuery = ({ layout }, unitDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC) => (0,_host_files_js__WEBPACK_IMPORTED_MODULE_1__/* .missingFilesCommand */ .dp)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir), [
 	...NEEDED_FILES.map(({ fileIn }) => fileIn(layout)),
 	(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout, unitDir).dropIn,
 ]);
-const readUnits = (sessions, desired, unitDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC) => Promise.all(sessions.map((session) => (0,_host_files_js__WEBPACK_IMPORTED_MODULE_1__/* .missingFiles */ .wE)(session, unitQuery(desired, unitDir)).catch(() => undefined)));
+const readUnits = (sessions, desired, unitDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC) => Promise.all(sessions.map((session) => (0,_host_files_js__WEBPACK_IMPORTED_MODULE_1__/* .findMissingFiles */ .FU)(session, unitQuery(desired, unitDir)).catch(() => undefined)));
 
 
 /***/ }),
@@ -36137,7 +36184,7 @@ var client_files = __webpack_require__(85904);
 
 const readClientAccess = async ({ certificates: { clients = [] } }, runCalls, readAuthConfigs) => {
 	try {
-		if (clients.length === 0 || !(await (0,observe_users/* queryIsEnabled */.Q$)(runCalls)))
+		if (clients.length === 0 || !(await (0,observe_users/* queryAuthEnabled */.cG)(runCalls)))
 			return undefined;
 		const authConfigs = await readAuthConfigs();
 		const names = [...authConfigs.map(({ gatewayUser }) => gatewayUser), ...clients.map(({ name }) => name)];
@@ -36157,15 +36204,15 @@ const readAuthConfig = async (site) => {
 const startClientAccess = ({ inputs: { desired } }, sites) => {
 	const [first] = (0,gateway/* memberSites */.$f)(desired, sites.filter(as_member/* canQuery */.Nt));
 	const read = async () => first
-		? readClientAccess(desired, (0,observe_users/* askOnHost */.nl)(first), () => Promise.all(sites.map(readAuthConfig)))
+		? readClientAccess(desired, (0,observe_users/* callRunnerOn */.U4)(first), () => Promise.all(sites.map(readAuthConfig)))
 		: { unread: 'no host has etcdctl' };
 	const early = read();
 	return () => early.then((access) => (access && 'unread' in access ? read() : access));
 };
 const clientAccessFromRunner = ({ inputs: { desired } }, { etcdctl, etcdctlAs, served }) => {
 	const access = { endpoint: desired.endpoints.join() };
-	const runCalls = (calls) => Promise.all(calls.map(({ words, login }) => {
-		const { argv, timeoutMs } = (0,api_etcdctl/* etcdctlCall */.wd)(access, words);
+	const runCalls = (calls) => Promise.all(calls.map(({ args, login }) => {
+		const { argv, timeoutMs } = (0,api_etcdctl/* etcdctlCall */.wd)(access, args);
 		return (login ? etcdctlAs(login) : etcdctl)(argv, timeoutMs);
 	}));
 	return readClientAccess(desired, runCalls, async () => (await served).map(({ certificate }, at) => (0,client_auth/* authConfigOfRunningMember */.nh)(desired.endpoints[at], (0,auth_access/* commonNameOf */.K)(certificate))));
@@ -36237,7 +36284,7 @@ const endpointCollector = (run, { etcdctl, clients, served }) => {
 			? { ok: true, value }
 			: { ok: false, reason: 'the TLS handshake failed' },
 	});
-	const collector = (0,client_collector/* clientCollector */.f)(run, { endpoints, from: [etcdctl], mayLackRights: true, mayHaveOldEtcdctl: true }, {
+	const collector = (0,client_collector/* clientCollector */.f)(run, { endpoints, runners: [etcdctl], mayLackPermissions: true, mayHaveOldEtcdctl: true }, {
 		details: async () => ({ members: (await served).map(signalsOf) }),
 	});
 	return {
@@ -36262,7 +36309,7 @@ const withLostQuorumAdvice = async (run, sites, check) => {
 	}
 	catch (error) {
 		const { verdict } = run.progress;
-		const serves = !verdict || (0,health_advice/* cannotBeJudged */.ed)(verdict) || verdict.endpoints.some(({ healthy }) => healthy);
+		const serves = !verdict || (0,health_advice/* isBlockedByAuthentication */.OD)(verdict) || verdict.endpoints.some(({ healthy }) => healthy);
 		if (run.signal.aborted || !(error instanceof failure/* Failure */.HR) || serves || (0,maintenance/* isDisruptedByRun */.BB)(verdict))
 			throw error;
 		// The advice needs the members' data, which is not read at the paths that a search has found.
@@ -36318,7 +36365,7 @@ const reconnectingCollector = (run, first) => {
 		if (site) {
 			// Only a failed command distinguishes a lost connection from a host that merely cannot query etcd.
 			if ((0,as_member/* canQuery */.Nt)(site) && (!health.ok || askedBy !== undefined))
-				await (0,service/* serviceState */.Lj)(site).catch(() => site.reconnect?.());
+				await (0,service/* readServiceState */.zl)(site).catch(() => site.reconnect?.());
 		}
 		else if (sessionOf(member) === undefined) {
 			const session = await logins.logIn(member);
@@ -36387,8 +36434,8 @@ var flags = __webpack_require__(25813);
 var metrics_port = __webpack_require__(78059);
 // EXTERNAL MODULE: ./src/ssh/forward.ts
 var forward = __webpack_require__(5587);
-// EXTERNAL MODULE: ./src/ssh/port.ts
-var port = __webpack_require__(18143);
+// EXTERNAL MODULE: ./src/ssh/host-session.ts
+var host_session = __webpack_require__(87955);
 ;// CONCATENATED MODULE: ./src/run/health/host-routes.ts
 
 
@@ -36423,12 +36470,12 @@ const hostRoute = (member, { sessions, failures, logIn }) => {
 					return await used.openTcp(...target);
 			}
 			catch (error) {
-				if (!(error instanceof port/* OpenFailure */.B && error.message.startsWith(forward/* CONNECTION_LOST */.S2)))
+				if (!(error instanceof host_session/* OpenFailure */.B && error.message.startsWith(forward/* CONNECTION_LOST */.S2)))
 					throw error;
 				if (session === used)
 					session = undefined;
 			}
-			throw new port/* OpenFailure */.B('failed', metrics_port/* NO_SESSION */.tC);
+			throw new host_session/* OpenFailure */.B('failed', metrics_port/* NO_SESSION */.tC);
 		},
 		reconnect: async () => {
 			if (session === undefined && !isRejected)
@@ -36441,8 +36488,8 @@ const hostRoute = (member, { sessions, failures, logIn }) => {
 
 // EXTERNAL MODULE: ./src/observe/health/self-report.ts
 var self_report = __webpack_require__(27560);
-// EXTERNAL MODULE: ./src/observe/loopback.ts
-var loopback = __webpack_require__(34567);
+// EXTERNAL MODULE: ./src/observe/metrics-client.ts
+var metrics_client = __webpack_require__(51149);
 ;// CONCATENATED MODULE: ./src/run/health/metrics-port-collector.ts
 
 
@@ -36457,8 +36504,8 @@ const POLL_INTERVAL_MS = 1000;
 const metricsPortCollector = (run, hosts, metricsUrl) => {
 	const { members } = run.inputs.desired;
 	const routes = hosts.map((host) => ({ ...host, metricsUrl }));
-	const clients = routes.map(loopback/* keptLoopback */.cv);
-	const sources = clients.map(({ ask }) => (0,metrics_sources/* metricsFromProbe */.IJ)(ask));
+	const clients = routes.map(metrics_client/* keepAliveClient */.KB);
+	const sources = clients.map(({ get }) => (0,metrics_sources/* metricsFromProbe */.IJ)(get));
 	let ports;
 	const collector = {
 		from: 'metrics',
@@ -36469,7 +36516,7 @@ const metricsPortCollector = (run, hosts, metricsUrl) => {
 				// A slower login continues in the background, for a later probe.
 				if (isRetry)
 					await (0,abort/* waitAtMost */._R)(hosts[index].reconnect(), api_etcdctl/* COMMAND_TIMEOUT_MS */.Pg);
-				const answers = await (0,self_report/* askMemberItself */.ry)(sources[index].ask, api_etcdctl/* COMMAND_TIMEOUT_MS */.Pg);
+				const answers = await (0,self_report/* querySelfReport */.TQ)(sources[index].ask, api_etcdctl/* COMMAND_TIMEOUT_MS */.Pg);
 				return { name, endpoint: `${metricsUrl} on ${address}`, ...answers };
 			}));
 			return { ports };
@@ -36528,7 +36575,7 @@ const healthWithoutRoot = async (run, logins) => {
 	}
 	await issueCheckedCertificates(run, [], { unread: 'the SSH user cannot become root' });
 };
-const unqueriedEndpoints = ({ endpoints }) => endpoints.filter(({ error }) => (0,metrics_port/* isUnasked */.G7)(error));
+const unqueriedEndpoints = ({ endpoints }) => endpoints.filter(({ error }) => (0,metrics_port/* isPortInaccessible */.jm)(error));
 const namedMetricsUrl = ({ etcd }) => {
 	const ports = (0,flags/* metricsPorts */.iV)(etcd);
 	const [port] = (etcd.metricsUrls ?? []).flatMap((url) => ports.filter((one) => (0,flags/* coversLoopback */.W4)(url, one)));
@@ -36569,7 +36616,7 @@ const requireCheckableWithoutRoot = ({ inputs: { desired } }, sites, refusals) =
 const rewordForMetricsCheck = (failure, verdict, { metricsUrl, refusals }) => {
 	const unqueried = unqueriedEndpoints(verdict);
 	const { host } = new URL(metricsUrl);
-	if (unqueried.some(({ error }) => error !== metrics_port/* NO_LISTENER */.bI)) {
+	if (unqueried.some(({ error }) => error !== metrics_port/* NO_METRICS_PORTS */.hv)) {
 		const isForbidden = unqueried.some(({ error }) => error === metrics_port/* NO_FORWARDING */.WM);
 		return failure.withFacts({
 			what: 'the health of the cluster cannot be checked',
@@ -36582,7 +36629,7 @@ const rewordForMetricsCheck = (failure, verdict, { metricsUrl, refusals }) => {
 	}
 	if (verdict.endpoints.some(({ memberId }) => memberId !== ''))
 		return failure;
-	const advice = (0,health_advice/* healthAdvice */.z8)(verdict, { askedFrom: 'hosts' });
+	const advice = (0,health_advice/* healthAdvice */.z8)(verdict, { queriedFrom: 'hosts' });
 	return failure.withFacts({
 		what: `the cluster is stopped, or serves no metrics at ${metricsUrl}`,
 		state: 'its health cannot be checked',
@@ -37173,12 +37220,12 @@ var src_failure = __webpack_require__(1633);
 var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/loggable-output.ts
 
-const HARMLESS = new Set([
+const SAFE_SCRIPTS = new Set([
 	scripts.sh['activate-release'],
 	scripts.sh['check-snapshot'],
 	scripts.sh['fix-key-and-enable'],
 	scripts.sh.directories,
-	// It asks etcd about members, health and alarms. Keys are read by other scripts.
+	// This script only queries members, health and alarms. Other scripts read keys.
 	scripts.sh.etcdctl,
 	scripts.sh['free-space'],
 	scripts.sh['keep-snapshot'],
@@ -37194,7 +37241,7 @@ const HARMLESS = new Set([
 	scripts.sh['upload-release'],
 	scripts.sh['upload-part'],
 ]);
-const isOutputSafeToLog = ({ script }) => HARMLESS.has(script);
+const isOutputSafeToLog = ({ script }) => SAFE_SCRIPTS.has(script);
 
 // EXTERNAL MODULE: ./src/host/lock.ts
 var lock = __webpack_require__(62703);
@@ -38496,11 +38543,11 @@ const signerFailure = (name, why, next) => new _failure_js__WEBPACK_IMPORTED_MOD
 
 
 const LIST_TIMEOUT_MS = 5000;
-const REQUEST = Buffer.from([0, 0, 0, 1, 11]);
-const ANSWER = 12;
+const REQUEST_IDENTITIES = Buffer.from([0, 0, 0, 1, 11]);
+const IDENTITIES_ANSWER = 12;
 const agentIdentities = (socketPath) => new Promise((resolve, reject) => {
 	let answer = Buffer.alloc(0);
-	const socket = (0,node_net__WEBPACK_IMPORTED_MODULE_0__.connect)(socketPath, () => socket.write(REQUEST));
+	const socket = (0,node_net__WEBPACK_IMPORTED_MODULE_0__.connect)(socketPath, () => socket.write(REQUEST_IDENTITIES));
 	socket.setTimeout(LIST_TIMEOUT_MS, () => socket.destroy(new Error('no answer')));
 	socket.on('error', reject);
 	socket.on('close', () => reject(new Error('it closed the connection')));
@@ -38510,10 +38557,10 @@ const agentIdentities = (socketPath) => new Promise((resolve, reject) => {
 			return;
 		socket.destroy();
 		const [kind, all] = [answer[4], answer.subarray(9, 4 + answer.readUInt32BE())];
-		if (kind !== ANSWER)
+		if (kind !== IDENTITIES_ANSWER)
 			return reject(new Error('it refuses to list its keys'));
 		try {
-			// Each is followed by its comment.
+			// Each key is followed by its comment.
 			resolve((0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .fieldReader */ .AL)(all)
 				.rest()
 				.filter((_, index) => index % 2 === 0));
@@ -38544,18 +38591,18 @@ const certifiedKeys = async ({ key, certificate, agentSocket, }) => {
 		return [];
 	const identities = await agentIdentities(agentSocket);
 	const now = new Date();
-	const held = identities.flatMap((blob) => (0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .parseSshCertificate */ .pU)(blob) ?? []);
+	const agentCertificates = identities.flatMap((blob) => (0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .parseSshCertificate */ .pU)(blob) ?? []);
 	const candidates = certificate
 		? [certificate]
-		: held.filter((one) => (0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .whySshCertificateUnusable */ .dt)(one, now) === undefined);
-	return candidates.flatMap((one) => {
-		const blob = [one.blob, one.key].find((bytes) => identities.some((identity) => identity.equals(bytes)));
+		: agentCertificates.filter((one) => (0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .whySshCertificateUnusable */ .dt)(one, now) === undefined);
+	return candidates.flatMap((candidate) => {
+		const blob = [candidate.blob, candidate.key].find((bytes) => identities.some((identity) => identity.equals(bytes)));
 		return blob
 			? [
 				{
-					publicKey: one.key,
-					certificate: one,
-					sign: (data) => signByAgent(agentSocket, one.key, blob, data),
+					publicKey: candidate.key,
+					certificate: candidate,
+					sign: (data) => signByAgent(agentSocket, candidate.key, blob, data),
 				},
 			]
 			: [];
@@ -38578,8 +38625,8 @@ const identityAgent = (find, client) => {
 			done(null, found.map(offeredKey));
 		}, (error) => done(error));
 	};
-	const sign = (shown, data, _, done) => {
-		const used = identities.find(({ publicKey, certificate }) => (certificate?.blob ?? publicKey).equals(shown.getPublicSSH()));
+	const sign = (offered, data, _, done) => {
+		const used = identities.find(({ publicKey, certificate }) => (certificate?.blob ?? publicKey).equals(offered.getPublicSSH()));
 		const connected = client();
 		if (!used || !connected)
 			return done(new Error('there is no such key'));
@@ -38614,8 +38661,8 @@ const sendSignedLoginRequest = (client, key, data, signature) => {
 /* harmony export */   R0: function() { return /* binding */ isUnreachable; },
 /* harmony export */   dg: function() { return /* binding */ isTransient; },
 /* harmony export */   lH: function() { return /* binding */ recordGreeting; },
-/* harmony export */   mD: function() { return /* binding */ showsOtherHostKey; },
 /* harmony export */   rB: function() { return /* binding */ mayBeBooting; },
+/* harmony export */   st: function() { return /* binding */ isHostKeyFailure; },
 /* harmony export */   vZ: function() { return /* binding */ connectFailure; }
 /* harmony export */ });
 /* unused harmony export parseServerGreeting */
@@ -38637,71 +38684,71 @@ const sendSignedLoginRequest = (client, key, data, signature) => {
 
 
 
-const connectFailure = (error, place) => {
+const connectFailure = (error, destination) => {
 	if (error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR)
 		return error;
-	const words = error instanceof _failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .TroubleError */ .WN
-		? explainFailedConnection(error.trouble, place.target)
+	const explanation = error instanceof _failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .ConnectError */ .T$
+		? explainFailedConnection(error.problem, destination.target)
 		: {
 			why: error instanceof Error ? error.message : String(error),
 			next: 'see the debug log of this step',
 		};
-	return new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: place.what, where: place.where, ...words, cause: error });
+	return new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: destination.what, where: destination.where, ...explanation, cause: error });
 };
 const isUnreachable = (error) => {
-	const [trouble] = (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .troublesIn */ .m3)(error);
-	if (trouble?.kind === 'socket')
-		return ['ECONNREFUSED', 'EHOSTUNREACH', 'ETIMEDOUT'].includes(trouble.code);
-	if (trouble?.kind === 'timeout')
-		return trouble.stage === 'tcp';
-	return trouble?.kind === 'forward' && trouble.failure.kind !== 'prohibited';
+	const [problem] = (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .connectProblems */ .Hl)(error);
+	if (problem?.kind === 'socket')
+		return ['ECONNREFUSED', 'EHOSTUNREACH', 'ETIMEDOUT'].includes(problem.code);
+	if (problem?.kind === 'timeout')
+		return problem.stage === 'tcp';
+	return problem?.kind === 'forward' && problem.failure.kind !== 'prohibited';
 };
 const isTransient = (error) => {
-	const [trouble] = (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .troublesIn */ .m3)(error);
-	if (trouble?.kind === 'socket')
-		return trouble.code !== 'ENOTFOUND';
-	if (trouble?.kind === 'login')
-		return trouble.said.includes('System is booting up');
-	if (trouble?.kind === 'closed')
-		return trouble.said === '';
-	return trouble?.kind === 'timeout' || isUnreachable(error);
+	const [problem] = (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .connectProblems */ .Hl)(error);
+	if (problem?.kind === 'socket')
+		return problem.code !== 'ENOTFOUND';
+	if (problem?.kind === 'login')
+		return problem.banner.includes('System is booting up');
+	if (problem?.kind === 'closed')
+		return problem.preamble === '';
+	return problem?.kind === 'timeout' || isUnreachable(error);
 };
 const mayBeBooting = (error) => {
-	const [trouble] = (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .troublesIn */ .m3)(error);
-	if (trouble?.kind === 'socket' || trouble?.kind === 'proxy')
+	const [problem] = (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .connectProblems */ .Hl)(error);
+	if (problem?.kind === 'socket' || problem?.kind === 'proxy')
 		return true;
-	if (trouble?.kind === 'closed' && THROTTLED.test(trouble.said))
+	if (problem?.kind === 'closed' && THROTTLED.test(problem.preamble))
 		return true;
-	return (trouble?.kind === 'login' && trouble.said.includes('System is going down')) || isTransient(error);
+	return (problem?.kind === 'login' && problem.banner.includes('System is going down')) || isTransient(error);
 };
-const showsOtherHostKey = (error) => (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .troublesIn */ .m3)(error).some(({ kind }) => kind === 'host-key');
-const explainFailedConnection = (trouble, target) => {
+const isHostKeyFailure = (error) => (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .connectProblems */ .Hl)(error).some(({ kind }) => kind === 'host-key');
+const explainFailedConnection = (problem, target) => {
 	const address = (0,_known_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAddress */ .M0)(target.host, target.port);
-	switch (trouble.kind) {
+	switch (problem.kind) {
 		case 'socket':
-			return explainSocketError(trouble.code, trouble.message, target);
+			return explainSocketError(problem.code, problem.message, target);
 		case 'forward':
-			return explainForwardFailure(trouble, address);
+			return explainForwardFailure(problem, address);
 		case 'proxy':
 			return {
-				why: (0,_dial_js__WEBPACK_IMPORTED_MODULE_3__/* .describeProxyFailure */ .ex)(trouble),
+				why: (0,_dial_js__WEBPACK_IMPORTED_MODULE_3__/* .describeProxyFailure */ .ex)(problem),
 				next: `run it on this machine by itself, with its credentials: it must connect its stdin and stdout to the SSH server at ${address}`,
 			};
 		case 'timeout':
-			return explainTimeout(trouble, address);
+			return explainTimeout(problem, address);
 		case 'host-key':
-			return (0,_host_key_js__WEBPACK_IMPORTED_MODULE_4__/* .explainHostKey */ .$V)(trouble, target);
+			return (0,_host_key_js__WEBPACK_IMPORTED_MODULE_4__/* .explainHostKey */ .$V)(problem, target);
 		case 'login':
-			return (0,_login_js__WEBPACK_IMPORTED_MODULE_6__/* .explainLogin */ .jN)(trouble.attempt, trouble.ending, trouble.said);
+			return (0,_login_js__WEBPACK_IMPORTED_MODULE_6__/* .explainLogin */ .jN)(problem.attempt, problem.ending, problem.banner);
 		case 'agent':
 			return {
-				why: `the ssh-agent did not answer (${trouble.message})`,
+				why: `the ssh-agent did not answer (${problem.message})`,
 				next: 'check that SSH_AUTH_SOCK is the socket of a running ssh-agent, or set ssh-private-key',
 			};
 		case 'algorithms':
-			return explainAlgorithms(trouble);
+			return explainAlgorithms(problem);
 		case 'closed':
-			return explainClosed(trouble, address);
+			return explainClosed(problem, address);
 	}
 };
 const explainSocketError = (code, message, { host, port }) => {
@@ -38798,23 +38845,25 @@ const explainAlgorithms = ({ message, exchanges, lacksChaCha, }) => {
 		};
 };
 const THROTTLED = /^(?:Not allowed at this time|Exceeded MaxStartups)/;
-const explainClosed = (trouble, address) => THROTTLED.test(trouble.said) ? explainThrottling(trouble.said, address) : explainHangUp(trouble, address);
-const explainThrottling = (said, address) => said.startsWith('Exceeded')
+const explainClosed = (problem, address) => THROTTLED.test(problem.preamble)
+	? explainThrottling(problem.preamble, address)
+	: explainHangUp(problem, address);
+const explainThrottling = (message, address) => message.startsWith('Exceeded')
 	? {
-		why: `sshd at ${address} accepts no more connections for now: too many logins are pending (it printed: ${said})`,
+		why: `sshd at ${address} accepts no more connections for now: too many logins are pending (it printed: ${message})`,
 		next: 'run again in a minute; if it happens again, raise MaxStartups in the sshd_config of that host',
 		nextRun: {},
 	}
 	: {
-		why: `sshd at ${address} refuses connections from here for now (it printed: ${said}), as it does after failed logins (PerSourcePenalties) and when too many logins are pending (MaxStartups)`,
+		why: `sshd at ${address} refuses connections from here for now (it printed: ${message}), as it does after failed logins (PerSourcePenalties) and when too many logins are pending (MaxStartups)`,
 		next: 'if logins were refused before, correct the key or the user first; then run again in a few minutes, or add the address of this machine to ' +
 			'PerSourcePenaltyExemptList in the sshd_config of that host, whose log has the reason',
 		nextRun: {},
 	};
-const explainHangUp = ({ stage, message, said }, address) => ({
+const explainHangUp = ({ stage, message, preamble }, address) => ({
 	why: stage === 'login'
 		? `${address} closed the connection during the login (${message})`
-		: `${address} accepted the connection but did not answer as an SSH server (${said === '' ? message : `it printed: ${said}`})`,
+		: `${address} accepted the connection but did not answer as an SSH server (${preamble === '' ? message : `it printed: ${preamble}`})`,
 	next: stage === 'login'
 		? `check the log of sshd there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `journalctl -u ssh -u sshd`})`
 		: 'check that this port is sshd, and that MaxStartups, PerSourcePenalties, fail2ban or a proxy did not cut the connection',
@@ -38831,26 +38880,26 @@ const recordGreeting = (sock) => {
 			stop();
 	};
 	sock.on('data', record);
-	return { words: () => parseServerGreeting(received), stop };
+	return { parse: () => parseServerGreeting(received), stop };
 };
 const parseServerGreeting = (received) => {
 	const text = received.toString('latin1');
 	const version = /^SSH-[^\n]*\n/m.exec(text);
 	const [line = ''] = text.slice(0, version?.index).trim().split('\n');
 	const [exchanges = [], hostKeys = []] = version
-		? algorithmListsIn(received.subarray(version.index + version[0].length))
+		? parseAlgorithmLists(received.subarray(version.index + version[0].length))
 		: [];
-	return { said: (0,_text_js__WEBPACK_IMPORTED_MODULE_8__/* .visibleLine */ .P8)(line, MAX_LINE_LENGTH), exchanges, hostKeys };
+	return { preamble: (0,_text_js__WEBPACK_IMPORTED_MODULE_8__/* .visibleLine */ .P8)(line, MAX_LINE_LENGTH), exchanges, hostKeys };
 };
 const NAME = /^[!-~]{1,64}$/;
-const algorithmListsIn = (packet) => {
+const parseAlgorithmLists = (packet) => {
 	const lists = [];
-	let at = 22;
-	while (packet[5] === 20 && lists.length < 2 && at + 4 <= packet.length) {
-		const end = at + 4 + packet.readUInt32BE(at);
-		const names = packet.toString('latin1', at + 4, end).split(',');
+	let offset = 22;
+	while (packet[5] === 20 && lists.length < 2 && offset + 4 <= packet.length) {
+		const end = offset + 4 + packet.readUInt32BE(offset);
+		const names = packet.toString('latin1', offset + 4, end).split(',');
 		lists.push(names.filter((name) => NAME.test(name)));
-		at = end;
+		offset = end;
 	}
 	return lists;
 };
@@ -38892,12 +38941,12 @@ const dialDirect = ({ host, port }, timeoutMs) => new Promise((resolve, reject) 
 	});
 	const timer = setTimeout(() => {
 		socket.destroy();
-		reject(new _failure_kinds_js__WEBPACK_IMPORTED_MODULE_3__/* .TroubleError */ .WN({ kind: 'timeout', stage: 'tcp', afterMs: timeoutMs }));
+		reject(new _failure_kinds_js__WEBPACK_IMPORTED_MODULE_3__/* .ConnectError */ .T$({ kind: 'timeout', stage: 'tcp', afterMs: timeoutMs }));
 	}, timeoutMs);
 	// This listener stays: an error before the next owner listens must not end the process.
 	socket.on('error', (error) => {
 		clearTimeout(timer);
-		reject(new _failure_kinds_js__WEBPACK_IMPORTED_MODULE_3__/* .TroubleError */ .WN({ kind: 'socket', ...socketErrorDetails(error) }));
+		reject(new _failure_kinds_js__WEBPACK_IMPORTED_MODULE_3__/* .ConnectError */ .T$({ kind: 'socket', ...socketErrorDetails(error) }));
 	});
 	socket.once('connect', () => {
 		clearTimeout(timer);
@@ -38935,8 +38984,8 @@ const unknownTokens = (command) => [
 	...new Set((command.match(/%[^]?/g) ?? []).filter((token) => !Object.hasOwn(TOKENS, token))),
 ];
 const unsafeTokenValues = (command, target) => (command.match(/%[^]?/g) ?? []).flatMap((token) => {
-	const word = TOKENS[token]?.(target);
-	return word === undefined || word === '%' || PLAIN.test(word) ? [] : [word];
+	const value = TOKENS[token]?.(target);
+	return value === undefined || value === '%' || PLAIN.test(value) ? [] : [value];
 });
 const proxyCommandFor = (command, target) => {
 	const [unsafe] = unsafeTokenValues(command, target);
@@ -38948,19 +38997,19 @@ const MAX_STDERR_LENGTH = 600;
 const dialByCommand = ({ command, start }) => async (target, timeoutMs) => {
 	const line = proxyCommandFor(command, target);
 	const proxy = await start(line).catch((error) => {
-		throw new _failure_kinds_js__WEBPACK_IMPORTED_MODULE_3__/* .TroubleError */ .WN({ kind: 'proxy', how: error.message, said: '' });
+		throw new _failure_kinds_js__WEBPACK_IMPORTED_MODULE_3__/* .ConnectError */ .T$({ kind: 'proxy', reason: error.message, stderr: '' });
 	});
 	let stderr = '';
 	proxy.stderr
 		.setEncoding('utf8')
 		.on('data', (text) => (stderr = (stderr + text).slice(-MAX_STDERR_LENGTH)));
-	const trouble = (how) => {
-		const found = { kind: 'proxy', how, said: (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(stderr.trim()) };
-		return new _failure_kinds_js__WEBPACK_IMPORTED_MODULE_3__/* .TroubleError */ .WN(found, describeProxyFailure(found));
+	const toError = (reason) => {
+		const problem = { kind: 'proxy', reason, stderr: (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(stderr.trim()) };
+		return new _failure_kinds_js__WEBPACK_IMPORTED_MODULE_3__/* .ConnectError */ .T$(problem, describeProxyFailure(problem));
 	};
-	const stream = proxyStream(proxy, trouble);
+	const stream = proxyStream(proxy, toError);
 	return new Promise((resolve, reject) => {
-		const timer = setTimeout(() => stream.destroy(trouble(`no SSH server answered through it within ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(timeoutMs)}`)), timeoutMs);
+		const timer = setTimeout(() => stream.destroy(toError(`no SSH server answered through it within ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(timeoutMs)}`)), timeoutMs);
 		const settle = () => clearTimeout(timer);
 		proxy.stdout.once('data', () => {
 			settle();
@@ -38971,14 +39020,14 @@ const dialByCommand = ({ command, start }) => async (target, timeoutMs) => {
 			settle();
 			reject(error);
 		});
-		void proxy.ended.then((how) => {
+		void proxy.ended.then((reason) => {
 			settle();
-			reject(trouble(how || 'it ended before an SSH server answered'));
+			reject(toError(reason || 'it ended before an SSH server answered'));
 		});
 	});
 };
-const describeProxyFailure = ({ how, said, }) => `ssh-proxy-command failed: ${how}${said === '' ? '' : `; it printed: ${said}`}`;
-const proxyStream = ({ stdin, stdout, ended, stop }, trouble) => {
+const describeProxyFailure = ({ reason, stderr, }) => `ssh-proxy-command failed: ${reason}${stderr === '' ? '' : `; it printed: ${stderr}`}`;
+const proxyStream = ({ stdin, stdout, ended, stop }, toError) => {
 	const stream = new node_stream__WEBPACK_IMPORTED_MODULE_1__.Duplex({
 		read: () => void stdout.resume(),
 		// A write error is ignored, because the command's exit explains it better.
@@ -38993,13 +39042,13 @@ const proxyStream = ({ stdin, stdout, ended, stop }, trouble) => {
 		if (!stream.push(chunk))
 			stdout.pause();
 	});
-	void ended.then((how) => {
+	void ended.then((reason) => {
 		if (stream.destroyed)
 			return;
-		if (how === '')
+		if (reason === '')
 			stream.push(null);
 		else
-			stream.destroy(trouble(how));
+			stream.destroy(toError(reason));
 	});
 	return stream;
 };
@@ -39011,25 +39060,25 @@ const proxyStream = ({ stdin, stdout, ended, stop }, trouble) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   WN: function() { return /* binding */ TroubleError; },
-/* harmony export */   m3: function() { return /* binding */ troublesIn; },
+/* harmony export */   Hl: function() { return /* binding */ connectProblems; },
+/* harmony export */   T$: function() { return /* binding */ ConnectError; },
 /* harmony export */   zS: function() { return /* binding */ isLoginKeyMissing; }
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 
-class TroubleError extends Error {
-	trouble;
-	constructor(trouble, message = trouble.kind) {
+class ConnectError extends Error {
+	problem;
+	constructor(problem, message = problem.kind) {
 		super(message);
-		this.trouble = trouble;
-		this.name = 'TroubleError';
+		this.problem = problem;
+		this.name = 'ConnectError';
 	}
 }
-const troublesIn = (error) => (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorChain */ .eB)(error).flatMap((cause) => (cause instanceof TroubleError ? [cause.trouble] : []));
-const isLoginKeyMissing = (error) => troublesIn(error).some((trouble) => trouble.kind === 'login' &&
-	trouble.attempt.source !== 'agent' &&
-	trouble.attempt.keys.length === 0 &&
-	trouble.attempt.offered.includes('publickey'));
+const connectProblems = (error) => (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorChain */ .eB)(error).flatMap((cause) => (cause instanceof ConnectError ? [cause.problem] : []));
+const isLoginKeyMissing = (error) => connectProblems(error).some((problem) => problem.kind === 'login' &&
+	problem.attempt.source !== 'agent' &&
+	problem.attempt.keys.length === 0 &&
+	problem.attempt.offered.includes('publickey'));
 
 
 /***/ }),
@@ -39056,7 +39105,7 @@ const isLoginKeyMissing = (error) => troublesIn(error).some((trouble) => trouble
 /* harmony import */ var node_tls__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(41692);
 /* harmony import */ var node_tls__WEBPACK_IMPORTED_MODULE_5___default = /*#__PURE__*/__webpack_require__.n(node_tls__WEBPACK_IMPORTED_MODULE_5__);
 /* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(2343);
-/* harmony import */ var _port_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(18143);
+/* harmony import */ var _host_session_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(87955);
 /* harmony import */ var _tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(30979);
 
 
@@ -39067,11 +39116,11 @@ const isLoginKeyMissing = (error) => troublesIn(error).some((trouble) => trouble
 
 
 
-const OPEN_MS = 10_000;
+const OPEN_TIMEOUT_MS = 10_000;
 const forwardedAgent = (session, address, port, tls) => {
 	const agent = tls ? new node_https__WEBPACK_IMPORTED_MODULE_2__.Agent({ keepAlive: true }) : new node_http__WEBPACK_IMPORTED_MODULE_1__.Agent({ keepAlive: true });
 	const open = async () => {
-		const stream = await session.openTcp(address, port, OPEN_MS);
+		const stream = await session.openTcp(address, port, OPEN_TIMEOUT_MS);
 		return tls ? startTls(stream, address, tls) : withSocketMethods(stream);
 	};
 	agent.createConnection = (_options, callback) => {
@@ -39083,8 +39132,8 @@ const forwardedAgent = (session, address, port, tls) => {
 	return agent;
 };
 const openForwardedTls = async (session, address, port, tls) => {
-	const stream = startTls(await session.openTcp(address, port, OPEN_MS), address, tls).on('error', () => { });
-	await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_6__/* .rejectIfLate */ .fF)((0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(stream, 'secureConnect'), OPEN_MS).catch((error) => {
+	const stream = startTls(await session.openTcp(address, port, OPEN_TIMEOUT_MS), address, tls).on('error', () => { });
+	await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_6__/* .rejectIfLate */ .fF)((0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(stream, 'secureConnect'), OPEN_TIMEOUT_MS).catch((error) => {
 		stream.destroy();
 		throw error;
 	});
@@ -39133,11 +39182,11 @@ const PROHIBITED = 1;
 const openTcpOver = (connection, address, port, timeoutMs) => new Promise((resolve, reject) => {
 	const lost = connection.lost();
 	if (lost !== undefined)
-		return reject(new _port_js__WEBPACK_IMPORTED_MODULE_7__/* .OpenFailure */ .B('failed', `${CONNECTION_LOST}: ${lost}`));
+		return reject(new _host_session_js__WEBPACK_IMPORTED_MODULE_7__/* .OpenFailure */ .B('failed', `${CONNECTION_LOST}: ${lost}`));
 	let late = false;
 	const timer = setTimeout(() => {
 		late = true;
-		reject(new _port_js__WEBPACK_IMPORTED_MODULE_7__/* .OpenFailure */ .B('timeout', `no answer within ${timeoutMs} ms`));
+		reject(new _host_session_js__WEBPACK_IMPORTED_MODULE_7__/* .OpenFailure */ .B('timeout', `no answer within ${timeoutMs} ms`));
 	}, timeoutMs);
 	connection.client.forwardOut('127.0.0.1', 0, address, port, (error, channel) => {
 		clearTimeout(timer);
@@ -39152,8 +39201,8 @@ const openTcpOver = (connection, address, port, timeoutMs) => new Promise((resol
 const toOpenFailure = (error) => {
 	const reason = error.message.replace(/^\(SSH\) Channel open failure: /, '');
 	if (error.reason === PROHIBITED)
-		return new _port_js__WEBPACK_IMPORTED_MODULE_7__/* .OpenFailure */ .B('prohibited', reason);
-	return new _port_js__WEBPACK_IMPORTED_MODULE_7__/* .OpenFailure */ .B(/connection refused/i.test(reason) ? 'refused' : 'failed', reason);
+		return new _host_session_js__WEBPACK_IMPORTED_MODULE_7__/* .OpenFailure */ .B('prohibited', reason);
+	return new _host_session_js__WEBPACK_IMPORTED_MODULE_7__/* .OpenFailure */ .B(/connection refused/i.test(reason) ? 'refused' : 'failed', reason);
 };
 const channelStream = (channel, connection) => {
 	let stopListening = () => { };
@@ -39208,15 +39257,15 @@ const ignoreLateWrites = (stream) => {
 /* harmony export */   Pl: function() { return /* binding */ frameReader; },
 /* harmony export */   WJ: function() { return /* binding */ streamReader; },
 /* harmony export */   WU: function() { return /* binding */ MAX_NOISE; },
+/* harmony export */   e0: function() { return /* binding */ newMark; },
 /* harmony export */   fY: function() { return /* binding */ STATUS_BYTES; },
 /* harmony export */   kh: function() { return /* binding */ KEPT_NOISE; },
-/* harmony export */   uT: function() { return /* binding */ countedReader; },
-/* harmony export */   zJ: function() { return /* binding */ newOutputDelimiter; }
+/* harmony export */   uT: function() { return /* binding */ countedReader; }
 /* harmony export */ });
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
 
-const newOutputDelimiter = () => {
+const newMark = () => {
 	const text = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomBytes)(16).toString('hex');
 	return { text, halves: [text.slice(0, 16), text.slice(16)] };
 };
@@ -39249,10 +39298,10 @@ const frameReader = (mark, maxBytes, onFrame) => {
 		chunks = [all];
 		const start = all.indexOf(markBytes);
 		if (start < 0) {
-			// The mark may have come in part.
-			const sure = Math.max(0, all.length - markBytes.length + 1);
-			keepAsNoise(all.subarray(0, sure));
-			keepOnly(all.subarray(sure));
+			// The buffer may end with the beginning of a mark.
+			const noiseEnd = Math.max(0, all.length - markBytes.length + 1);
+			keepAsNoise(all.subarray(0, noiseEnd));
+			keepOnly(all.subarray(noiseEnd));
 			return false;
 		}
 		if (start > 0) {
@@ -39314,15 +39363,15 @@ const streamReader = (mark, onText, onStatus) => {
 	const end = Buffer.from(mark.text);
 	const head = Buffer.from(`${mark.text} * ${mark.text}`);
 	let state = 'before';
-	let held = Buffer.alloc(0);
+	let pending = Buffer.alloc(0);
 	let noise = '';
 	let noiseBytes = 0;
 	const findHead = () => {
-		const start = held.indexOf(head);
-		const foreign = held.subarray(0, start < 0 ? Math.max(0, held.length - head.length + 1) : start);
+		const start = pending.indexOf(head);
+		const foreign = pending.subarray(0, start < 0 ? Math.max(0, pending.length - head.length + 1) : start);
 		noise = (noise + foreign.toString('utf8', 0, KEPT_NOISE)).slice(0, KEPT_NOISE);
 		noiseBytes += foreign.length;
-		held = held.subarray(foreign.length + (start < 0 ? 0 : head.length));
+		pending = pending.subarray(foreign.length + (start < 0 ? 0 : head.length));
 		if (start >= 0)
 			state = 'within';
 		else if (noiseBytes > MAX_NOISE)
@@ -39330,12 +39379,12 @@ const streamReader = (mark, onText, onStatus) => {
 	};
 	const passText = () => {
 		while (state === 'within') {
-			const endAt = held.indexOf(end);
-			const sure = endAt < 0 ? startOfPossibleEnd(held, mark) : Math.max(0, held.lastIndexOf(':', endAt));
-			if (sure > 0)
-				onText(held.subarray(0, sure));
-			const status = held.subarray(sure, endAt);
-			held = held.subarray(endAt < 0 ? sure : endAt + end.length);
+			const endAt = pending.indexOf(end);
+			const textEnd = endAt < 0 ? startOfPossibleEnd(pending, mark) : Math.max(0, pending.lastIndexOf(':', endAt));
+			if (textEnd > 0)
+				onText(pending.subarray(0, textEnd));
+			const status = pending.subarray(textEnd, endAt);
+			pending = pending.subarray(endAt < 0 ? textEnd : endAt + end.length);
 			if (endAt < 0)
 				return;
 			if (status.toString('latin1') === ':')
@@ -39348,14 +39397,14 @@ const streamReader = (mark, onText, onStatus) => {
 		take: (chunk) => {
 			if (state === 'whole' || state === 'too-much')
 				return;
-			held = held.length === 0 ? chunk : Buffer.concat([held, chunk]);
+			pending = pending.length === 0 ? chunk : Buffer.concat([pending, chunk]);
 			if (state === 'before')
 				findHead();
 			if (state === 'within')
 				passText();
 		},
 		state: () => state,
-		noise: () => (state === 'before' ? (noise + held.toString('utf8')).slice(0, KEPT_NOISE) : noise),
+		noise: () => (state === 'before' ? (noise + pending.toString('utf8')).slice(0, KEPT_NOISE) : noise),
 	};
 };
 const countedReader = (mark, maxBytes, onFrame) => {
@@ -39408,9 +39457,9 @@ const hostKeyPolicy = (knownHosts, checking, onAccepted = () => { }) => {
 				return { verdict: authority === undefined ? verdict : { ...verdict, authority } };
 			}
 			// The host is kept as an exact name and not as a pattern, because it could contain a `*`.
-			const ours = (0,_known_hosts_js__WEBPACK_IMPORTED_MODULE_1__/* .knownHostsName */ .on)(host, port);
+			const hostName = (0,_known_hosts_js__WEBPACK_IMPORTED_MODULE_1__/* .knownHostsName */ .on)(host, port);
 			const key = Buffer.from(blob);
-			entries.push({ revoked: false, matches: (name) => name === ours, type: (0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .keyTypeOf */ .zj)(key), blob: key });
+			entries.push({ revoked: false, matches: (name) => name === hostName, type: (0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .keyTypeOf */ .zj)(key), blob: key });
 			return {
 				verdict: { kind: 'known' },
 				accepted: () => onAccepted((0,_known_hosts_js__WEBPACK_IMPORTED_MODULE_1__/* .knownHostsLine */ .TZ)(host, port, blob), (0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .fingerprintOf */ .ax)(blob), host),
@@ -39424,7 +39473,7 @@ const pinFirstHostKey = (policy) => {
 		algorithms: policy.algorithms,
 		check: (host, port, blob) => {
 			if (first && !first.equals(blob))
-				return { verdict: { kind: 'not-the-first', first: (0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .nameOfKey */ .m1)(first) } };
+				return { verdict: { kind: 'not-the-first', first: (0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .keyIdOf */ .yg)(first) } };
 			const checked = policy.check(host, port, blob);
 			if (checked.verdict.kind === 'known')
 				first = Buffer.from(blob);
@@ -39432,8 +39481,8 @@ const pinFirstHostKey = (policy) => {
 		},
 	};
 };
-const explainHostKey = (trouble, target) => {
-	const { verdict, key, line } = trouble;
+const explainHostKey = (problem, target) => {
+	const { verdict, key, line } = problem;
 	switch (verdict.kind) {
 		case 'mismatch':
 			return explainMismatch(verdict.expected, key, target);
@@ -39482,6 +39531,27 @@ const keyFileType = (type) => type === 'ssh-rsa' ? 'rsa' : type.startsWith('ecds
 
 /***/ }),
 
+/***/ 87955:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B: function() { return /* binding */ OpenFailure; }
+/* harmony export */ });
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+
+class OpenFailure extends Error {
+	kind;
+	constructor(
+	kind, message) {
+		super(message, kind === 'timeout' ? { cause: new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .NoAnswer */ .W_(message) } : undefined);
+		this.kind = kind;
+		this.name = 'OpenFailure';
+	}
+}
+
+
+/***/ }),
+
 /***/ 23103:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -39519,26 +39589,26 @@ class KeyLocked extends Error {
 
 
 const globMatches = (pattern, name) => {
-	const [signs, letters] = [pattern.toLowerCase(), name.toLowerCase()];
-	let [sign, letter] = [0, 0];
+	const [glob, text] = [pattern.toLowerCase(), name.toLowerCase()];
+	let [globAt, textAt] = [0, 0];
 	let star;
-	while (letter < letters.length) {
-		if (signs[sign] === '*')
-			star = { sign: ++sign, letter };
-		else if (signs[sign] === '?' || (sign < signs.length && signs[sign] === letters[letter])) {
-			sign++;
-			letter++;
+	while (textAt < text.length) {
+		if (glob[globAt] === '*')
+			star = { globAt: ++globAt, textAt };
+		else if (glob[globAt] === '?' || (globAt < glob.length && glob[globAt] === text[textAt])) {
+			globAt++;
+			textAt++;
 		}
 		else if (star) {
-			sign = star.sign;
-			letter = ++star.letter;
+			globAt = star.globAt;
+			textAt = ++star.textAt;
 		}
 		else
 			return false;
 	}
-	while (signs[sign] === '*')
-		sign++;
-	return sign === signs.length;
+	while (glob[globAt] === '*')
+		globAt++;
+	return globAt === glob.length;
 };
 const knownHostsName = (host, port) => (port === 22 ? host : `[${host}]:${port}`).toLowerCase();
 const knownHostsLine = (host, port, blob) => `${knownHostsName(host, port)} ${(0,_wire_js__WEBPACK_IMPORTED_MODULE_1__/* .keyTypeOf */ .zj)(blob)} ${blob.toString('base64')}`;
@@ -39558,14 +39628,14 @@ const parseKnownHosts = (text) => {
 	return { entries, authorities, problems };
 };
 const checkHostKey = (entries, host, port, blob) => {
-	const ours = entriesForHost(entries, host, port);
-	const same = ours.filter((entry) => entry.blob.equals(blob));
+	const forHost = entriesForHost(entries, host, port);
+	const same = forHost.filter((entry) => entry.blob.equals(blob));
 	if (same.some(({ revoked }) => revoked))
 		return { kind: 'revoked' };
 	if (same.length > 0)
 		return { kind: 'known' };
-	const expected = ours.filter(({ revoked }) => !revoked).map((entry) => (0,_wire_js__WEBPACK_IMPORTED_MODULE_1__/* .nameOfKey */ .m1)(entry.blob));
-	const isListed = expected.length > 0 && ours.some((entry) => entry.matches(knownHostsName(host, port)));
+	const expected = forHost.filter(({ revoked }) => !revoked).map((entry) => (0,_wire_js__WEBPACK_IMPORTED_MODULE_1__/* .keyIdOf */ .yg)(entry.blob));
+	const isListed = expected.length > 0 && forHost.some((entry) => entry.matches(knownHostsName(host, port)));
 	return isListed ? { kind: 'mismatch', expected } : { kind: 'unknown' };
 };
 const certAuthorityLineNumber = (authorities, host, port) => authorities.find(({ matches }) => matches(knownHostsName(host, port)))?.line;
@@ -39574,8 +39644,8 @@ const knownKeyTypes = (entries, host, port) => entriesForHost(entries, host, por
 	.map(({ type }) => type);
 const entriesForHost = (entries, host, port) => {
 	const listed = (name) => entries.filter((entry) => entry.matches(name));
-	const ours = listed(knownHostsName(host, port));
-	return ours.length > 0 ? ours : listed(knownHostsName(host, 22));
+	const forHost = listed(knownHostsName(host, port));
+	return forHost.length > 0 ? forHost : listed(knownHostsName(host, 22));
 };
 const parseKnownHostsLine = (line) => {
 	if (line === '' || line.startsWith('#'))
@@ -39685,10 +39755,10 @@ const keyParser = () => {
 
 
 
-const explainCertificateLogin = ({ user, certificates, keyless, }) => {
-	if (keyless) {
+const explainCertificateLogin = ({ user, certificates, certificateWithoutKey, }) => {
+	if (certificateWithoutKey) {
 		return {
-			tried: `the ssh-agent does not have the key of ssh-certificate (${(0,_wire_js__WEBPACK_IMPORTED_MODULE_3__/* .describeCertificate */ .dF)(keyless)})`,
+			tried: `the ssh-agent does not have the key of ssh-certificate (${(0,_wire_js__WEBPACK_IMPORTED_MODULE_3__/* .describeCertificate */ .dF)(certificateWithoutKey)})`,
 			next: 'add that key to the agent with ssh-add, or set ssh-private-key',
 		};
 	}
@@ -39702,24 +39772,24 @@ const explainCertificateLogin = ({ user, certificates, keyless, }) => {
 	};
 };
 const certificateAdvice = ({ principals, authority }, user) => {
-	const trusted = `check that TrustedUserCAKeys in the sshd_config there points to a file with the CA ${authority.fingerprint}`;
+	const checkTrust = `check that TrustedUserCAKeys in the sshd_config there points to a file with the CA ${authority.fingerprint}`;
 	if (principals.includes(user))
-		return trusted;
-	const mapped = `have the certificate signed for ${user}`;
+		return checkTrust;
+	const signForUser = `have the certificate signed for ${user}`;
 	return principals.length === 0
-		? `${mapped}, because sshd accepts none without a principal; then ${trusted}`
-		: `${mapped}, or let AuthorizedPrincipalsFile there list one of its principals for ${user}; then ${trusted}`;
+		? `${signForUser}, because sshd accepts none without a principal; then ${checkTrust}`
+		: `${signForUser}, or let AuthorizedPrincipalsFile there list one of its principals for ${user}; then ${checkTrust}`;
 };
 const MAX_BANNER_LENGTH = 4096;
 const createLoginRecorder = (user, credentials, client) => {
-	const { key, certificate, agentSocket, found } = credentials;
+	const { key, certificate, agentSocket, hostIdentities } = credentials;
 	let certificates = [];
 	let offered = [];
-	let acceptedKeys = false;
+	let allowsPublicKey = false;
 	let partial = false;
-	let shown = false;
+	let hasOfferedKey = false;
 	let banner = '';
-	// "none" first: it makes the server list its methods, and some (Tailscale's) log in by it.
+	// "none" comes first, because it makes the server list its methods, and Tailscale SSH logs in with it.
 	const methods = [{ type: 'none', username: user }];
 	if (key ? certificate : agentSocket) {
 		const find = async () => {
@@ -39733,32 +39803,32 @@ const createLoginRecorder = (user, credentials, client) => {
 		methods.push({ type: 'publickey', username: user, key: key.key });
 	else if (agentSocket)
 		methods.push({ type: 'agent', username: user, agent: agentSocket });
-	if (found) {
-		const agent = (0,_agent_js__WEBPACK_IMPORTED_MODULE_1__/* .identityAgent */ .aC)(() => Promise.resolve(found.identities), client);
+	if (hostIdentities) {
+		const agent = (0,_agent_js__WEBPACK_IMPORTED_MODULE_1__/* .identityAgent */ .aC)(() => Promise.resolve(hostIdentities.identities), client);
 		methods.push({ type: 'agent', username: user, agent });
 	}
-	const handler = (left, partialSuccess) => {
-		if (left) {
+	const handler = (methodsLeft, partialSuccess) => {
+		if (methodsLeft) {
 			// Tailscale SSH denies access with a banner and no method.
-			if (!shown && left.length === 0)
+			if (!hasOfferedKey && methodsLeft.length === 0)
 				return false;
 			// A banner before the first list of methods is a general notice, and explains no rejection.
-			if (!shown)
+			if (!hasOfferedKey)
 				banner = '';
-			// ssh2 loses the partial success of an RSA key, which it offers again. The server then no longer lists
-			// publickey, which shows it too.
-			if (shown && (partialSuccess || (acceptedKeys && left.length > 0 && !left.includes('publickey'))))
+			// ssh2 loses the partial success of an RSA key, which it offers again. A partial success also shows in
+			// that the server no longer lists publickey.
+			if (hasOfferedKey &&
+				(partialSuccess || (allowsPublicKey && methodsLeft.length > 0 && !methodsLeft.includes('publickey'))))
 				partial = true;
-			acceptedKeys ||= left.includes('publickey');
-			offered = left;
+			allowsPublicKey ||= methodsLeft.includes('publickey');
+			offered = methodsLeft;
 		}
 		const method = methods.shift();
-		shown ||= method !== undefined && left !== null;
+		hasOfferedKey ||= method !== undefined && methodsLeft !== null;
 		return method ?? false;
 	};
 	return {
-		// The typings know only the callback form; ssh2 takes the next method as return value too, `false` for
-		// "no more".
+		// The typings know only the callback form. ssh2 also accepts a returned method, or `false` for none.
 		handler: handler,
 		recordBanner: (text) => void (banner = `${banner}${text}\n`.slice(0, MAX_BANNER_LENGTH)),
 		banner: () => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(banner),
@@ -39769,11 +39839,11 @@ const createLoginRecorder = (user, credentials, client) => {
 			source: key ? 'key' : agentSocket ? 'agent' : 'nothing',
 			keys: key ? [typeAndFingerprint(key)] : agentSocket ? await agentKeys(agentSocket) : [],
 			certificates,
-			keyless: certificates.length === 0 ? certificate : undefined,
-			...(found && {
+			certificateWithoutKey: certificates.length === 0 ? certificate : undefined,
+			...(hostIdentities && {
 				source: 'keyring',
-				keys: found.identities.map(({ publicKey }) => (0,_wire_js__WEBPACK_IMPORTED_MODULE_3__/* .nameOfKey */ .m1)(publicKey)),
-				account: found.account,
+				keys: hostIdentities.identities.map(({ publicKey }) => (0,_wire_js__WEBPACK_IMPORTED_MODULE_3__/* .keyIdOf */ .yg)(publicKey)),
+				keySummary: hostIdentities.keySummary,
 			}),
 		}),
 	};
@@ -39783,17 +39853,17 @@ const agentKeys = (socket) => new Promise((resolve) => {
 	(0,_library_js__WEBPACK_IMPORTED_MODULE_2__/* .ssh2 */ .p6)()
 		.createAgent(socket)
 		.getIdentities((error, keys) => {
-		resolve(error || !keys ? [] : keys.flatMap(nameOfIdentity));
+		resolve(error || !keys ? [] : keys.flatMap(keyIdsOfIdentity));
 	});
 });
-const nameOfIdentity = (identity) => {
+const keyIdsOfIdentity = (identity) => {
 	const blob = identity.pubKey ?? identity;
 	if (Buffer.isBuffer(blob))
-		return [(0,_wire_js__WEBPACK_IMPORTED_MODULE_3__/* .nameOfKey */ .m1)(blob)];
+		return [(0,_wire_js__WEBPACK_IMPORTED_MODULE_3__/* .keyIdOf */ .yg)(blob)];
 	const parsed = blob;
-	return typeof parsed.getPublicSSH === 'function' ? [(0,_wire_js__WEBPACK_IMPORTED_MODULE_3__/* .nameOfKey */ .m1)(parsed.getPublicSSH())] : [];
+	return typeof parsed.getPublicSSH === 'function' ? [(0,_wire_js__WEBPACK_IMPORTED_MODULE_3__/* .keyIdOf */ .yg)(parsed.getPublicSSH())] : [];
 };
-const MAX_NAMED = 4;
+const MAX_LISTED_KEYS = 4;
 const explainLogin = (attempt, ending, banner) => {
 	const { user, offered, source, keys, partial } = attempt;
 	const list = formatKeys(keys);
@@ -39827,7 +39897,7 @@ const explainLogin = (attempt, ending, banner) => {
 	if (source === 'keyring' && (offered.length === 0 || offered.includes('publickey'))) {
 		const tooMany = ending === 'too-many' ? 'the server closed the connection after too many wrong keys' : '';
 		return {
-			why: refused(attempt.account ?? '', tooMany),
+			why: refused(attempt.keySummary ?? '', tooMany),
 			next: `check that ${user} is the right user (ssh-user), and specify the key: with IdentityFile in ~/.ssh/config, ` +
 				'or with --ssh-private-key @FILE',
 		};
@@ -39842,7 +39912,7 @@ const explainLogin = (attempt, ending, banner) => {
 					'is empty or not available to this run, as in a fork or a different environment',
 		};
 	}
-	// The host may also simply have no such key, so the usual advice follows.
+	// The host may simply have no Ed25519 host key, so the usual advice follows this hint.
 	const isTypeSuspect = attempt.lacksEd25519 === true && keys.some(({ type }) => type === 'ssh-ed25519');
 	const suspicion = isTypeSuspect
 		? 'it has no Ed25519 host key, so it may forbid that type, as under FIPS'
@@ -39872,7 +39942,7 @@ const explainLogin = (attempt, ending, banner) => {
 		why: refused(source === 'agent'
 			? `the server accepted none of the agent's keys (${list})`
 			: `the server did not accept the key (${list})`, acceptedMethods, ending === 'too-many' ? 'the server closed the connection after too many failures' : '', suspicion),
-		next: banner === '' || !ACCOUNT.test(banner)
+		next: banner === '' || !ACCOUNT_PROBLEM.test(banner)
 			? `${otherType}check that this key is in ~${user}/.ssh/authorized_keys there, that the file and its directories are writable by ${user} only, ` +
 				'that sshd allows its type (PubkeyAcceptedAlgorithms), and that ssh-user is right' +
 				(user === 'root' ? ' (sshd refuses root unless PermitRootLogin allows keys)' : '')
@@ -39880,7 +39950,7 @@ const explainLogin = (attempt, ending, banner) => {
 	};
 };
 const formatKeys = (keys) => {
-	const named = keys.slice(0, MAX_NAMED).map(({ type, fingerprint }) => `${type} ${fingerprint}`);
+	const named = keys.slice(0, MAX_LISTED_KEYS).map(({ type, fingerprint }) => `${type} ${fingerprint}`);
 	const left = keys.length - named.length;
 	return [...named, ...(left > 0 ? [`${left} more`] : [])].join(', ');
 };
@@ -39888,7 +39958,7 @@ const BOOTING = /not permitted to log in|booting up|going down|shut(ting)? down|
 const EXPIRED = /expired/i;
 const PASSWORD = /password/i;
 const LOCKED = /locked|disabled/i;
-const ACCOUNT = /not permitted to log in|booting up|going down|expired|locked|disabled/i;
+const ACCOUNT_PROBLEM = /not permitted to log in|booting up|going down|expired|locked|disabled/i;
 const accountAdvice = (banner, user) => {
 	if (PASSWORD.test(banner) && EXPIRED.test(banner))
 		return `set a new password for ${user} there, or remove its expiry date: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `chage -M -1 -d 1 ${user}`}`;
@@ -39900,27 +39970,6 @@ const accountAdvice = (banner, user) => {
 		return 'wait until that host has booted or its maintenance is over; a /run/nologin or /etc/nologin that was left there keeps everyone but root out';
 	return `check the log of sshd there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `journalctl -u ssh -u sshd`}) for why PAM rejects ${user}`;
 };
-
-
-/***/ }),
-
-/***/ 18143:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ OpenFailure; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-
-class OpenFailure extends Error {
-	kind;
-	constructor(
-	kind, message) {
-		super(message, kind === 'timeout' ? { cause: new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .NoAnswer */ .W_(message) } : undefined);
-		this.kind = kind;
-		this.name = 'OpenFailure';
-	}
-}
 
 
 /***/ }),
@@ -39977,7 +40026,7 @@ const checkPrivateKey = (given, passphrase = '') => {
 	const text = given.trim();
 	if (text === '')
 		return unusableKeyResult('empty', 'it is empty', 'check that its secret or variable is set');
-	const keys = privateKeysIn(text);
+	const keys = splitPrivateKeys(text);
 	if (keys.length > 1) {
 		return unusableKeyResult('several', `it contains ${keys.length} private keys`, 'keep the key that the hosts accept and remove the others');
 	}
@@ -39991,13 +40040,13 @@ const decryptKey = (key, passphrase) => {
 			return classifyKeyError(parsed.message, key, passphrase);
 		if (!parsed.isPrivateKey())
 			return unusableKeyResult('public', 'it is a public key', 'use the private key');
-		return { ok: true, key: { key: parsed, ...(0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .nameOfKey */ .m1)(parsed.getPublicSSH()) } };
+		return { ok: true, key: { key: parsed, ...(0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .keyIdOf */ .yg)(parsed.getPublicSSH()) } };
 	}
 	catch (error) {
 		return classifyKeyError(error instanceof Error ? error.message : '', key, passphrase);
 	}
 };
-const privateKeysIn = (text) => text
+const splitPrivateKeys = (text) => text
 	.split(/(?=-----BEGIN )/)
 	.filter((part) => /^-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY-----/.test(part))
 	.map((part) => part.trim());
@@ -40065,8 +40114,8 @@ const describeDamage = (text) => {
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   PA: function() { return /* binding */ combineHostFailures; },
-  kr: function() { return /* binding */ openAll; },
-  AZ: function() { return /* binding */ openReachable; },
+  J_: function() { return /* binding */ openAllSessions; },
+  rp: function() { return /* binding */ openReachableSessions; },
   fA: function() { return /* binding */ openSession; }
 });
 
@@ -40112,7 +40161,7 @@ const isOpen = (channel) => {
 	const { incoming, outgoing } = channel;
 	return incoming.state === 'open' && outgoing.state === 'open';
 };
-const execIn = (client, channel, line, started) => {
+const execOnChannel = (client, channel, line, started) => {
 	const internals = channel;
 	internals._callbacks.push((failed) => {
 		if (failed) {
@@ -40150,8 +40199,8 @@ const offerOnlyKey = (user, { key }) => {
 };
 const sendSignatureWithKey = (client, { key }) => {
 	const protocol = client._protocol;
-	const show = protocol.authPK.bind(protocol);
-	protocol.authPK = (user, shown, algorithm, sign) => show(user, shown, algorithm, sign ?? ((data, signed) => signed(key.sign(data, HASHES[algorithm ?? '']))));
+	const offer = protocol.authPK.bind(protocol);
+	protocol.authPK = (user, offeredKey, algorithm, sign) => offer(user, offeredKey, algorithm, sign ?? ((data, signed) => signed(key.sign(data, HASHES[algorithm ?? '']))));
 };
 const spareSessionPool = (open) => {
 	let limit = Infinity;
@@ -40173,16 +40222,16 @@ const spareSessionPool = (open) => {
 		},
 	};
 };
-const SPARES = 5;
+const MAX_SPARES = 5;
 const MAX_OPEN = 9;
 const commandStarter = (client, lost) => {
 	const pool = spareSessionPool(() => openSessionChannel(client));
 	let running = 0;
-	const refill = () => pool.fill(Math.min(SPARES, MAX_OPEN - running));
+	const refill = () => pool.fill(Math.min(MAX_SPARES, MAX_OPEN - running));
 	const startIn = async (channel, line, input) => {
 		try {
 			return await new Promise((resolve, reject) => {
-				execIn(client, channel, line, (error) => error ? reject(error) : resolve({ ...recordExit(channel), hasInput }));
+				execOnChannel(client, channel, line, (error) => error ? reject(error) : resolve({ ...recordExit(channel), hasInput }));
 				const hasInput = input !== undefined && sendInputAhead(client, channel, input);
 			});
 		}
@@ -40225,14 +40274,14 @@ const commandStarter = (client, lost) => {
 	};
 };
 const recordExit = (channel) => {
-	let ending = { code: undefined, signal: undefined };
+	let status = { code: undefined, signal: undefined };
 	channel.on('exit', (code, signal) => {
-		ending = { code: code ?? undefined, signal };
+		status = { code: code ?? undefined, signal };
 	});
 	// Node destroys a stream once both directions have ended, and ssh2 then closes the channel. The server
 	// would then never send the exit status. So we close a channel only when we give up.
 	channel.destroy = () => channel;
-	return { channel, ending: () => ending };
+	return { channel, exitStatus: () => status };
 };
 
 // EXTERNAL MODULE: ./src/ssh/failure-kinds.ts
@@ -40307,13 +40356,13 @@ const ping = (connection) => new Promise((resolve) => {
 	protocol.ping();
 });
 const connect = async (request) => {
-	const until = Date.now() + request.timeoutMs;
-	const found = request.credentials.keyring?.(request.target);
+	const deadline = Date.now() + request.timeoutMs;
+	const hostIdentities = request.credentials.keyring?.(request.target);
 	const { key, certificate } = request.credentials;
-	const firstKey = found ? found.likely : certificate ? undefined : key;
+	const firstKey = hostIdentities ? hostIdentities.preferredKey : certificate ? undefined : key;
 	if (firstKey) {
 		try {
-			return await connectOnce(request, until, firstKey);
+			return await connectOnce(request, deadline, firstKey);
 		}
 		catch (error) {
 			if (!isLoginFailure(error))
@@ -40321,7 +40370,7 @@ const connect = async (request) => {
 		}
 	}
 	try {
-		return await connectOnce(found ? { ...request, credentials: { found } } : request, until);
+		return await connectOnce(hostIdentities ? { ...request, credentials: { hostIdentities } } : request, deadline);
 	}
 	catch (error) {
 		if (!(error instanceof keyring/* KeyLocked */.S))
@@ -40330,10 +40379,10 @@ const connect = async (request) => {
 		return connect(request);
 	}
 };
-const isLoginFailure = (error) => error instanceof failure_kinds/* TroubleError */.WN &&
-	(error.trouble.kind === 'login' || (error.trouble.kind === 'closed' && error.trouble.stage === 'login'));
-const connectOnce = async (request, until, onlyKey) => {
-	const leftMs = () => Math.max(1000, until - Date.now());
+const isLoginFailure = (error) => error instanceof failure_kinds/* ConnectError */.T$ &&
+	(error.problem.kind === 'login' || (error.problem.kind === 'closed' && error.problem.stage === 'login'));
+const connectOnce = async (request, deadline, onlyKey) => {
+	const leftMs = () => Math.max(1000, deadline - Date.now());
 	const hasChaCha = await (0,library/* loadCiphers */.T)();
 	const sock = await request.dial(request.target, leftMs());
 	try {
@@ -40355,7 +40404,7 @@ const handshake = async (request, sock, readyTimeout, { onlyKey, hasChaCha }) =>
 			reportAccepted = accepted;
 		if (verdict.kind === 'known')
 			return true;
-		refusedKey = { kind: 'host-key', verdict, key: (0,wire/* nameOfKey */.m1)(blob), line: (0,known_hosts/* knownHostsLine */.TZ)(host, port, blob) };
+		refusedKey = { kind: 'host-key', verdict, key: (0,wire/* keyIdOf */.yg)(blob), line: (0,known_hosts/* knownHostsLine */.TZ)(host, port, blob) };
 		return false;
 	};
 	const ssh = new ((0,library/* nodeSsh */.Fs)().NodeSSH)();
@@ -40386,33 +40435,33 @@ const handshake = async (request, sock, readyTimeout, { onlyKey, hasChaCha }) =>
 		greeting.stop();
 		// Only the completed handshake verifies that the host has the key that it presented.
 		reportAccepted();
-		request.onGreeting?.(greeting.words());
+		request.onGreeting?.(greeting.parse());
 	});
 	try {
 		await ready;
 	}
 	catch (error) {
 		if (refusedKey)
-			throw new failure_kinds/* TroubleError */.WN(refusedKey);
+			throw new failure_kinds/* ConnectError */.T$(refusedKey);
 		if (error instanceof keyring/* KeyLocked */.S)
 			throw error;
 		const refused = async (ending) => ({
 			kind: 'login',
-			attempt: { ...(await login.attempt()), lacksEd25519: (0,connect_failure/* lacksEd25519 */.GZ)(greeting.words()) },
+			attempt: { ...(await login.attempt()), lacksEd25519: (0,connect_failure/* lacksEd25519 */.GZ)(greeting.parse()) },
 			ending,
-			said: login.banner(),
+			banner: login.banner(),
 		});
-		throw new failure_kinds/* TroubleError */.WN(await classifyHandshakeError(error, { stage, first: greeting.words() }, request.timeoutMs, refused, login.banner()));
+		throw new failure_kinds/* ConnectError */.T$(await classifyHandshakeError(error, { stage, first: greeting.parse() }, request.timeoutMs, refused, login.banner()));
 	}
 	const lost = connection?.lost();
 	if (!connection || lost !== undefined) {
-		throw new failure_kinds/* TroubleError */.WN({ kind: 'closed', stage, message: lost ?? 'no connection', said: '' });
+		throw new failure_kinds/* ConnectError */.T$({ kind: 'closed', stage, message: lost ?? 'no connection', preamble: '' });
 	}
 	return connection;
 };
-const classifyHandshakeError = async (error, { stage, first }, timeoutMs, refused, banner) => {
-	if (error instanceof failure_kinds/* TroubleError */.WN)
-		return error.trouble;
+const classifyHandshakeError = async (error, { stage, first: greeting }, timeoutMs, refused, banner) => {
+	if (error instanceof failure_kinds/* ConnectError */.T$)
+		return error.problem;
 	const { message, level, code } = error;
 	if (level === 'client-timeout')
 		return { kind: 'timeout', stage, afterMs: timeoutMs, banner };
@@ -40424,7 +40473,7 @@ const classifyHandshakeError = async (error, { stage, first }, timeoutMs, refuse
 		return {
 			kind: 'algorithms',
 			message: message.replace(/^Handshake failed: /, ''),
-			exchanges: first.exchanges,
+			exchanges: greeting.exchanges,
 			lacksChaCha: !(await (0,library/* loadCiphers */.T)()),
 		};
 	if (stage === 'login' && /too many authentication failures/i.test(message))
@@ -40436,7 +40485,7 @@ const classifyHandshakeError = async (error, { stage, first }, timeoutMs, refuse
 		kind: 'closed',
 		stage,
 		message: code === 'ETIMEDOUT' ? 'it closed the connection' : (0,src_text/* visibleLine */.P8)(message),
-		said: stage === 'handshake' ? first.said : '',
+		preamble: stage === 'handshake' ? greeting.preamble : '',
 	};
 };
 
@@ -40478,24 +40527,24 @@ const createSemaphore = (count) => {
 				return Promise.resolve(releaseOnce());
 			}
 			return new Promise((resolve) => {
-				const turn = () => {
+				const grant = () => {
 					clearTimeout(timer);
 					resolve(releaseOnce());
 				};
 				const timer = setTimeout(() => {
-					queue.splice(queue.indexOf(turn), 1);
+					queue.splice(queue.indexOf(grant), 1);
 					resolve(undefined);
 				}, timeoutMs);
-				queue.push(turn);
+				queue.push(grant);
 			});
 		},
 	};
 };
 const MAX_SESSIONS = 8;
 const REFUSED_WAIT_MS = 50;
-const PATIENCE_MS = 250;
+const GROW_AFTER_MS = 250;
 const RECONNECT_WAIT_MS = 30_000;
-const LAST_WAIT_MS = 60_000;
+const MAX_SESSION_WAIT_MS = 60_000;
 class SessionRefused extends Error {
 	waitedMs;
 	connectError;
@@ -40562,7 +40611,7 @@ const createConnectionPool = (first, connectAgain) => {
 		exec: async (line, timeoutMs, input) => {
 			const since = Date.now();
 			for (;;) {
-				const known = all.length;
+				const connectionCount = all.length;
 				try {
 					return await execOnce(line, timeoutMs, input);
 				}
@@ -40570,11 +40619,11 @@ const createConnectionPool = (first, connectAgain) => {
 					if (!isRefusedSession(error))
 						throw error;
 					const waitedMs = Date.now() - since;
-					if (waitedMs >= PATIENCE_MS)
+					if (waitedMs >= GROW_AFTER_MS)
 						void grow();
-					const limitMs = failed ? Math.min(timeoutMs, LAST_WAIT_MS) : timeoutMs;
-					// A login may take longer than a short command may, and has its own limit.
-					if (waitedMs >= limitMs && !isConnecting && all.length === known)
+					const limitMs = failed ? Math.min(timeoutMs, MAX_SESSION_WAIT_MS) : timeoutMs;
+					// Keep waiting while a login is in progress, which has its own timeout and may outlast this one.
+					if (waitedMs >= limitMs && !isConnecting && all.length === connectionCount)
 						throw new SessionRefused(error.message, limitMs, failed?.error);
 					await (0,promises_.setTimeout)(REFUSED_WAIT_MS);
 				}
@@ -40643,7 +40692,7 @@ const startRemoteCommand = async (context, command, kind) => {
 };
 const sendCommandLine = async (context, command, kind, sudo) => {
 	const { pool } = context;
-	const mark = (0,ssh_frame/* newOutputDelimiter */.zJ)();
+	const mark = (0,ssh_frame/* newMark */.e0)();
 	const limit = kind === 'lines' || kind === 'live' ? {} : { limitMs: command.timeoutMs };
 	const line = (0,shell/* commandLine */.ay)(command, { sudo, mark, kind, ...limit });
 	const notStarted = (why, step = CHECK_HOST) => new failure/* Failure */.HR({
@@ -40676,17 +40725,17 @@ const sendCommandLine = async (context, command, kind, sudo) => {
 			});
 		}
 		if (error instanceof SessionRefused) {
-			const further = error.connectError instanceof failure/* Failure */.HR
+			const connectDetail = error.connectError instanceof failure/* Failure */.HR
 				? `, and an additional connection failed: ${error.connectError.facts.why}`
 				: '';
-			throw notStarted(`sshd kept refusing a new session for ${(0,format/* formatDuration */.a3)(error.waitedMs)} (${error.message})${further}`, { next: 'set MaxSessions 10 or more in its sshd_config' });
+			throw notStarted(`sshd kept refusing a new session for ${(0,format/* formatDuration */.a3)(error.waitedMs)} (${error.message})${connectDetail}`, { next: 'set MaxSessions 10 or more in its sshd_config' });
 		}
 		const why = error instanceof Error ? error.message : String(error);
 		throw unknownOutcomeFailure(context, command.label, `the SSH connection broke while the command was starting (${why})`, error);
 	}
 };
 const isRefusedCommand = (error) => error instanceof Error && error.message === REFUSED_COMMAND;
-const trackExecution = (context, { label, stdin }, mark, { channel, socket, ending, onLost, hasInput = false }, releaseSlot) => {
+const trackExecution = (context, { label, stdin }, mark, { channel, socket, exitStatus, onLost, hasInput = false }, releaseSlot) => {
 	const abandon = () => {
 		// A channel is closed only once all of it has been read.
 		channel.removeAllListeners('data').resume();
@@ -40702,7 +40751,7 @@ const trackExecution = (context, { label, stdin }, mark, { channel, socket, endi
 			releaseSlot();
 			if (stdin instanceof external_node_stream_.Readable)
 				stdin.destroy();
-			resolve(ending());
+			resolve(exitStatus());
 		});
 		// A command may end before it has read all its input. Later writes then fail harmlessly.
 		channel.on('error', () => { });
@@ -40738,25 +40787,25 @@ const sendInput = ({ channel, socket, hasInput }, stdin, keepOpen) => {
 const MAX_BYTES = 1024 * 1024;
 const LINGER_MS = 250;
 const tryRemoteCommand = async (context, command) => {
-	const { mostBytes = MAX_BYTES, stdout: sink, stderr: errorSink, timeoutMs } = command;
+	const { maxBytes = MAX_BYTES, stdout: sink, stderr: errorSink, timeoutMs } = command;
 	const kind = frameKindOf(command);
 	const execution = await startRemoteCommand(context, command, kind);
-	const texts = {};
+	const frames = {};
 	// The text of stdout ends with the status, and that of stderr with a dot (see shell.ts).
-	const answered = (text) => void (texts.stdout ??= text);
+	const onStdoutFrame = (text) => void (frames.stdout ??= text);
 	const stdout = sink
-		? (0,ssh_frame/* streamReader */.WJ)(execution.mark, writerTo(execution, sink), answered)
-		: (kind === 'counted' ? ssh_frame/* countedReader */.uT : ssh_frame/* frameReader */.Pl)(execution.mark, mostBytes + ssh_frame/* STATUS_BYTES */.fY, answered);
+		? (0,ssh_frame/* streamReader */.WJ)(execution.mark, writerTo(execution, sink), onStdoutFrame)
+		: (kind === 'counted' ? ssh_frame/* countedReader */.uT : ssh_frame/* frameReader */.Pl)(execution.mark, maxBytes + ssh_frame/* STATUS_BYTES */.fY, onStdoutFrame);
 	const stderr = errorSink
-		? (0,ssh_frame/* streamReader */.WJ)(execution.mark, (bytes) => void errorSink.write(bytes), () => (texts.stderr = Buffer.from('.')))
-		: (0,ssh_frame/* frameReader */.Pl)(execution.mark, MAX_BYTES + ssh_frame/* STATUS_BYTES */.fY, (text) => (texts.stderr ??= text));
+		? (0,ssh_frame/* streamReader */.WJ)(execution.mark, (bytes) => void errorSink.write(bytes), () => (frames.stderr = Buffer.from('.')))
+		: (0,ssh_frame/* frameReader */.Pl)(execution.mark, MAX_BYTES + ssh_frame/* STATUS_BYTES */.fY, (text) => (frames.stderr ??= text));
 	let deadline;
-	const waited = await new Promise((resolve, reject) => {
+	const outcome = await new Promise((resolve, reject) => {
 		if (!errorSink)
 			deadline = setTimeout(() => resolve({ kind: 'late' }), timeoutMs);
 		const feed = (reader) => (chunk) => {
 			reader.take(chunk);
-			if (texts.stdout && texts.stderr)
+			if (frames.stdout && frames.stderr)
 				resolve({ kind: 'whole' });
 			else if (hasReaderGivenUp(reader))
 				resolve({ kind: 'broken' });
@@ -40765,27 +40814,27 @@ const tryRemoteCommand = async (context, command) => {
 		sendInput(execution, command.stdin, false);
 		execution.ended.then((ending) => resolve({ kind: 'ended', ending }), reject);
 	}).finally(() => clearTimeout(deadline));
-	if (waited.kind !== 'ended')
-		closeSession(execution, waited);
-	const result = texts.stdout && texts.stderr ? parseResult(texts.stdout, texts.stderr) : undefined;
-	const killed = result && KILLED[result.code];
-	if (result && killed === undefined)
+	if (outcome.kind !== 'ended')
+		closeSession(execution, outcome);
+	const result = frames.stdout && frames.stderr ? parseResult(frames.stdout, frames.stderr) : undefined;
+	const signal = result && FATAL_SIGNALS[result.code];
+	if (result && signal === undefined)
 		return { kind: 'answer', result };
 	return {
 		kind: 'none',
-		why: killed === undefined
-			? explainMissingAnswer(waited, [stdout, stderr], mostBytes, timeoutMs)
-			: `it was killed by ${killed}`,
-		said: result ? result.stderr : `${stderr.noise()}\n${stdout.noise()}`,
+		why: signal === undefined
+			? explainMissingAnswer(outcome, [stdout, stderr], maxBytes, timeoutMs)
+			: `it was killed by ${signal}`,
+		output: result ? result.stderr : `${stderr.noise()}\n${stdout.noise()}`,
 		began: stdout.state() !== 'before',
 	};
 };
-const frameKindOf = ({ stdout, stderr, mostBytes = MAX_BYTES }) => {
+const frameKindOf = ({ stdout, stderr, maxBytes = MAX_BYTES }) => {
 	if (stderr)
 		return 'live';
 	if (stdout)
 		return 'stream';
-	return mostBytes > shell/* MAX_COLLECTED_BYTES */.h0 ? 'counted' : 'answer';
+	return maxBytes > shell/* MAX_COLLECTED_BYTES */.h0 ? 'counted' : 'answer';
 };
 const writerTo = ({ channel, abandon }, sink) => {
 	if (sink.destroyed)
@@ -40798,21 +40847,21 @@ const writerTo = ({ channel, abandon }, sink) => {
 			channel.pause();
 	};
 };
-const KILLED = {
+const FATAL_SIGNALS = {
 	134: 'SIGABRT',
 	135: 'SIGBUS',
 	137: 'SIGKILL',
 	139: 'SIGSEGV',
 };
-const hasReaderGivenUp = (reader) => BROKEN.includes(reader.state());
-const BROKEN = ['mangled', 'too-much'];
+const hasReaderGivenUp = (reader) => FAILED_STATES.includes(reader.state());
+const FAILED_STATES = ['mangled', 'too-much'];
 const closeSession = (execution, { kind }) => {
 	if (kind !== 'whole') {
 		execution.abandon();
 		return;
 	}
-	const lingered = setTimeout(() => execution.abandon(), LINGER_MS);
-	void execution.ended.catch(() => { }).finally(() => clearTimeout(lingered));
+	const timer = setTimeout(() => execution.abandon(), LINGER_MS);
+	void execution.ended.catch(() => { }).finally(() => clearTimeout(timer));
 };
 const parseResult = (answer, stderr) => {
 	const colon = answer.lastIndexOf(':');
@@ -40825,22 +40874,22 @@ const parseResult = (answer, stderr) => {
 		stderr: stderr.toString('utf8', 0, stderr.length - 1),
 	};
 };
-const explainMissingAnswer = (waited, [out, err], mostBytes, timeoutMs) => {
+const explainMissingAnswer = (outcome, [out, err], maxBytes, timeoutMs) => {
 	const [stdout, stderr] = [out.state(), err.state()];
 	if (stdout === 'too-much')
-		return `it printed more than ${formatBytes(mostBytes)}`;
+		return `it printed more than ${formatBytes(maxBytes)}`;
 	if (stderr === 'too-much')
 		return `it printed more than ${formatBytes(MAX_BYTES)} of errors`;
 	if (stdout === 'mangled' || stderr === 'mangled')
 		return 'its output was mixed with other output';
-	if (waited.kind === 'late')
+	if (outcome.kind === 'late')
 		return `it did not end within ${(0,format/* formatDuration */.a3)(timeoutMs)}`;
-	if (waited.kind !== 'ended')
+	if (outcome.kind !== 'ended')
 		return 'its output had no exit status';
-	const { code, signal } = waited.ending;
+	const { code, signal } = outcome.ending;
 	if (stdout !== stderr && (signal === undefined || OUT_OF_MEMORY.includes(signal))) {
 		// One of the two shells that collect the output has reached its memory limit (see shell.ts).
-		return `it printed more than ${formatBytes(stdout === 'whole' ? MAX_BYTES : mostBytes)}`;
+		return `it printed more than ${formatBytes(stdout === 'whole' ? MAX_BYTES : maxBytes)}`;
 	}
 	if (signal !== undefined)
 		return `it was killed by ${signal}`;
@@ -40854,7 +40903,7 @@ const runRemoteCommand = async (context, command) => {
 	const outcome = await tryRemoteCommand(context, command);
 	if (outcome.kind === 'answer')
 		return outcome.result;
-	const printed = (0,src_text/* visibleLine */.P8)(outcome.said);
+	const printed = (0,src_text/* visibleLine */.P8)(outcome.output);
 	throw unknownOutcomeFailure(context, command.label, printed === '' ? outcome.why : `${outcome.why}; the host printed: ${printed}`);
 };
 
@@ -40891,36 +40940,36 @@ const holdCommand = async (context, command) => {
 const waitUntilReady = (context, command, execution) => new Promise((resolve, reject) => {
 	const { label, timeoutMs } = command;
 	const printed = [];
-	let kept = 0;
+	let keptBytes = 0;
 	let status;
 	let unframedStderr = '';
 	const settle = (action) => {
 		clearTimeout(timer);
 		action();
 	};
-	const refuse = (why) => settle(() => reject(unknownOutcomeFailure(context, label, why + noise())));
-	const timer = setTimeout(() => refuse(`it was not ready within ${(0,format/* formatDuration */.a3)(timeoutMs)}`), timeoutMs);
+	const fail = (why) => settle(() => reject(unknownOutcomeFailure(context, label, why + noise())));
+	const timer = setTimeout(() => fail(`it was not ready within ${(0,format/* formatDuration */.a3)(timeoutMs)}`), timeoutMs);
 	const end = `${execution.mark.text}=`;
 	const lines = (0,ssh_frame/* frameReader */.Pl)(execution.mark, MAX_KEPT_BYTES, (bytes) => {
 		const [line = '', ending] = bytes.toString('utf8').split(end);
 		status ??= ending;
 		if (line === 'ready')
 			return settle(resolve);
-		kept += bytes.length;
-		if (line.trim() !== '' && kept < MAX_KEPT_BYTES)
+		keptBytes += bytes.length;
+		if (line.trim() !== '' && keptBytes < MAX_KEPT_BYTES)
 			printed.push(line.trim());
 	});
 	const noise = () => {
 		const text = (0,src_text/* visibleLine */.P8)(`${unframedStderr}\n${lines.noise()}`);
 		return text === '' ? '' : `; the host printed: ${text}`;
 	};
-	// Both are read to the end, ready or not: a full pipe would block the command.
+	// Both streams are read to the end even after `ready`, because a full pipe would block the command.
 	execution.read((chunk) => {
 		lines.take(chunk);
 		if (lines.state() === 'mangled')
-			refuse('its output was mixed with other output');
+			fail('its output was mixed with other output');
 		if (lines.state() === 'too-much')
-			refuse(`it printed more than ${MAX_KEPT_BYTES} bytes`);
+			fail(`it printed more than ${MAX_KEPT_BYTES} bytes`);
 	}, (chunk) => {
 		if (unframedStderr.length < MAX_KEPT_BYTES)
 			unframedStderr += chunk.toString('utf8');
@@ -40937,8 +40986,8 @@ const waitUntilReady = (context, command, execution) => new Promise((resolve, re
 
 // EXTERNAL MODULE: ./src/ssh/host-key.ts
 var host_key = __webpack_require__(95748);
-// EXTERNAL MODULE: ./src/ssh/port.ts
-var ssh_port = __webpack_require__(18143);
+// EXTERNAL MODULE: ./src/ssh/host-session.ts
+var host_session = __webpack_require__(87955);
 // EXTERNAL MODULE: ./src/ssh/private-key.ts
 var private_key = __webpack_require__(63907);
 // EXTERNAL MODULE: ./src/ssh/sudo-log.ts
@@ -40983,8 +41032,8 @@ const openJumpChain = async (jumps, request) => {
 			throw (0,connect_failure/* connectFailure */.vZ)(error, { what, where: (0,known_hosts/* formatTarget */.P4)(target), target });
 		}
 	}
-	const words = jumps.length > 0 ? `through ${jumps.map(known_hosts/* formatTarget */.P4).join(', ')}` : '';
-	return { dial, words, close };
+	const description = jumps.length > 0 ? `through ${jumps.map(known_hosts/* formatTarget */.P4).join(', ')}` : '';
+	return { dial, description, close };
 };
 const dialThrough = (connection, hop) => async ({ host, port }, timeoutMs) => {
 	try {
@@ -40993,31 +41042,31 @@ const dialThrough = (connection, hop) => async ({ host, port }, timeoutMs) => {
 		return (0,ssh_dial/* batchWrites */.b_)(await (0,forward/* openTcpOver */.e9)(connection, host, port, timeoutMs));
 	}
 	catch (error) {
-		if (error instanceof ssh_port/* OpenFailure */.B)
-			throw new failure_kinds/* TroubleError */.WN({ kind: 'forward', failure: error, hop });
+		if (error instanceof host_session/* OpenFailure */.B)
+			throw new failure_kinds/* ConnectError */.T$({ kind: 'forward', failure: error, hop });
 		throw error;
 	}
 };
 const VERIFY_MS = 15_000;
 const LABEL = 'check whether the login runs commands';
 const checkLogin = async (context, user, first) => {
-	const outcome = await askUserId(context, first);
+	const outcome = await queryUserId(context, first);
 	if (outcome.kind === 'answer') {
 		const { code, stdout, stderr } = outcome.result;
 		const end = stdout.indexOf('\n') + 1;
-		const [id, ...words] = stdout.slice(0, end).trimEnd().split(' ');
+		const [id, ...streams] = stdout.slice(0, end).trimEnd().split(' ');
 		if (id !== '0')
 			return { whyNotRoot: notRootFailure(context, user, stdout) };
 		const prefetched = first && code === 0 ? { code, stdout: stdout.slice(end), stderr } : undefined;
-		return { sudoRecords: (0,sudo_log/* recordedIn */.AK)(words), prefetched };
+		return { sudoRecords: (0,sudo_log/* parseRecordedStreams */.nv)(streams), prefetched };
 	}
 	// A second attempt without sudo shows whether sudo or the login causes the failure.
-	const plain = context.sudo ? await askUserId({ ...context, sudo: false }) : outcome;
+	const plain = context.sudo ? await queryUserId({ ...context, sudo: false }) : outcome;
 	if (plain.kind === 'none')
 		return { whyNotRoot: noCommandsFailure(context, user, plain) };
-	return { whyNotRoot: notRootFailure(context, user, outcome.said) };
+	return { whyNotRoot: notRootFailure(context, user, outcome.output) };
 };
-const askUserId = (context, first) => tryRemoteCommand(context, {
+const queryUserId = (context, first) => tryRemoteCommand(context, {
 	label: LABEL,
 	script: `${context.sudo ? sudo_log/* FIND_RECORDED */.xv : ''}id=$(id -u); echo "$id$recorded"` +
 		(first ? '; [ "$id" != 0 ] || exec timeout -k 1 2 sh -c "$@"' : ''),
@@ -41032,42 +41081,42 @@ const notRootFailure = (context, user, output) => context.sudo
 		why: `its user id there is ${(0,src_text/* visibleLine */.P8)(output)}`,
 		next: 'log in as a user that has sudo, or as the real root',
 	});
-const noCommandsFailure = (context, user, { why, said }) => {
-	const quoted = (0,failure/* withoutPeriod */.Kx)((0,src_text/* visibleLine */.P8)(said));
+const noCommandsFailure = (context, user, { why, output }) => {
+	const quoted = (0,failure/* withoutPeriod */.Kx)((0,src_text/* visibleLine */.P8)(output));
 	return new failure/* Failure */.HR({
 		what: 'the login works, but runs no commands',
 		where: context.where,
 		why: quoted === '' ? `${why}, and the host printed nothing` : `${why}; the host printed: ${quoted}`,
-		next: noCommandsAdvice(said, user),
+		next: noCommandsAdvice(output, user),
 	});
 };
-const noCommandsAdvice = (said, user) => {
-	const other = /please login as the user "?([\w.-]+)"? rather than/i.exec(said)?.[1];
+const noCommandsAdvice = (output, user) => {
+	const other = /please login as the user "?([\w.-]+)"? rather than/i.exec(output)?.[1];
 	if (other !== undefined) {
 		return (`set ssh-user to ${other}, which needs sudo there, or remove the command="..." in front of the key in ` +
 			`~${user}/.ssh/authorized_keys`);
 	}
-	if (/password.{0,80}(expired|change)|(expired|change).{0,80}password/is.test(said)) {
+	if (/password.{0,80}(expired|change)|(expired|change).{0,80}password/is.test(output)) {
 		return `set a new password for ${user} there, or remove its expiry date: ${(0,advised_command/* shell */.vf) `chage -M -1 -d 1 ${user}`}`;
 	}
-	if (/account.{0,40}expired/is.test(said)) {
+	if (/account.{0,40}expired/is.test(output)) {
 		return `remove the expiry date of the account ${user} there: ${(0,advised_command/* shell */.vf) `chage -E -1 ${user}`}`;
 	}
-	if (/account.{0,40}not available|nologin/is.test(said)) {
+	if (/account.{0,40}not available|nologin/is.test(output)) {
 		return `set ssh-user to the login that you deploy with; if that is ${user}, give it a shell there: ${(0,advised_command/* shell */.vf) `usermod -s /bin/sh ${user}`}`;
 	}
-	if (/sftp/i.test(said)) {
+	if (/sftp/i.test(output)) {
 		return `let ${user} run commands there: its sshd_config allows this login file transfers only (ForceCommand internal-sftp)`;
 	}
 	return (`check there what this login runs: ForceCommand and ChrootDirectory in the sshd_config, command="..." in ` +
 		`~${user}/.ssh/authorized_keys, the shell of ${user} in /etc/passwd and its startup files; it must run "sh -c" and nothing else`);
 };
 const openSessionOver = async (member, target, request) => {
-	const { jumps, firstCommand, mayLackRoot, sudoLogins, ...how } = request;
+	const { jumps, firstCommand, mayLackRoot, sudoLogins, ...connectOptions } = request;
 	const name = (0,known_hosts/* formatTarget */.P4)(target);
-	const where = `${member} (${name}${jumps.words === '' ? '' : ` ${jumps.words}`})`;
-	const hostKeys = (0,host_key/* pinFirstHostKey */.tz)(how.hostKeys);
-	const logIn = () => connect({ ...how, hostKeys, target, dial: jumps.dial }).catch((error) => {
+	const where = `${member} (${name}${jumps.description === '' ? '' : ` ${jumps.description}`})`;
+	const hostKeys = (0,host_key/* pinFirstHostKey */.tz)(connectOptions.hostKeys);
+	const logIn = () => connect({ ...connectOptions, hostKeys, target, dial: jumps.dial }).catch((error) => {
 		throw (0,connect_failure/* connectFailure */.vZ)(error, { what: 'cannot connect over SSH', where, target });
 	});
 	let connection = await logIn();
@@ -41086,7 +41135,7 @@ const openSessionOver = async (member, target, request) => {
 		await close();
 		throw error;
 	};
-	const rights = await checkLogin(context, target.user, firstCommand).catch(closeAndThrow);
+	const login = await checkLogin(context, target.user, firstCommand).catch(closeAndThrow);
 	const forwarding = {
 		member,
 		target: name,
@@ -41101,16 +41150,16 @@ const openSessionOver = async (member, target, request) => {
 		},
 		close,
 	};
-	if ('whyNotRoot' in rights) {
-		const refuse = () => Promise.reject(rights.whyNotRoot);
+	if ('whyNotRoot' in login) {
+		const refuse = () => Promise.reject(login.whyNotRoot);
 		return mayLackRoot
-			? { ...forwarding, ...rights, run: refuse, hold: refuse }
-			: closeAndThrow(rights.whyNotRoot);
+			? { ...forwarding, ...login, run: refuse, hold: refuse }
+			: closeAndThrow(login.whyNotRoot);
 	}
-	let { prefetched } = rights;
+	let { prefetched } = login;
 	return {
 		...forwarding,
-		...(rights.sudoRecords.length > 0 && { sudoRecords: rights.sudoRecords }),
+		...(login.sudoRecords.length > 0 && { sudoRecords: login.sudoRecords }),
 		run: async (command) => {
 			const result = prefetched;
 			// After the first call, that result could be stale.
@@ -41122,8 +41171,8 @@ const openSessionOver = async (member, target, request) => {
 };
 const CONNECT_MS = 15_000;
 const CONNECT_BY_COMMAND_MS = 60_000;
-const openReachable = async (members, options) => {
-	const how = {
+const openReachableSessions = async (members, options) => {
+	const connectOptions = {
 		credentials: { ...parseCredentials(options.auth), keyring: options.auth.keyring },
 		hostKeys: (0,host_key/* hostKeyPolicy */.An)(options.knownHosts, options.hostKeyChecking, options.onAcceptedKey),
 		timeoutMs: options.connectTimeoutMs ?? (options.proxy ? CONNECT_BY_COMMAND_MS : CONNECT_MS),
@@ -41131,9 +41180,9 @@ const openReachable = async (members, options) => {
 		debug: options.debug,
 	};
 	const dial = options.proxy ? (0,ssh_dial/* dialByCommand */.bY)(options.proxy) : ssh_dial/* dialDirect */.k6;
-	const jumps = await openJumpChain(options.jumps, { ...how, dial });
+	const jumps = await openJumpChain(options.jumps, { ...connectOptions, dial });
 	const { firstCommand, mayLackRoot = false, sudoLogins } = options;
-	const outcomes = await Promise.allSettled(members.map(({ name, ssh }) => openSessionOver(name, ssh, { ...how, jumps, firstCommand, mayLackRoot, sudoLogins })));
+	const outcomes = await Promise.allSettled(members.map(({ name, ssh }) => openSessionOver(name, ssh, { ...connectOptions, jumps, firstCommand, mayLackRoot, sudoLogins })));
 	const sessions = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []));
 	const failures = outcomes.flatMap((outcome, index) => outcome.status === 'rejected' ? [withHost(outcome.reason, members[index])] : []);
 	if (sessions.length === 0)
@@ -41143,15 +41192,15 @@ const openReachable = async (members, options) => {
 const withHost = (error, { name, ssh }) => error instanceof failure/* Failure */.HR && error.facts.where !== undefined
 	? error.withFacts({ hosts: [{ where: error.facts.where, name, address: ssh.host }] })
 	: error;
-const openAll = async (members, options) => {
-	const { sessions, failures } = await openReachable(members, options);
+const openAllSessions = async (members, options) => {
+	const { sessions, failures } = await openReachableSessions(members, options);
 	if (failures.length === 0)
 		return sessions;
 	await Promise.all(sessions.map((session) => session.close()));
 	throw combineHostFailures(failures, members.length);
 };
 const openSession = async (options) => {
-	const [session] = await openAll([{ name: options.member, ssh: options.target }], options);
+	const [session] = await openAllSessions([{ name: options.member, ssh: options.target }], options);
 	if (!session)
 		throw new Error('unreachable: one member gives one session');
 	return session;
@@ -41165,11 +41214,11 @@ const parseCredentials = ({ privateKey = '', passphrase, certificate: text = '',
 		return { key: check.key, certificate };
 	throw new failure/* Failure */.HR({ what: 'cannot use ssh-private-key', why: check.problem, next: check.next });
 };
-const combineHostFailures = (failures, hosts) => {
+const combineHostFailures = (failures, hostCount) => {
 	if (failures.length === 1)
 		return failures[0];
 	return new failure/* Failure */.HR({
-		what: `${failures.length} of ${hosts} hosts are unusable`,
+		what: `${failures.length} of ${hostCount} hosts are unusable`,
 		each: failures.map(failure/* errorSentence */.O8),
 		cause: new AggregateError(failures),
 	});
@@ -41197,7 +41246,7 @@ const withSharedCleanup = (sessions, cleanUp) => {
 /* harmony export */   ay: function() { return /* binding */ commandLine; },
 /* harmony export */   h0: function() { return /* binding */ MAX_COLLECTED_BYTES; }
 /* harmony export */ });
-/* unused harmony exports BOOT, packShellWords, unpackShellWords, ENVIRONMENT, quote */
+/* unused harmony exports WRAPPERS, packShellWords, unpackShellWords, ENVIRONMENT, quote */
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 
 const UNPACK = '_m=$1$2; shift 2; _s=; for _w; do _s=$_s$_w; done; eval "set -- $(printf %b "$_s")"; _c=$1; shift; exec 3>&1; ';
@@ -41216,7 +41265,7 @@ const COUNTED = `${SURVIVE_TERM}${UNPACK}${LIMIT_MEMORY}_e=$({ printf "%s * %s" 
 	`printf :%s%s $_n $_m >&3; } 2>&1; printf .); ${PRINT_STDERR}`;
 const LINES = `${UNPACK}{ ${SCRIPT} 2>&1 3>&-; printf "%s=%s" $_m $?; } | ` +
 	'while IFS= read -r _l || [ "$_l" ]; do printf "%s %s %s%s%s" $_m ${#_l} $_m "$_l" $_m; done';
-const ATTENDANT = `_c=$1; shift
+const LIVE_WRAPPER = `_c=$1; shift
 printf "%s * %s" $_m $_m; printf "%s * %s" $_m $_m >&2
 exec 3<&0
 (eval "$_c") <&3 3<&- & _p=$!
@@ -41224,7 +41273,7 @@ exec 3<&0
 wait $_p 2>/dev/null; _r=$?
 kill $_w 2>/dev/null
 printf :%s%s $_r $_m; printf :%s%s $_r $_m >&2`;
-const BOOT = {
+const WRAPPERS = {
 	answer: ANSWER,
 	counted: COUNTED,
 	stream: STREAM,
@@ -41254,11 +41303,11 @@ const packShellWords = (words) => {
 	const pieces = [];
 	// Leaves room for the escape of a leading dash.
 	const length = MAX_PIECE_LENGTH - octalEscape('-').length;
-	for (let at = 0; at < text.length;) {
-		const slice = text.slice(at, at + length);
+	for (let offset = 0; offset < text.length;) {
+		const slice = text.slice(offset, offset + length);
 		const piece = slice.endsWith('\\') ? slice.slice(0, -1) : slice;
 		pieces.push(piece.replace(/^-/, octalEscape));
-		at += piece.length;
+		offset += piece.length;
 	}
 	return pieces;
 };
@@ -41290,10 +41339,10 @@ const quote = (text) => {
 	return `'${text.replaceAll("'", `'\\''`)}'`;
 };
 const commandLine = (command, { sudo, mark, kind, limitMs }) => {
-	const scripts = kind === 'live' ? [ATTENDANT, command.script] : [command.script];
+	const scripts = kind === 'live' ? [LIVE_WRAPPER, command.script] : [command.script];
 	const packed = packShellWords([...scripts, ...(command.args ?? [])].map(quote).join(' '));
-	const boot = `${sudo === 'password' ? PRINT_STARTED : ''}${BOOT[kind]}`;
-	const words = [boot, processName(command.label), ...mark.halves, ...packed];
+	const wrapper = `${sudo === 'password' ? PRINT_STARTED : ''}${WRAPPERS[kind]}`;
+	const words = [wrapper, processName(command.label), ...mark.halves, ...packed];
 	const environment = Object.entries(ENVIRONMENT).map(([name, value]) => `${name}=${value}`);
 	const limit = limitMs === undefined ? '' : `timeout -k ${REMOTE_KILL_S} ${Math.ceil(limitMs / 1000) + REMOTE_GRACE_S} `;
 	const line = `${sudoPrefix(sudo, mark)}${limit}env -i ${environment.join(' ')} sh -c ` +
@@ -41354,11 +41403,11 @@ const explainSudo = (output, user, hasPassword = false) => {
 	const text = output.slice(0, MAX_SUDO_OUTPUT);
 	const quoted = (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .visibleLine */ .P8)(sudoLines(text)) || 'no message';
 	const rule = `${user} ALL=(root) ${hasPassword ? '' : 'NOPASSWD: '}ALL`;
-	const line = `put "${rule}" in /etc/sudoers.d/${user.replace(/[^\w-]/g, '_')} there`;
+	const addRule = `put "${rule}" in /etc/sudoers.d/${user.replace(/[^\w-]/g, '_')} there`;
 	if (/sudo:? (command )?not found|no such file/i.test(text) || zshSaysSudoNotFound(text)) {
 		return {
 			why: `sudo is not installed there (${quoted})`,
-			next: `install sudo and ${line}, or log in as root`,
+			next: `install sudo and ${addRule}, or log in as root`,
 		};
 	}
 	if (/must have a tty|askpass|terminal is required/i.test(text) && !/password/i.test(text)) {
@@ -41368,7 +41417,7 @@ const explainSudo = (output, user, hasPassword = false) => {
 		};
 	}
 	if (isDeniedBySudoers(text)) {
-		return { why: `sudo does not allow it (${quoted})`, next: line };
+		return { why: `sudo does not allow it (${quoted})`, next: addRule };
 	}
 	if (hasPassword) {
 		return {
@@ -41379,13 +41428,13 @@ const explainSudo = (output, user, hasPassword = false) => {
 	if (/password|interactive authentication is required/i.test(text)) {
 		return {
 			why: `sudo asks for a password (${quoted})`,
-			next: `set sudo-password, or ${line}`,
+			next: `set sudo-password, or ${addRule}`,
 			cause: new PasswordRequired(),
 		};
 	}
 	return {
 		why: `sudo failed (${quoted})`,
-		next: `set sudo-password if sudo asks for one, or ${line}, or log in as root`,
+		next: `set sudo-password if sudo asks for one, or ${addRule}, or log in as root`,
 	};
 };
 const zshSaysSudoNotFound = (output) => output
@@ -41405,8 +41454,8 @@ const sudoLines = (output) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AK: function() { return /* binding */ recordedIn; },
 /* harmony export */   Ao: function() { return /* binding */ sudoLogWarning; },
+/* harmony export */   nv: function() { return /* binding */ parseRecordedStreams; },
 /* harmony export */   xv: function() { return /* binding */ FIND_RECORDED; }
 /* harmony export */ });
 const FIND_RECORDED = `recorded=; sudo=; up=$$
@@ -41421,13 +41470,13 @@ for stream in 0:input 1:output; do
   fi
 done
 `;
-const recordedIn = (words) => ['input', 'output'].filter((stream) => words.includes(stream));
-const EXPOSED = {
+const parseRecordedStreams = (words) => ['input', 'output'].filter((stream) => words.includes(stream));
+const EXPOSED_SECRETS = {
 	input: "the members' private keys, passwords of etcd's users and the snapshot of a restore",
 	output: 'the snapshots and keys that this machine reads',
 };
 const sudoLogWarning = (members, user, recorded, hasPassword) => `${members.join(', ')}: sudo records the ${recorded.join(' and ')} of commands, so its log gets, unencrypted, ` +
-	`${recorded.map((stream) => EXPOSED[stream]).join(', and ')}; to prevent that, make ` +
+	`${recorded.map((stream) => EXPOSED_SECRETS[stream]).join(', and ')}; to prevent that, make ` +
 	`"${user} ALL=(root) ${hasPassword ? '' : 'NOPASSWD:'}NOLOG_INPUT:NOLOG_OUTPUT: ALL" the last rule for ${user} in sudoers there, ` +
 	'which still logs each command (docs/least-privilege.md)';
 
@@ -41460,13 +41509,13 @@ const createSudoLogins = (password) => {
 		const login = logins.get((0,_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTarget */ .P4)(target)) ?? {
 			user: target.user,
 			isRejected: false,
-			inTurn: (attempt) => void (last = last.then(() => attempt(password))),
+			enqueue: (attempt) => void (last = last.then(() => attempt(password))),
 		};
 		logins.set((0,_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTarget */ .P4)(target), login);
 		return login;
 	};
 };
-const AUTHENTICATION_MS = 30_000;
+const AUTH_TIMEOUT_MS = 30_000;
 const ACCOUNT = /<([\w.@$\\-]{1,256})>$/;
 const authenticateToSudo = async (execution, login, where) => {
 	const { channel, mark, ended } = execution;
@@ -41515,7 +41564,7 @@ const authenticateToSudo = async (execution, login, where) => {
 			if (state === 'answered')
 				return finishAsRejected();
 			state = 'asked';
-			login.inTurn(answer);
+			login.enqueue(answer);
 		};
 		const giveUp = (why) => finish((0,_sudo_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .stalledSudoFailure */ .r3)(login.user, where, why, Buffer.from(messages, 'latin1').toString()));
 		channel.stderr.on('data', (chunk) => state === 'done' ? stderr.push(chunk) : readMessages(chunk));
@@ -41525,8 +41574,8 @@ const authenticateToSudo = async (execution, login, where) => {
 			if (bytes > _frame_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_NOISE */ .WU)
 				giveUp('the login printed too much output before sudo started the command');
 		});
-		const late = `sudo did not start the command within ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_0__/* .formatDuration */ .a3)(AUTHENTICATION_MS)}`;
-		timer = setTimeout(giveUp, AUTHENTICATION_MS, late);
+		const timeoutMessage = `sudo did not start the command within ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_0__/* .formatDuration */ .a3)(AUTH_TIMEOUT_MS)}`;
+		timer = setTimeout(giveUp, AUTH_TIMEOUT_MS, timeoutMessage);
 		ended.then(({ code }) => {
 			if (state === 'done')
 				return;
@@ -41621,9 +41670,9 @@ const httpsStatus = async (session, { address, port, path }, { cert, key, ca }) 
 };
 const contexts = new WeakMap();
 const cachedTlsContext = (material) => {
-	const known = contexts.get(material);
-	if (known)
-		return known;
+	const cached = contexts.get(material);
+	if (cached)
+		return cached;
 	const { ca, cert, key } = material;
 	const context = (0,node_tls__WEBPACK_IMPORTED_MODULE_2__.createSecureContext)({ ca: typeof ca === 'string' ? (0,_trust_anchors_js__WEBPACK_IMPORTED_MODULE_4__/* .withTrustAnchors */ .X)(ca) : ca, cert, key });
 	contexts.set(material, context);
@@ -41638,8 +41687,7 @@ const servedSerial = async (session, address, port) => {
 		const timer = setTimeout(() => reject(new Error(`no TLS handshake at ${address}:${port} within ${OPEN_MS} ms`)), OPEN_MS);
 		const peerSerial = () => socket.getPeerX509Certificate()?.serialNumber ?? '';
 		const done = (serial) => resolve(serial.toLowerCase().replace(/^0+/, ''));
-		// The serial is only compared, so no CA is needed. Loading Node's own CAs would take longer than the
-		// rest.
+		// The serial is only compared, so no CA is needed, and loading Node's own CAs would be slow.
 		const socket = (0,node_tls__WEBPACK_IMPORTED_MODULE_2__.connect)({ socket: stream, rejectUnauthorized: false, secureContext: cachedTlsContext(NO_TRUST) }, () => {
 			done(peerSerial());
 			socket.destroy();
@@ -41735,9 +41783,9 @@ const usableIntermediate = (pem) => {
 /* harmony export */   dF: function() { return /* binding */ describeCertificate; },
 /* harmony export */   dt: function() { return /* binding */ whySshCertificateUnusable; },
 /* harmony export */   e: function() { return /* binding */ readSshCertificate; },
-/* harmony export */   m1: function() { return /* binding */ nameOfKey; },
 /* harmony export */   pU: function() { return /* binding */ parseSshCertificate; },
 /* harmony export */   tK: function() { return /* binding */ isCompleteKey; },
+/* harmony export */   yg: function() { return /* binding */ keyIdOf; },
 /* harmony export */   yz: function() { return /* binding */ encodeSshString; },
 /* harmony export */   zj: function() { return /* binding */ keyTypeOf; }
 /* harmony export */ });
@@ -41753,12 +41801,12 @@ const encodeSshString = (data) => {
 	return Buffer.concat([length, bytes]);
 };
 const fieldReader = (bytes) => {
-	let at = 0;
+	let offset = 0;
 	const take = (length) => {
-		if (at + length > bytes.length)
+		if (offset + length > bytes.length)
 			throw new RangeError('cut off');
-		at += length;
-		return bytes.subarray(at - length, at);
+		offset += length;
+		return bytes.subarray(offset - length, offset);
 	};
 	const string = () => take(take(4).readUInt32BE());
 	return {
@@ -41767,7 +41815,7 @@ const fieldReader = (bytes) => {
 		uint64: () => take(8).readBigUInt64BE(),
 		rest: () => {
 			const all = [];
-			while (at < bytes.length)
+			while (offset < bytes.length)
 				all.push(string());
 			return all;
 		},
@@ -41795,22 +41843,22 @@ const FIELD_BYTES = {
 };
 const isCompleteKey = (blob) => {
 	const lengths = [];
-	let at = 0;
-	while (at + 4 <= blob.length) {
-		const length = blob.readUInt32BE(at);
+	let offset = 0;
+	while (offset + 4 <= blob.length) {
+		const length = blob.readUInt32BE(offset);
 		lengths.push(length);
-		at += 4 + length;
+		offset += 4 + length;
 	}
 	const [, ...fields] = lengths;
 	const expected = FIELD_BYTES[keyTypeOf(blob)];
-	return (at === blob.length &&
+	return (offset === blob.length &&
 		fields.length > 0 &&
 		(!expected ||
 			(fields.length === expected.length &&
 				fields.every((field, index) => field === (expected[index] ?? field)))));
 };
 const fingerprintOf = (blob) => `SHA256:${(0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)('sha256').update(blob).digest('base64').replaceAll('=', '')}`;
-const nameOfKey = (blob) => ({
+const keyIdOf = (blob) => ({
 	type: keyTypeOf(blob),
 	fingerprint: fingerprintOf(blob),
 });
@@ -41839,12 +41887,12 @@ const parseSshCertificate = (blob) => {
 const decodeSshCertificate = (blob) => {
 	const reader = fieldReader(blob);
 	const type = reader.string().toString('latin1');
-	const plain = type.endsWith(SUFFIX) ? type.slice(0, -SUFFIX.length) : '';
-	const count = Object.hasOwn(KEY_FIELDS, plain) ? KEY_FIELDS[plain] : undefined;
+	const keyType = type.endsWith(SUFFIX) ? type.slice(0, -SUFFIX.length) : '';
+	const count = Object.hasOwn(KEY_FIELDS, keyType) ? KEY_FIELDS[keyType] : undefined;
 	if (count === undefined)
 		return undefined;
 	reader.string(); // nonce
-	const key = Buffer.concat([plain, ...Array.from({ length: count }, reader.string)].map(encodeSshString));
+	const key = Buffer.concat([keyType, ...Array.from({ length: count }, reader.string)].map(encodeSshString));
 	reader.uint64(); // serial
 	const kind = reader.uint32();
 	const id = reader.string().toString('utf8');
@@ -41858,7 +41906,7 @@ const decodeSshCertificate = (blob) => {
 	if (kind !== 1 && kind !== 2)
 		return undefined;
 	// Names and values alternate.
-	const sources = options.find((_, at) => at % 2 === 1 && options[at - 1]?.toString() === 'source-address');
+	const sourceAddresses = options.find((_, offset) => offset % 2 === 1 && options[offset - 1]?.toString() === 'source-address');
 	return {
 		blob,
 		key,
@@ -41867,14 +41915,14 @@ const decodeSshCertificate = (blob) => {
 		principals: principals.map((name) => name.toString('utf8')),
 		validAfter: fromUnixSeconds(after < LAST_SECOND ? after : LAST_SECOND),
 		validBefore: before < LAST_SECOND ? fromUnixSeconds(before) : undefined,
-		sources: sources && fieldReader(sources).string().toString('latin1'),
-		authority: nameOfKey(authority),
+		sourceAddresses: sourceAddresses && fieldReader(sourceAddresses).string().toString('latin1'),
+		authority: keyIdOf(authority),
 	};
 };
 const fromUnixSeconds = (seconds) => new Date(Number(seconds) * 1000);
 const readSshCertificate = (text) => {
-	const [, code] = /(?:^|[\s"'])[a-z0-9-]+-cert-v01@openssh\.com\s+([A-Za-z0-9+/]+={0,2})/.exec(text) ?? [];
-	return code === undefined ? undefined : parseSshCertificate(Buffer.from(code, 'base64'));
+	const [, base64] = /(?:^|[\s"'])[a-z0-9-]+-cert-v01@openssh\.com\s+([A-Za-z0-9+/]+={0,2})/.exec(text) ?? [];
+	return base64 === undefined ? undefined : parseSshCertificate(Buffer.from(base64, 'base64'));
 };
 const whySshCertificateUnusable = ({ kind, validAfter, validBefore }, now) => {
 	if (kind === 'host')
@@ -41883,10 +41931,10 @@ const whySshCertificateUnusable = ({ kind, validAfter, validBefore }, now) => {
 		return `expired at ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTimestamp */ .Ey)(validBefore)}`;
 	return validAfter > now ? `is not valid before ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTimestamp */ .Ey)(validAfter)}` : undefined;
 };
-const describeCertificate = ({ id, principals, authority, validBefore, sources }) => [
+const describeCertificate = ({ id, principals, authority, validBefore, sourceAddresses, }) => [
 	`"${id}" for ${principals.length > 0 ? principals.join(', ') : 'no principal'}`,
 	`by the CA ${authority.fingerprint}`,
-	...(sources === undefined ? [] : [`from ${sources} only`]),
+	...(sourceAddresses === undefined ? [] : [`from ${sourceAddresses} only`]),
 	...(validBefore === undefined ? [] : [`until ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTimestamp */ .Ey)(validBefore)}`]),
 ].join(', ');
 
@@ -41938,8 +41986,8 @@ const cancelledCommandFailure = ({ member, target }, label, signal) => new _fail
 });
 const MAX_LINES = 30;
 const MAX_LINE_LENGTH = 300;
-const withTranscript = (session, log, isHarmless) => {
-	const say = (line) => log(`${session.member}: ${stripControls(line)}`);
+const withTranscript = (session, log, isSafeToLog) => {
+	const logLine = (line) => log(`${session.member}: ${stripControls(line)}`);
 	return {
 		...session,
 		run: async (command) => {
@@ -41947,19 +41995,19 @@ const withTranscript = (session, log, isHarmless) => {
 			const took = () => (0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(performance.now() - began);
 			try {
 				const result = await session.run(command);
-				say(`${describeCommand(command)}: exit ${result.code} after ${took()}`);
-				outputLines(result, isHarmless(command)).forEach(say);
+				logLine(`${describeCommand(command)}: exit ${result.code} after ${took()}`);
+				outputLines(result, isSafeToLog(command)).forEach(logLine);
 				return result;
 			}
 			catch (error) {
-				say(`${describeCommand(command)}: ${error instanceof Error ? error.message : String(error)} (after ${took()})`);
+				logLine(`${describeCommand(command)}: ${error instanceof Error ? error.message : String(error)} (after ${took()})`);
 				throw error;
 			}
 		},
 		hold: async (command) => {
 			const held = await session.hold(command);
-			say(`${describeCommand(command)}: held`);
-			void held.ended.then(() => say(`${describeCommand(command)}: over`), () => { });
+			logLine(`${describeCommand(command)}: held`);
+			void held.ended.then(() => logLine(`${describeCommand(command)}: over`), () => { });
 			return held;
 		},
 	};
@@ -41970,13 +42018,15 @@ const describeCommand = ({ label, args = [], stdin }) => [
 	...(stdin ? ['and stdin'] : []),
 ].join(' ');
 const formatArgument = (text) => /^[\w./:=@%+,-]+$/.test(text) ? truncateTranscriptLine(text) : `'${truncateTranscriptLine(text)}'`;
-const outputLines = ({ stdout, stderr }, isShown) => Object.entries({ '  > ': stdout, '  ! ': stderr }).flatMap(([mark, text]) => isShown || text === '' ? firstLines(text, mark) : [`${mark}${text.length} characters that are not shown`]);
-const firstLines = (text, mark) => {
+const outputLines = ({ stdout, stderr }, isShown) => Object.entries({ '  > ': stdout, '  ! ': stderr }).flatMap(([prefix, text]) => isShown || text === ''
+	? firstLines(text, prefix)
+	: [`${prefix}${text.length} characters that are not shown`]);
+const firstLines = (text, prefix) => {
 	const lines = text.split('\n').filter((line) => line.trim() !== '');
 	const left = lines.length - MAX_LINES;
 	return [
-		...lines.slice(0, MAX_LINES).map((line) => `${mark}${truncateTranscriptLine(line)}`),
-		...(left > 0 ? [`${mark}(${left} more lines)`] : []),
+		...lines.slice(0, MAX_LINES).map((line) => `${prefix}${truncateTranscriptLine(line)}`),
+		...(left > 0 ? [`${prefix}(${left} more lines)`] : []),
 	];
 };
 const truncateTranscriptLine = (text) => text.length <= MAX_LINE_LENGTH ? text : `${text.slice(0, MAX_LINE_LENGTH)}\u2026 (${text.length} characters)`;
@@ -42338,4 +42388,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1b9fec5a14c5b6c31c6399145875a8011def6ddf1918643124aad96a9a20dce5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1985,7 +1985,7 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, 
 	let keyType = 'ed25519';
 	for (;;) {
 		try {
-			const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_5__/* .openAll */ .kr)(members, {
+			const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_5__/* .openAllSessions */ .J_)(members, {
 				auth,
 				sudoLogins,
 				proxy,
@@ -2027,7 +2027,7 @@ const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/*
 	suggested: '',
 	check: () => undefined,
 });
-const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
+const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .connectProblems */ .Hl)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
 const SHOW_FINGERPRINTS = (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`;
 const confirmKeys = async (keys, dialog) => {
 	dialog.print('These host keys are not known yet:');
@@ -2107,4 +2107,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1b9fec5a14c5b6c31c6399145875a8011def6ddf1918643124aad96a9a20dce5') throw new Error('etcd-deploy was updated during this run; run it again');

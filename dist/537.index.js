@@ -556,8 +556,8 @@ var connections = __webpack_require__(29403);
 var etcdctl = __webpack_require__(63869);
 // EXTERNAL MODULE: ./src/message.ts
 var message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/observe/ask.ts
-var ask = __webpack_require__(33309);
+// EXTERNAL MODULE: ./src/observe/query.ts
+var query = __webpack_require__(79096);
 // EXTERNAL MODULE: ./src/report/plan-steps.ts
 var plan_steps = __webpack_require__(20973);
 ;// CONCATENATED MODULE: ./src/run/deploy/verify-tls.ts
@@ -592,7 +592,7 @@ const socketsThatNeedTls = ({ etcd }, member, host) => {
 };
 const checkPlainHttpRefused = async (site, sockets) => {
 	const targets = sockets.map(({ address, port }) => ({ address: (0,cluster_addresses/* applyDetours */.LA)(site.detours, address), port }));
-	const answers = await (0,connections/* askWithoutTls */.r)(site, targets);
+	const answers = await (0,connections/* probePlainHttp */.$)(site, targets);
 	const where = (answer) => sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`);
 	return {
 		faults: where('answers').map((socket) => `it answers plain HTTP at ${socket}`),
@@ -605,7 +605,7 @@ const checkTlsServed = async (site, { clientUrl }) => {
 	const endpoint = (0,cluster_member/* withScheme */.GV)(clientUrl, 'https');
 	if (!(0,as_member/* canQuery */.Nt)(site))
 		return { faults: [], unchecked: [`whether it serves at ${endpoint}`] };
-	const status = await (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint } }, ask/* STATUS */.XQ);
+	const status = await (0,query/* queryEndpoint */._L)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint } }, query/* STATUS */.XQ);
 	return { faults: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] };
 };
 const requireRequestedTls = async ({ ci, progress, inputs: { desired } }, sites, observed) => {
@@ -807,4 +807,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1b9fec5a14c5b6c31c6399145875a8011def6ddf1918643124aad96a9a20dce5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -221,7 +221,7 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, 
 	let keyType = 'ed25519';
 	for (;;) {
 		try {
-			const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_5__/* .openAll */ .kr)(members, {
+			const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_5__/* .openAllSessions */ .J_)(members, {
 				auth,
 				sudoLogins,
 				proxy,
@@ -263,7 +263,7 @@ const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/*
 	suggested: '',
 	check: () => undefined,
 });
-const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
+const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .connectProblems */ .Hl)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
 const SHOW_FINGERPRINTS = (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`;
 const confirmKeys = async (keys, dialog) => {
 	dialog.print('These host keys are not known yet:');
@@ -309,13 +309,13 @@ const knownHostsFor = (targets, knownHosts) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ askClusterId; },
+/* harmony export */   W: function() { return /* binding */ queryClusterId; },
 /* harmony export */   m: function() { return /* binding */ readClusterId; }
 /* harmony export */ });
 /* harmony import */ var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47348);
 /* harmony import */ var _host_data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68160);
 /* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-/* harmony import */ var _ask_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(33309);
+/* harmony import */ var _query_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79096);
 /* harmony import */ var _discovered_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45464);
 
 
@@ -323,13 +323,13 @@ const knownHostsFor = (targets, knownHosts) => {
 
 
 const TIMEOUT_MS = 3000;
-const askClusterId = async (route) => {
-	const status = await (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
-	return status.ok ? status : (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH);
+const queryClusterId = async (route) => {
+	const status = await (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(route, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
+	return status.ok ? status : (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(route, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH);
 };
 const readClusterId = async (site, { clientUrl }) => {
 	const access = { endpoint: clientUrl, commandTimeoutMs: TIMEOUT_MS };
-	const answer = await askClusterId({ run: (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdctlOn */ .z$)(site), access }).catch(() => undefined);
+	const answer = await queryClusterId({ run: (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdctlOn */ .z$)(site), access }).catch(() => undefined);
 	if (answer?.ok)
 		return answer.value.clusterId;
 	const excerpts = (0,_discovered_js__WEBPACK_IMPORTED_MODULE_4__/* .hasLayout */ .Dn)(site) ? await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_1__/* .readDataExcerpts */ .XM)(site).catch(() => undefined) : undefined;
@@ -378,11 +378,11 @@ const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSi
 		dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
 	};
 };
-const withDiscoveredFacts = async (site, seen) => {
+const withDiscoveredFacts = async (site, facts) => {
 	const { discovery } = site;
 	const host = discovery?.owner && discovery.serviceName === undefined
-		? { ...seen, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
-		: seen;
+		? { ...facts, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
+		: facts;
 	if (typeof discovery?.toolkit !== 'object')
 		return host;
 	const { programs, tls } = discovery.toolkit;
@@ -685,8 +685,8 @@ var serving = __webpack_require__(62806);
 var as_member = __webpack_require__(2831);
 // EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
-// EXTERNAL MODULE: ./src/observe/ask.ts
-var ask = __webpack_require__(33309);
+// EXTERNAL MODULE: ./src/observe/query.ts
+var query = __webpack_require__(79096);
 // EXTERNAL MODULE: ./src/observe/cluster-id.ts
 var cluster_id = __webpack_require__(5654);
 // EXTERNAL MODULE: ./src/run/locate/for-queries.ts
@@ -735,7 +735,7 @@ const runUsersEtcdctl = async (run, call, streams) => {
 const firstServing = async ({ ci }, candidates) => {
 	if (candidates.length === 1)
 		return candidates[0];
-	const statuses = candidates.map(({ site, endpoint }) => (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint, commandTimeoutMs: STATUS_MS } }, ask/* STATUS */.XQ));
+	const statuses = candidates.map(({ site, endpoint }) => (0,query/* queryEndpoint */._L)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint, commandTimeoutMs: STATUS_MS } }, query/* STATUS */.XQ));
 	for (const [at, pending] of statuses.entries()) {
 		const status = await pending;
 		// A member that denies its status to this user may still serve the command.
@@ -758,7 +758,7 @@ const requireExpectedCluster = async ({ inputs: { desired } }, etcdctl, endpoint
 	const expected = desired.health.expectClusterId;
 	if (expected === '')
 		return;
-	const queryId = (endpoint) => (0,cluster_id/* askClusterId */.B)({ run: etcdctl, access: { endpoint, commandTimeoutMs: STATUS_MS } });
+	const queryId = (endpoint) => (0,cluster_id/* queryClusterId */.W)({ run: etcdctl, access: { endpoint, commandTimeoutMs: STATUS_MS } });
 	const answers = await Promise.all(endpoints.split(',').map(queryId));
 	const ids = answers.flatMap((answer) => (answer.ok ? answer.value.clusterId : []));
 	const other = ids.find((id) => id !== expected);
@@ -1215,7 +1215,7 @@ const findSshKeys = async (search, hops) => {
 		if (keys?.locations.length !== 0)
 			return keys?.current();
 		const reasons = [...noSavedKey, ...keys.missingReasons].join('; ');
-		return { identities: [], account: `ssh-private-key is not set, and no key was found: ${reasons}` };
+		return { identities: [], keySummary: `ssh-private-key is not set, and no key was found: ${reasons}` };
 	};
 };
 const askPassphraseOfKeyInput = async ({ readInput, prompt, values }) => {
@@ -1551,7 +1551,11 @@ const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, ident
 	const missingReasons = [...problems, ...(missing.length > 0 ? [`there is no ${missing.join(', ')}`] : [])];
 	const tried = locations.length > 0 ? `the server rejected the keys from ${locations.join(', ')}` : 'no key is left';
 	const likely = identities[0]?.certificate ? undefined : configuredFiles.find(({ key }) => key)?.key;
-	const forHost = { identities, likely, account: [tried, ...missingReasons].join('; ') };
+	const forHost = {
+		identities,
+		preferredKey: likely,
+		keySummary: [tried, ...missingReasons].join('; '),
+	};
 	const unusable = unused.flatMap((file) => configuredFiles.includes(file) && file.problem ? `${file.name} ${file.problem}` : []);
 	return { forHost, locations, missingReasons, unusable };
 };
@@ -1866,4 +1870,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1b9fec5a14c5b6c31c6399145875a8011def6ddf1918643124aad96a9a20dce5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -431,4 +431,4 @@ function wrapAnsi(string, columns, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1b9fec5a14c5b6c31c6399145875a8011def6ddf1918643124aad96a9a20dce5') throw new Error('etcd-deploy was updated during this run; run it again');

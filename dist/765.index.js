@@ -243,22 +243,22 @@ const renderFirstStart = ({ unitText, config, layout, }, flags, settingsPath) =>
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
 
 
 
 
-const describePaths = async (session, questions) => {
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
+const describePaths = async (session, queries) => {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
 		label: 'inspect the files of a member',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['describe-paths'],
-		args: questions.flatMap(({ kind, path }) => [kind, path]),
+		args: queries.flatMap(({ kind, path }) => [kind, path]),
 		timeoutMs: 60_000,
-		mostBytes: 4 * 1024 * 1024,
+		maxBytes: 4 * 1024 * 1024,
 	});
 	const lines = stdout.split('\n');
-	return questions.flatMap(({ path }, index) => {
+	return queries.flatMap(({ path }, index) => {
 		const [mode = '', owner = '', group = '', content] = lines[index]?.split('\t') ?? [];
 		const isUnsafe = !/^[0-7]{1,4}$/.test(mode);
 		return mode === 'missing' ? [] : { path, mode, owner, group, isUnsafe, content: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(content) };
@@ -268,7 +268,7 @@ const putEntries = async (session, entries) => {
 	for (const entry of entries) {
 		const { kind, path, mode, owner, group } = entry;
 		const stdin = Buffer.from(kind === 'file' ? entry.content : '');
-		await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
+		await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
 			label: `create ${path}`,
 			script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['put-entry'],
 			args: [kind, path, mode, owner, group, kind === 'program' ? entry.source : String(stdin.length)],
@@ -281,7 +281,7 @@ const putEntries = async (session, entries) => {
 	}
 };
 const removeJoinDropIn = async (session, { dropIn, settings }) => {
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
 		label: `remove ${dropIn}`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['end-first-start'],
 		args: [dropIn, settings],
@@ -289,7 +289,7 @@ const removeJoinDropIn = async (session, { dropIn, settings }) => {
 	});
 };
 const reloadUnits = async (session) => {
-	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
 		label: 'reload systemd',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['reload-units'],
 		args: [],
@@ -313,7 +313,7 @@ const reloadUnits = async (session) => {
 /* harmony import */ var _find_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30277);
 /* harmony import */ var _parse_facts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34368);
 /* harmony import */ var _raft_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90217);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57568);
 
 
@@ -332,11 +332,11 @@ const REQUIRED_ROWS = {
 	'end\t': 'its last line',
 };
 const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.now }) => {
-	// Root does not read an adopted cluster's TLS files, which are often in a directory of etcd's user.
+	// Root must not read an adopted cluster's TLS files, which are often in a directory that etcd's user owns.
 	const layout = site.layout.adopted ? { ...site.layout, caDir: site.layout.binDir } : site.layout;
 	const sentMs = now();
 	// Never log this output: it contains whole units, in which users may keep secrets.
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(site, {
 		label: 'read host facts',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_7__.sh.facts,
 		args: [
@@ -355,14 +355,14 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 		],
 		stdin: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .passwordLine */ .A6)(site),
 		timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
-		mostBytes: MAX_BYTES,
+		maxBytes: MAX_BYTES,
 		what: 'cannot gather facts from the host',
 		failures: ({ code }) => ({
 			[code]: { next: 'the host needs a POSIX sh and coreutils; log in and try them by hand' },
 		}),
 		requiredRows: REQUIRED_ROWS,
 	});
-	const trip = { sentMs, gotMs: now() };
+	const trip = { sentMs, receivedMs: now() };
 	const host = (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseFacts */ .hx)({
 		member: site.member,
 		layout,
@@ -371,9 +371,9 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 		trip,
 		text: stdout,
 	});
-	// A host without data would pass for a blank one, and get a member beside an etcd that was not seen.
+	// Without a complete search, a host without data would look blank and might get a second etcd.
 	if (host.unsearched && !host.hasMemberData)
-		throw (0,_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .unsearchedFailure */ .Rf)(site, host.unsearched);
+		throw (0,_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .incompleteSearchFailure */ .bP)(site, host.unsearched);
 	return {
 		host,
 		results: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchResults */ .Hu)(site, commands, (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchRows */ .e1)(stdout)),
@@ -425,11 +425,11 @@ const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSi
 		dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
 	};
 };
-const withDiscoveredFacts = async (site, seen) => {
+const withDiscoveredFacts = async (site, facts) => {
 	const { discovery } = site;
 	const host = discovery?.owner && discovery.serviceName === undefined
-		? { ...seen, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
-		: seen;
+		? { ...facts, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
+		: facts;
 	if (typeof discovery?.toolkit !== 'object')
 		return host;
 	const { programs, tls } = discovery.toolkit;
@@ -459,7 +459,7 @@ const withDiscoveredFacts = async (site, seen) => {
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   lB: function() { return /* binding */ observe; },
-  Mg: function() { return /* binding */ observeFirstPass; }
+  rU: function() { return /* binding */ startObservation; }
 });
 
 // UNUSED EXPORTS: observeExitReason, observeServedCertificate, observeUpgrade, retryAtCurrentAddress
@@ -508,8 +508,8 @@ var status_alarms = __webpack_require__(1991);
 var raft_members = __webpack_require__(94772);
 // EXTERNAL MODULE: ./src/time/poll.ts
 var poll = __webpack_require__(99136);
-// EXTERNAL MODULE: ./src/observe/ask.ts
-var ask = __webpack_require__(33309);
+// EXTERNAL MODULE: ./src/observe/query.ts
+var observe_query = __webpack_require__(79096);
 // EXTERNAL MODULE: ./src/observe/data.ts
 var observe_data = __webpack_require__(61506);
 // EXTERNAL MODULE: ./src/observe/links.ts
@@ -529,16 +529,16 @@ const COMMAND_TIMEOUT_MS = 3000;
 const isUnexplainedTimeout = (reason) => reason.includes('deadline exceeded') && !/x509|tls:|refused|unreachable|no route/.test(reason);
 const memberCommands = ({ clientUrl }) => {
 	const access = { endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS };
-	return [(0,etcdctl/* memberList */.JD)(access), ask/* STATUS */.XQ.command(access)];
+	return [(0,etcdctl/* memberList */.JD)(access), observe_query/* STATUS */.XQ.command(access)];
 };
 const resultsAfterElection = async (seen) => {
 	const timeoutMs = 2 * (0,etcdctl/* electionTimeoutMs */.zJ)(seen.host) - COMMAND_TIMEOUT_MS;
 	if (timeoutMs <= 0 || !isWithoutLeader(seen.results))
 		return seen.results;
-	const ask = () => Promise.all(memberCommands(seen.member).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(seen.site, command)));
-	const last = await (0,poll/* pollUntil */.g)(ask, (results) => !isWithoutLeader(results), { timeoutMs, everyMs: 200 });
-	// A status that was taken while the list waited names the leader that is gone.
-	return isWithoutLeader(last) ? last : ask();
+	const query = () => Promise.all(memberCommands(seen.member).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(seen.site, command)));
+	const last = await (0,poll/* pollUntil */.g)(query, (results) => !isWithoutLeader(results), { timeoutMs, everyMs: 200 });
+	// Query once more, because a status taken while the list request was waiting still has the old leader.
+	return isWithoutLeader(last) ? last : query();
 };
 const isWithoutLeader = ([list, status]) => status?.code === 0 && list?.code !== 0 && /deadline exceeded|no leader|leader changed/.test(list.stderr);
 const observeCluster = (hosts) => {
@@ -547,7 +547,9 @@ const observeCluster = (hosts) => {
 		if (!list || !status)
 			return [];
 		const { name: member, clientUrl } = seen.member;
-		return [{ seen, member, answer: (0,api_replies/* toAnswer */.Gl)(list, api_replies/* parseMemberList */.Gv), status: ask/* STATUS */.XQ.read(status, clientUrl) }];
+		return [
+			{ seen, member, answer: (0,api_replies/* toAnswer */.Gl)(list, api_replies/* parseMemberList */.Gv), status: observe_query/* STATUS */.XQ.parse(status, clientUrl) },
+		];
 	});
 	const silent = replies.flatMap(({ member, answer, status }) => {
 		const failed = [answer, status].find(({ ok }) => !ok);
@@ -581,10 +583,10 @@ const observeCluster = (hosts) => {
 };
 const observeMembersOutsideHosts = async (hosts, { cluster, serving }) => {
 	const responds = async ({ clientUrls: [clientUrl = ''] }) => {
-		const command = ask/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS });
+		const command = observe_query/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS });
 		// All hosts ask in parallel, because a dead member costs each of them the full timeout.
 		const results = await Promise.all(serving.map(({ seen }) => (0,host_etcdctl/* runEtcdctl */.Rk)(seen.site, command).catch(() => undefined)));
-		return results.some((result) => result !== undefined && ask/* STATUS */.XQ.read(result, clientUrl).ok);
+		return results.some((result) => result !== undefined && observe_query/* STATUS */.XQ.parse(result, clientUrl).ok);
 	};
 	const others = (cluster?.members ?? []).filter((row) => row.clientUrls.length > 0 && !hosts.some((seen) => (0,observe_links/* isHostOf */.UC)(seen, row)));
 	const found = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])));
@@ -593,11 +595,11 @@ const observeMembersOutsideHosts = async (hosts, { cluster, serving }) => {
 const observeData = async (members) => {
 	const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]));
 	const granted = new Set();
-	const askAll = (group, question) => Promise.all(group.map(({ name }) => (0,ask/* askEndpoint */.Nn)(routeFromOwnHost(hostsByName.get(name)), question)));
+	const queryAll = (group, query) => Promise.all(group.map(({ name }) => (0,observe_query/* queryEndpoint */._L)(routeFromOwnHost(hostsByName.get(name)), query)));
 	const dataCompared = await (0,observe_data/* compareData */.E5)(members.map(({ seen, status }) => ({ name: seen.member.name, status })), {
-		statuses: (group) => askAll(group, ask/* STATUS */.XQ),
+		statuses: (group) => queryAll(group, observe_query/* STATUS */.XQ),
 		hashes: async (group, revision) => {
-			const answers = await askAll(group, (0,ask/* hashAt */.Il)(revision));
+			const answers = await queryAll(group, (0,observe_query/* hashAt */.Il)(revision));
 			for (const [index, { name }] of group.entries())
 				if (answers[index].ok)
 					granted.add(name);
@@ -635,14 +637,14 @@ const observeAccess = async (hosts, granted = []) => {
 		const user = seen.site.login?.user ?? (0,access/* commonNameOf */.K)(seen.host.files.serverCertificate?.text ?? '');
 		byName.set(user, [...(byName.get(user) ?? []), seen]);
 	}
-	const asked = await Promise.all([...byName].map(async ([user, group]) => {
+	const refusals = await Promise.all([...byName].map(async ([user, group]) => {
 		if (group.some(({ member }) => granted.includes(member.name)))
 			return [];
 		const { member: first, site } = group[0];
-		const reason = await (0,ask/* probeRootAccess */.z6)((0,host_etcdctl/* etcdctlOn */.z$)(site), first.clientUrl);
+		const reason = await (0,observe_query/* probeRootAccess */.z6)((0,host_etcdctl/* etcdctlOn */.z$)(site), first.clientUrl);
 		return reason === undefined ? [] : [{ members: group.map(({ member }) => member.name), user, reason }];
 	}));
-	return asked.flat();
+	return refusals.flat();
 };
 
 // EXTERNAL MODULE: ./src/etcd/storage/snapshot-file.ts
@@ -663,15 +665,15 @@ const observeClusterVersion = async (hosts, cluster, metrics) => {
 	const fromDatabase = ({ site }) => (0,host_data/* readMemberRows */.eb)(site, 'quick').then((pages) => `${(0,snapshot_file/* minorOfDatabase */.u$)(pages)}.0`, () => '');
 	const withData = hosts.filter(({ host, site }) => host.hasMemberData && (0,discovered/* hasLayout */.Dn)(site));
 	const reported = newestAgreed(metrics.map((one) => one?.clusterVersion ?? ''));
-	const isNoneLost = cluster?.members.every((row) => row.name === '' || withData.some((seen) => (0,observe_links/* isHostOf */.UC)(seen, row)));
-	return reported ?? (isNoneLost ? undefined : newestAgreed(await Promise.all(withData.map(fromDatabase))));
+	const doAllHaveData = cluster?.members.every((row) => row.name === '' || withData.some((seen) => (0,observe_links/* isHostOf */.UC)(seen, row)));
+	return reported ?? (doAllHaveData ? undefined : newestAgreed(await Promise.all(withData.map(fromDatabase))));
 };
 const newestAgreed = (versions) => versions.filter(version/* isAgreedVersion */.tJ).sort(version/* compareMinors */.I2).at(-1);
 
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/host/refusal.ts
-var refusal = __webpack_require__(4978);
+// EXTERNAL MODULE: ./src/host/run-script.ts
+var run_script = __webpack_require__(15687);
 // EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/resolve-names.ts
@@ -679,10 +681,10 @@ var scripts = __webpack_require__(57568);
 
 const NOT_FOUND = 2;
 const TIMED_OUT = 124;
-const unresolvedNamesOn = async (session, names) => {
+const findUnresolvedNames = async (session, names) => {
 	if (names.length === 0)
 		return [];
-	const { stdout } = await (0,refusal/* runScript */.j3)(session, {
+	const { stdout } = await (0,run_script/* runScript */.j3)(session, {
 		label: 'resolve member names',
 		script: scripts.sh['resolve-names'],
 		args: names,
@@ -710,7 +712,7 @@ const isNewOrMoving = ({ member, host }, cluster) => {
 		return true;
 	if (cluster?.members.some((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)) === false)
 		return true;
-	// An adopted member keeps its client URLs, whatever `hosts` calls it.
+	// An adopted member keeps its client URLs, whatever its address in `hosts` is.
 	const advertised = host.adopted ? undefined : (0,settings_settings/* serviceSettings */.xw)(host)?.urls('advertise-client-urls');
 	return advertised?.every((url) => (0,cluster_member/* urlHostname */.ry)(url) !== (0,cluster_member/* urlHostname */.ry)(member.clientUrl)) ?? false;
 };
@@ -723,7 +725,7 @@ const observeUnresolvedNames = async (desired, hosts, cluster) => {
 	const peers = changing.map(({ member }) => (0,cluster_addresses/* peerAddressOf */.uN)(member));
 	const lookups = staying.map((seen) => {
 		const own = changing.includes(seen) ? [(0,cluster_addresses/* applyDetours */.LA)(seen.site.detours, seen.member.address)] : [];
-		return unresolvedNamesOn(seen.site, [...new Set([...peers, ...own])].filter((name) => !(0,cluster_member/* isIpAddress */.oX)(name)));
+		return findUnresolvedNames(seen.site, [...new Set([...peers, ...own])].filter((name) => !(0,cluster_member/* isIpAddress */.oX)(name)));
 	});
 	return (await Promise.all(lookups)).flat();
 };
@@ -749,9 +751,9 @@ const observeNetworks = async (desired, hosts, cluster) => {
 		...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls).filter((url) => URL.canParse(url)),
 	];
 	const peers = [...new Set(urls.map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl })))].filter(cluster_member/* isIpAddress */.oX).sort();
-	return Promise.all(hosts.map(({ site }) => (0,network/* askForRoutes */.hR)(site, peers)));
+	return Promise.all(hosts.map(({ site }) => (0,network/* readRoutes */.Fj)(site, peers)));
 };
-const movesToUntriedAddress = (hosts, cluster) => cluster !== undefined &&
+const movesToNewAddress = (hosts, cluster) => cluster !== undefined &&
 	hosts.some(({ member }) => (0,cluster_addresses/* hasAddressOptions */.fr)(member) && !cluster.members.some((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)));
 
 // EXTERNAL MODULE: ./src/observe/offline-data.ts
@@ -795,32 +797,32 @@ const listV2Keys = async (site, endpoint) => {
 		args: [String(LIST_SECONDS + 5), String(keys_v2_keys/* MAX_V2_NAMES */.R), ...(0,as_member/* toolCommand */.WQ)(site, argv)],
 		timeoutMs: (LIST_SECONDS + 10) * 1000,
 	});
-	const lines = (0,host_etcdctl/* linesIn */.hl)(stdout);
-	const [word, atTop, keys] = lines.at(-1)?.split(' ') ?? [];
+	const lines = (0,host_etcdctl/* nonEmptyLines */.yw)(stdout);
+	const [word, topLevelCount, keys] = lines.at(-1)?.split(' ') ?? [];
 	if (code !== 0 || word !== 'total') {
-		const [said = `etcdctl ended with exit status ${code}`] = (0,host_etcdctl/* linesIn */.hl)(stderr);
-		return { ok: false, reason: (0,src_text/* visibleLine */.P8)(said.replace('Error:', '').trim()) };
+		const [message = `etcdctl ended with exit status ${code}`] = (0,host_etcdctl/* nonEmptyLines */.yw)(stderr);
+		return { ok: false, reason: (0,src_text/* visibleLine */.P8)(message.replace('Error:', '').trim()) };
 	}
 	const names = lines.slice(0, -1).map((line) => (0,src_text/* visibleLine */.P8)(line.slice('name '.length), 100));
-	return { ok: true, value: { keys: Number(keys), names, moreNames: Number(atTop) - names.length } };
+	return { ok: true, value: { keys: Number(keys), names, moreNames: Number(topLevelCount) - names.length } };
 };
 
 ;// CONCATENATED MODULE: ./src/observe/v2-keys.ts
 
 
 
-const CONCERNED = ['backup', 'restore', 'deploy'];
+const AFFECTED_OPERATIONS = ['backup', 'restore', 'deploy'];
 const NOT_SERVED = 'response is invalid json';
 const v2SettingsOf = ({ host, site }, version) => {
 	const settings = (0,settings_settings/* serviceSettings */.xw)(host.adopted?.config ? host : { ...host, config: site.discovery?.config });
 	return {
 		isEnabled: (0,v2_keys/* servesV2 */.B8)(version, settings?.get(v2_keys/* ENABLE_V2 */.Du).value),
-		isOpen: settings?.configFile?.isRead === false,
+		isUncertain: settings?.configFile?.isRead === false,
 		usesDatabase: Boolean(settings?.value('experimental-enable-v2v3')),
 	};
 };
 const observeV2Keys = async (desired, hosts, cluster) => {
-	if (!CONCERNED.includes(desired.operation))
+	if (!AFFECTED_OPERATIONS.includes(desired.operation))
 		return undefined;
 	const members = hosts.flatMap((seen) => {
 		const status = cluster?.statuses?.find(({ member }) => member === seen.member.name);
@@ -828,12 +830,12 @@ const observeV2Keys = async (desired, hosts, cluster) => {
 		const hasStore = seen.host.hasMemberData && (0,v2_keys/* hasV2Store */.uQ)(version);
 		return hasStore ? { ...seen, ...v2SettingsOf(seen, version), status } : [];
 	});
-	const askable = members.filter(({ status, isEnabled, isOpen }) => status && (isEnabled || isOpen));
+	const candidates = members.filter(({ status, isEnabled, isUncertain }) => status && (isEnabled || isUncertain));
 	// A member without a leader may be out of date.
-	const asked = askable.find(({ status }) => status?.raft) ?? askable[0];
-	const answer = asked && (await listV2Keys(asked.site, asked.member.clientUrl));
+	const target = candidates.find(({ status }) => status?.raft) ?? candidates[0];
+	const answer = target && (await listV2Keys(target.site, target.member.clientUrl));
 	const isServed = answer !== undefined && (answer.ok || !answer.reason.includes(NOT_SERVED));
-	const enabled = members.filter(({ isEnabled, isOpen }) => isEnabled || (isOpen && isServed));
+	const enabled = members.filter(({ isEnabled, isUncertain }) => isEnabled || (isUncertain && isServed));
 	const known = {
 		enabledOn: enabled.map(({ member }) => member.name),
 		...(enabled.some(({ usesDatabase }) => usesDatabase) && { areInDatabase: true }),
@@ -878,9 +880,11 @@ const observeV2Keys = async (desired, hosts, cluster) => {
 
 
 const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
-	// Without `version`, half a downgrade is undone: the members that it has not reached show the target.
-	const noted = hosts.filter(({ host }) => host.downgradeNote).map((seen) => memberVersion(seen, cluster));
-	const targets = desired.release.version === '' ? noted : [desired.release.version];
+	// Without `version`, a partial downgrade is undone, to the version of the members that it has not reached.
+	const versionsWithMarker = hosts
+		.filter(({ host }) => host.downgradeNote)
+		.map((seen) => memberVersion(seen, cluster));
+	const targets = desired.release.version === '' ? versionsWithMarker : [desired.release.version];
 	const targetIsAbove = (minor) => targets.some((to) => (0,version/* compareMinors */.I2)(to, `${minor}.0`) > 0);
 	const hostsOn = (minor) => hosts.filter((seen) => seen.host.hasMemberData && (0,version/* minorOf */.Hs)(memberVersion(seen, cluster)) === minor);
 	const [on34, on35] = [
@@ -890,16 +894,16 @@ const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
 	const isDown = ({ member }) => cluster?.statuses?.some((status) => status.member === member.name) === false;
 	// A member that failed to start on 3.6 has the new binary, but still the database of 3.5.
 	const withDatabaseOf35 = hosts.filter((seen) => seen.host.hasMemberData && on35.length > 0 && (on35.includes(seen) || isDown(seen)));
-	const [authentications, keys, checked, rows] = await Promise.all([
+	const [authentications, keys, v2Checks, rows] = await Promise.all([
 		Promise.all(on34.map((seen) => isAuthenticationOn(seen))),
 		v2Keys,
 		Promise.all(on35.map((seen) => runV2Check(seen))),
-		Promise.all(withDatabaseOf35.map((seen) => (0,observe_raft_members/* memberRowsOn */.rg)(seen.site))),
+		Promise.all(withDatabaseOf35.map((seen) => (0,observe_raft_members/* observeMemberRows */.WG)(seen.site))),
 	]);
 	const authentication = authentications.find((answer) => answer !== undefined);
 	const v2 = [
 		...(targetIsAbove('3.5') ? on34.flatMap((seen) => v2DataEvidence(seen, true, keys) ?? []) : []),
-		...on35.map((seen, index) => v2DataEvidence(seen, false, keys) ?? checked[index]),
+		...on35.map((seen, index) => v2DataEvidence(seen, false, keys) ?? v2Checks[index]),
 	];
 	if (authentication === undefined && v2.length === 0)
 		return undefined;
@@ -941,15 +945,15 @@ const retryAtCurrentAddress = async (member, site, { host, results }) => {
 	const { clientUrl } = (0,settings_settings/* atCurrentAddress */.D2)(member, host);
 	if (clientUrl === member.clientUrl)
 		return {};
-	const again = await Promise.all(memberCommands({ clientUrl }).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(site, command)));
-	return { member: { ...member, clientUrl }, results: again };
+	const retried = await Promise.all(memberCommands({ clientUrl }).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(site, command)));
+	return { member: { ...member, clientUrl }, results: retried };
 };
 const observeExitReason = async (site, { service, process, deleted, raftSnapshot, }) => {
 	// Until its first raft snapshot, etcd rebuilds a missing database from the WAL.
 	if (process === undefined && deleted && (raftSnapshot || !deleted.isRewritable))
 		return { damaged: `${deleted.path} is missing` };
-	const ended = service.activeState === 'failed' || service.subState.startsWith('auto-restart');
-	if (process !== undefined || !ended)
+	const hasExited = service.activeState === 'failed' || service.subState.startsWith('auto-restart');
+	if (process !== undefined || !hasExited)
 		return {};
 	const { fatalMessage } = (0,exit_reason/* exitReasonInJournal */.rH)(await (0,host_service/* lastStartJournal */.cI)(site));
 	const pairRefused = (0,exit_reason/* whyKeyPairRejected */.Gh)(fatalMessage);
@@ -966,29 +970,29 @@ const observeServedCertificate = async (site, { address, clientUrl }) => {
 		return (0,tls/* isInternalErrorAlert */.wP)(error) ? { kind: 'broken' } : undefined;
 	}
 };
-const observeFirstPass = async (desired, sites, adopted = []) => {
+const startObservation = async (desired, sites, adopted = []) => {
 	const hosts = await Promise.all((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map((member, index) => observeHost(desired, member, sites, adopted[index])));
-	const seen = observeCluster(hosts);
+	const reported = observeCluster(hosts);
 	return {
-		observed: { hosts: hosts.map(({ host }) => host), cluster: seen.cluster, links: [] },
-		complete: () => completeObservation(desired, hosts, seen),
+		observed: { hosts: hosts.map(({ host }) => host), cluster: reported.cluster, links: [] },
+		complete: () => completeObservation(desired, hosts, reported),
 	};
 };
-const observe = async (desired, sites) => (await observeFirstPass(desired, sites)).complete();
+const observe = async (desired, sites) => (await startObservation(desired, sites)).complete();
 const completeObservation = async (desired, hosts, { cluster: reported, silent, serving }) => {
-	const comparing = observeData(serving);
-	const listing = observeV2Keys(desired, hosts, reported);
+	const pendingData = observeData(serving);
+	const pendingV2Keys = observeV2Keys(desired, hosts, reported);
 	const metrics = Promise.all(hosts.map((seen) => (isActive(seen) ? seen.metrics : undefined)));
-	const agreed = metrics.then((read) => observeClusterVersion(hosts, reported, read));
-	const users = Promise.all([metrics, agreed]).then(([read, clusterVersion]) => (0,observe_users/* observeUnmanagedUsers */.JF)(desired, { hosts, serving, metrics: read, cluster: reported, clusterVersion }));
-	const [networks, unresolvedNames, { data }, answering, refused, upgrade, links, handshake, exitReasons, counted, raftMembers,] = await Promise.all([
+	const pendingVersion = metrics.then((read) => observeClusterVersion(hosts, reported, read));
+	const users = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) => (0,observe_users/* observeUnmanagedUsers */.JF)(desired, { hosts, serving, metrics: read, cluster: reported, clusterVersion }));
+	const [networks, unresolvedNames, { data }, answering, refused, upgrade, links, handshake, exitReasons, reportedPeers, raftMembers,] = await Promise.all([
 		observeNetworks(desired, hosts, reported),
 		observeUnresolvedNames(desired, hosts, reported),
-		comparing,
+		pendingData,
 		observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
-		comparing.then(({ granted }) => observeAccess(hosts, granted)),
-		observeUpgrade(desired, hosts.filter(({ site }) => (0,discovered/* hasLayout */.Dn)(site)), reported, listing),
-		hosts.some((seen) => mayGetNewMember(desired, seen)) || movesToUntriedAddress(hosts, reported)
+		pendingData.then(({ granted }) => observeAccess(hosts, granted)),
+		observeUpgrade(desired, hosts.filter(({ site }) => (0,discovered/* hasLayout */.Dn)(site)), reported, pendingV2Keys),
+		hosts.some((seen) => mayGetNewMember(desired, seen)) || movesToNewAddress(hosts, reported)
 			? (0,observe_links/* observeLinks */.m2)(desired, hosts)
 			: [],
 		Promise.all(hosts.map(servedCertificate)),
@@ -996,17 +1000,17 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 		metrics.then((first) => (0,observe_links/* waitForPeerLinks */.gN)(hosts, reported, first.map((one) => one?.peers))),
 		Promise.all(hosts.map(({ site, host, raftSnapshot }) => {
 			const { version = host.binaries.etcd?.version ?? '' } = reported?.statuses?.find(({ member }) => member === host.member) ?? {};
-			const source = { version, runs: host.process !== undefined, snapshotFile: raftSnapshot };
+			const source = { version, isRunning: host.process !== undefined, snapshotFile: raftSnapshot };
 			return (0,observe_raft_members/* observeRaftMembers */.z8)(site, source);
 		})),
 	]);
 	const cluster = reported && { ...reported, ...data, ...(answering.length > 0 ? { answering } : {}) };
-	// Only now, because a temporary listener would pass for a peer.
-	const peers = await (0,observe_links/* withoutDeadPeers */.aV)(hosts, cluster, counted);
-	const v2Keys = await listing;
+	// This must follow the link tests, because their temporary listeners would be mistaken for peers.
+	const peers = await (0,observe_links/* withoutDeadPeers */.aV)(hosts, cluster, reportedPeers);
+	const v2Keys = await pendingV2Keys;
 	const offlineData = await (0,offline_data/* observeOfflineData */.E)(hosts, reported);
-	const clusterVersion = await agreed;
-	const rejected = (0,observe_links/* mayBePartitioned */.gw)(hosts, reported, peers) ? await (0,observe_raft_members/* observeRejected */.N)(hosts) : [];
+	const clusterVersion = await pendingVersion;
+	const rejected = (0,observe_links/* mayBePartitioned */.gw)(hosts, reported, peers) ? await (0,observe_raft_members/* observeRejectedAddresses */.Hi)(hosts) : [];
 	return {
 		hosts: hosts.map(({ host }, index) => ({
 			...host,
@@ -1065,9 +1069,9 @@ const servedCertificate = async (seen) => {
 		return (await seen.handshake) ?? observeServedCertificate(site, member);
 	return observeServedCertificate(site, { address: (0,cluster_addresses/* peerAddressOf */.uN)(member), clientUrl: member.peerUrl });
 };
-const withIdentity = (seen) => {
-	const dataOf = (0,wal/* walIdentity */.h8)(seen.logHead);
-	return dataOf === undefined ? seen : { ...seen, host: { ...seen.host, dataOf } };
+const withIdentity = (facts) => {
+	const dataOf = (0,wal/* walIdentity */.h8)(facts.logHead);
+	return dataOf === undefined ? facts : { ...facts, host: { ...facts.host, dataOf } };
 };
 
 
@@ -1090,7 +1094,7 @@ const withIdentity = (seen) => {
 /* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63869);
 /* harmony import */ var _discovered_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(45464);
 /* harmony import */ var _links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(43405);
-/* harmony import */ var _loopback_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34567);
+/* harmony import */ var _metrics_client_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51149);
 
 
 
@@ -1103,11 +1107,11 @@ const withIdentity = (seen) => {
 
 
 const observeOfflineData = async (hosts, cluster) => {
-	const holding = hosts.filter(({ host, site }) => host.hasMemberData && (0,_discovered_js__WEBPACK_IMPORTED_MODULE_6__/* .hasLayout */ .Dn)(site));
-	const begun = hosts.some(({ host }) => host.bootstrapMarker !== undefined);
-	if (begun || holding.length === 0 || !hasNoLeader(cluster))
+	const withData = hosts.filter(({ host, site }) => host.hasMemberData && (0,_discovered_js__WEBPACK_IMPORTED_MODULE_6__/* .hasLayout */ .Dn)(site));
+	const isBootstrapping = hosts.some(({ host }) => host.bootstrapMarker !== undefined);
+	if (isBootstrapping || withData.length === 0 || !hasNoLeader(cluster))
 		return undefined;
-	return (await Promise.all(holding.map((seen) => readOfflineData(seen, hosts)))).flat();
+	return (await Promise.all(withData.map((seen) => readOfflineData(seen, hosts)))).flat();
 };
 const hasNoLeader = (cluster) => cluster === undefined || cluster.statuses?.every(({ raft }) => raft === undefined) === true;
 const readOfflineData = async (seen, hosts) => {
@@ -1124,10 +1128,10 @@ const readOfflineData = async (seen, hosts) => {
 	const applied = (0,_etcd_storage_commit_mark_js__WEBPACK_IMPORTED_MODULE_0__/* .appliedIndex */ ._b)(excerpts.database);
 	// A snapshot from the leader advances the log without adding an entry.
 	const isAhead = lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0);
-	const { members, perhaps } = (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .knownMembers */ .ZR)(excerpts.database, identity.memberId, movesOf(seen, excerpts));
+	const { members, perhaps } = (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .knownMembers */ .ZR)(excerpts.database, identity.memberId, newerPeerUrls(seen, excerpts));
 	// The ID identifies a member on one of our hosts even if its address or port is about to change.
-	const elsewhere = [...members, ...perhaps].filter(({ id, peerUrls }) => !hosts.some(({ host, member }) => host.dataOf?.memberId === id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)({ peerUrls }, member.peerUrl)));
-	const answering = (await Promise.all(elsewhere.map((row) => idIfReachable(site, row)))).flat();
+	const outsideHosts = [...members, ...perhaps].filter(({ id, peerUrls }) => !hosts.some(({ host, member }) => host.dataOf?.memberId === id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)({ peerUrls }, member.peerUrl)));
+	const answering = (await Promise.all(outsideHosts.map((row) => idIfReachable(site, row)))).flat();
 	return [
 		{
 			member: host.member,
@@ -1142,22 +1146,22 @@ const readOfflineData = async (seen, hosts) => {
 		},
 	];
 };
-const movesOf = ({ host, raftSnapshot }, { moves }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(host.binaries.etcd?.version ?? '') === '3.5'
+const newerPeerUrls = ({ host, raftSnapshot }, { moves }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(host.binaries.etcd?.version ?? '') === '3.5'
 	? [...(0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .peerUrlsInRaftSnapshot */ .vG)(raftSnapshot), ...moves.flatMap(_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .peerUrlsInLogEntry */ .Yw)]
 	: [];
 const idIfReachable = async (session, { id, peerUrls }) => {
-	const found = await Promise.all(peerUrls
+	const results = await Promise.all(peerUrls
 		.filter((text) => URL.canParse(text))
 		.map((url) => (0,_links_js__WEBPACK_IMPORTED_MODULE_7__/* .tryConnection */ .CB)(session, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .urlHostname */ .ry)(url)), (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .portOf */ .HM)(url), undefined)));
-	return found.some(({ outcome }) => outcome === 'reached') ? [id] : [];
+	return results.some(({ outcome }) => outcome === 'reached') ? [id] : [];
 };
-const METRICS_MS = 3000;
+const METRICS_TIMEOUT_MS = 3000;
 const readRevision = async (seen) => (seen.host.process === undefined ? await revisionFromDatabase(seen) : undefined) ??
-	(0,_loopback_js__WEBPACK_IMPORTED_MODULE_8__/* .revisionFromMetrics */ .LJ)(seen.site, METRICS_MS);
+	(0,_metrics_client_js__WEBPACK_IMPORTED_MODULE_8__/* .revisionFromMetrics */ .LJ)(seen.site, METRICS_TIMEOUT_MS);
 const revisionFromDatabase = async ({ site, host }) => {
 	const version = host.binaries.etcd?.version ?? '';
 	const database = (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .databasePath */ .X6)(site.layout);
-	const { code, stdout } = await (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__/* .etcdctlAtRest */ .t3)(site, database, (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_1__/* .snapshotStatus */ .xL)(version, database));
+	const { code, stdout } = await (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__/* .runEtcdctlOffline */ .KI)(site, database, (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_1__/* .snapshotStatus */ .xL)(version, database));
 	return code === 0 ? (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_1__/* .parseSnapshotStatus */ .C7)(stdout).revision : undefined;
 };
 
@@ -15136,7 +15140,7 @@ const observeAdopted = async (run, sessions, given) => {
 	const observeAs = async (desired) => {
 		const sites = (0,locate_sites/* makeSites */.nl)(sessions, desired, hosts.map(({ discovery }) => discovery));
 		const facts = hosts.map((host) => host.facts);
-		return { desired, sites, firstPass: await (0,observe/* observeFirstPass */.Mg)(desired, sites, facts) };
+		return { desired, sites, firstPass: await (0,observe/* startObservation */.rU)(desired, sites, facts) };
 	};
 	const first = await observeAs(desiredForAdoptedCluster(run, hosts, model, []));
 	// Only the member list has the name of a member whose host was wiped.
@@ -15157,7 +15161,7 @@ const withPathFacts = async (found) => {
 		const { address } = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired)[index];
 		const [paths, addresses] = await Promise.all([
 			(0,entries/* describePaths */.E9)(session, questions),
-			host.hasMemberData || (0,member/* isIpAddress */.oX)(address) ? undefined : (0,network/* addressesOfName */.TZ)(session, address),
+			host.hasMemberData || (0,member/* isIpAddress */.oX)(address) ? undefined : (0,network/* resolveOwnAddresses */.nk)(session, address),
 		]);
 		return { ...host, paths, ...(addresses && { addressesOfName: addresses }) };
 	});
@@ -15263,7 +15267,7 @@ const guessFromUnits = async (requested, sessions) => (0,kept_inputs/* guessUnse
 const firstRoundTripInOwnLayout = async (requested, last, sessions) => {
 	let desired = last ?? (await guessFromUnits(requested, sessions));
 	for (let attempts = 1;; attempts++) {
-		const firstPass = await (0,observe/* observeFirstPass */.Mg)(desired, (0,locate_sites/* makeSites */.nl)(sessions, desired));
+		const firstPass = await (0,observe/* startObservation */.rU)(desired, (0,locate_sites/* makeSites */.nl)(sessions, desired));
 		const service = !last && attempts === 1 ? (0,neighbours/* findMatchingService */.ic)(requested, firstPass.observed.hosts) : undefined;
 		const next = service
 			? await guessFromUnits(withServiceName(requested, service), sessions)
@@ -15324,4 +15328,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1b9fec5a14c5b6c31c6399145875a8011def6ddf1918643124aad96a9a20dce5') throw new Error('etcd-deploy was updated during this run; run it again');

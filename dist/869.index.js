@@ -75,35 +75,35 @@ const logDuration = async ({ say }, { member }, what, work) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   k: function() { return /* binding */ countLastingSources; },
-/* harmony export */   r: function() { return /* binding */ askWithoutTls; }
+/* harmony export */   $: function() { return /* binding */ probePlainHttp; },
+/* harmony export */   N: function() { return /* binding */ countConnectedAddresses; }
 /* harmony export */ });
 /* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58500);
 /* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(4978);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
 
 
 
 
-const LASTING_MS = 500;
-const countLastingSources = async (session, port) => {
+const MIN_OPEN_MS = 500;
+const countConnectedAddresses = async (session, port) => {
 	const read = async () => {
-		const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
+		const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
 			label: `list the connections to port ${port}`,
 			script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['accepted-connections'],
 			args: [String(port)],
 			timeoutMs: 5000,
 		});
-		return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .linesIn */ .hl)(stdout);
+		return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .nonEmptyLines */ .yw)(stdout);
 	};
 	const before = new Set(await read());
-	await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(LASTING_MS);
-	const lasting = (await read()).filter((end) => before.has(end));
-	return new Set(lasting.map((end) => end.split(':')[0])).size;
+	await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(MIN_OPEN_MS);
+	const stillOpen = (await read()).filter((remote) => before.has(remote));
+	return new Set(stillOpen.map((remote) => remote.split(':')[0])).size;
 };
-const askWithoutTls = async (session, sockets) => {
+const probePlainHttp = async (session, sockets) => {
 	const { stdout } = await session.run({
 		label: 'ask without TLS',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['probe-plain-http'],
@@ -111,7 +111,7 @@ const askWithoutTls = async (session, sockets) => {
 		timeoutMs: 10_000 + 5000 * sockets.length,
 	});
 	const lines = stdout.split('\n');
-	return sockets.map((_, at) => ['answers', 'closed'].find((one) => one === lines[at]) ?? 'unknown');
+	return sockets.map((_, index) => ['answers', 'closed'].find((one) => one === lines[index]) ?? 'unknown');
 };
 
 
@@ -883,8 +883,8 @@ var flags = __webpack_require__(25813);
 var failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/observe/links.ts
 var links = __webpack_require__(43405);
-// EXTERNAL MODULE: ./src/observe/loopback.ts
-var loopback = __webpack_require__(34567);
+// EXTERNAL MODULE: ./src/observe/metrics-client.ts
+var metrics_client = __webpack_require__(51149);
 // EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
 // EXTERNAL MODULE: ./src/time/poll.ts
@@ -904,7 +904,7 @@ const readPeerLinks = (endpoints, sites) => Promise.all(endpoints.map(async ({ n
 	return {
 		name,
 		memberId,
-		peers: site && (await (0,loopback/* readMemberMetrics */.o9)(site, METRICS_MS)).peers,
+		peers: site && (await (0,metrics_client/* readMemberMetrics */.o9)(site, METRICS_MS)).peers,
 	};
 }));
 const requirePeerLinks = async (run, sites, first) => {
@@ -986,7 +986,7 @@ const checkSettingsInEffect = ({ inputs: { desired } }, step, endpoints) => Prom
 	const [running, quotaBytes] = await Promise.all([
 		(0,network/* readRunningFacts */.je)(site).catch(() => undefined),
 		// Before 3.6, only the metrics have it.
-		endpoints.find(({ name }) => name === member)?.dbSizeQuota || (0,loopback/* readQuota */.$s)(site, verify_settings_METRICS_MS),
+		endpoints.find(({ name }) => name === member)?.dbSizeQuota || (0,metrics_client/* readQuota */.$s)(site, verify_settings_METRICS_MS),
 	]);
 	const adopted = adoptedFilesAfterStep(desired, step, member);
 	// Without etcd's environment, a setting that a variable makes would seem to be ignored.
@@ -1136,7 +1136,7 @@ const withCluster = (initialRun, work) => {
 		const observeCluster = () => initialRun.group(TITLE, async () => {
 			const { desired, ...found } = await find();
 			const { sites } = found;
-			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withUsersSeen */ .Y$)(desired, found, initialRun.inputs.secrets.userPasswords);
+			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withObservedUsers */ .R5)(desired, found, initialRun.inputs.secrets.userPasswords);
 			logHosts(initialRun, observed);
 			logCluster(initialRun, observed);
 			return {
@@ -1244,4 +1244,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bac3158b163337a3232c640209c648ca3e295e03ae5aaa29fbf9088b364ffcf9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1b9fec5a14c5b6c31c6399145875a8011def6ddf1918643124aad96a9a20dce5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3,7 +3,7 @@ import type { Site } from '../../src/host/site.js'
 import { renderMessage } from '../../src/message.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
-import type { Command } from '../../src/ssh/port.js'
+import type { Command } from '../../src/ssh/host-session.js'
 import { convergedWorld, desired, members, now } from '../plan/world.js'
 
 export interface Answer {

@@ -3,7 +3,7 @@ import type { ApplyContext } from '../../src/apply/context.js'
 import { withDependentUnitChecks } from '../../src/apply/dependents.js'
 import { DEFAULT_RULES } from '../../src/engine/engine.js'
 import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
-import type { Command } from '../../src/ssh/port.js'
+import type { Command } from '../../src/ssh/host-session.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 import { failureOf, POLICY, setUp } from '../engine/rolling.fixture.js'
 

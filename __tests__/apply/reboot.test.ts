@@ -5,11 +5,11 @@ import { sh } from '../../src/host/scripts.js'
 import type { Site } from '../../src/host/site.js'
 import { connectFailure } from '../../src/ssh/connect-failure.js'
 import { rejectedPasswordFailure } from '../../src/ssh/sudo-failure.js'
-import { type ConnectTrouble, TroubleError } from '../../src/ssh/failure-kinds.js'
+import { type ConnectProblem, ConnectError } from '../../src/ssh/failure-kinds.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 
 /** The result of one poll: the host's answer, or a lost connection and the result of the next login. */
-type Moment = string | Failure | { readonly login: ConnectTrouble | 'works' }
+type Moment = string | Failure | { readonly login: ConnectProblem | 'works' }
 
 const [OLD, BOOTING, UP] = ['old\nstopping\nactive', 'new\nstarting\ninactive', 'new\nstarting\nactive']
 const AWAY = { login: { kind: 'socket', code: 'ECONNREFUSED', message: '' } } as const
@@ -40,7 +40,7 @@ const rebooting = (moments: Moment[], { code = 0, timeoutMs = 60_000, cancelsAt 
         where: '',
         target: { user: 'root', host: '10.0.0.1', port: 22 },
       }
-      return Promise.reject(connectFailure(new TroubleError(login), place))
+      return Promise.reject(connectFailure(new ConnectError(login), place))
     },
   } as Site
   const take = () => Promise.resolve(void events.push('lock'))

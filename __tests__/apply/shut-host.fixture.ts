@@ -1,5 +1,5 @@
 import type { Site } from '../../src/host/site.js'
-import { type Command, type CommandResult, OpenFailure } from '../../src/ssh/port.js'
+import { type Command, type CommandResult, OpenFailure } from '../../src/ssh/host-session.js'
 import { siteOf } from '../host/site.js'
 
 export const ok = (stdout: string): CommandResult => ({ code: 0, stdout, stderr: '' })

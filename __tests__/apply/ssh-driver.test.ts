@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { moveLeadership, memberListEditor } from '../../src/apply/ssh-driver.js'
 import type { Site } from '../../src/host/site.js'
-import type { CommandResult } from '../../src/ssh/port.js'
+import type { CommandResult } from '../../src/ssh/host-session.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 import { siteOf } from '../host/site.js'
 import { host, ok } from './shut-host.fixture.js'

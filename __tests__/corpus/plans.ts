@@ -5,7 +5,7 @@ import { type Desired, stayingAndLeavingMembers } from '../../src/cluster/desire
 import type { AdvisedRun } from '../../src/failure.js'
 import { readInputs } from '../../src/inputs/read.js'
 import { DEFAULTS } from '../../src/inputs/table.js'
-import { withUsersSeen } from '../../src/observe/users.js'
+import { withObservedUsers } from '../../src/observe/users.js'
 import { blockedFailure } from '../../src/plan/blocked.js'
 import { remedyKindOf } from '../../src/plan/finding-kind.js'
 import { planRun } from '../../src/plan/make-plan.js'
@@ -77,7 +77,7 @@ const planRequest = async (texts: Texts, recording: Recording, hosts: RecordedSe
     hosts.sessionTo(ssh.host, name),
   )
   const { desired, ...found } = await newMemberFinder({ inputs, ci: { warning: () => {} } }, sessions)()
-  const observed = await withUsersSeen(desired, found, inputs.secrets.userPasswords)
+  const observed = await withObservedUsers(desired, found, inputs.secrets.userPasswords)
   const members = recording.addresses.slice(0, 3).map((address) => {
     const member = stayingAndLeavingMembers(desired).find(({ ssh }) => ssh.host === address)
     return member && currentMemberOn(hostOf(observed, member))

@@ -1,7 +1,7 @@
 /** SSH sessions that answer from a recording. If they wrap real sessions, they record missing replies. */
 import { Duplex } from 'node:stream'
-import { askLoopback } from '../../src/observe/loopback.js'
-import { type CommandResult, type HostSession, OpenFailure } from '../../src/ssh/port.js'
+import { metricsGetter } from '../../src/observe/metrics-client.js'
+import { type CommandResult, type HostSession, OpenFailure } from '../../src/ssh/host-session.js'
 import type { Recording } from './recording.js'
 
 export interface RecordedSessions {
@@ -87,7 +87,7 @@ const tryToConnect = async (session: HostSession, address: string, port: number)
 
 /** Returns the response to a GET, or an empty string. For metrics, keeps only etcd's gauges and counters. */
 const httpResponse = async (session: HostSession, address: string, port: number, path: string) => {
-  const ask = askLoopback({ ...session, metricsUrl: `http://${address}:${port}` })
+  const ask = metricsGetter({ ...session, metricsUrl: `http://${address}:${port}` })
   const reply = await ask({ path, timeoutMs: 10_000 })
   if (reply.kind !== 'answered') return ''
   const body = path === '/metrics' ? reply.body.replace(/^(?:(?!etcd_)|\w+_bucket).*\n/gm, '') : reply.body

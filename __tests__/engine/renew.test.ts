@@ -3,7 +3,7 @@ import type { RolloutPolicy, RolloutTask, ClusterDriver } from '../../src/engine
 import { type VerifyCertificate, RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { wordingFor } from '../../src/engine/rollout-failure.js'
 import { Failure } from '../../src/failure.js'
-import { OpenFailure } from '../../src/ssh/port.js'
+import { OpenFailure } from '../../src/ssh/host-session.js'
 import { mentioning } from '../plan/findings.js'
 import { CLUSTER_ID } from '../simulation/observe.js'
 import { defaultAdvice, failureOf, missingLink, POLICY, setUp } from './rolling.fixture.js'

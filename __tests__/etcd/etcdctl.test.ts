@@ -9,11 +9,11 @@ import {
   requestTimeoutMs,
   DEFAULT_REQUEST_MS,
 } from '../../src/etcd/api/etcdctl.js'
-import { commandAt } from '../../src/host/as-member.js'
+import { commandOnHost } from '../../src/host/as-member.js'
 import { siteOf } from '../host/site.js'
 
 const access = { endpoint: 'https://[2001:db8::1]:2379' }
-const onHost = (argv: readonly string[]) => commandAt(siteOf({}), argv)
+const onHost = (argv: readonly string[]) => commandOnHost(siteOf({}), argv)
 const COMMON = [
   '/opt/kube/bin/etcdctl',
   '--endpoints=https://[2001:db8::1]:2379',

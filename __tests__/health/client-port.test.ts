@@ -1,8 +1,8 @@
 import { PassThrough } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { startClientPortSurvey } from '../../src/observe/health/client-port.js'
-import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
+import { startClientPortChecks } from '../../src/observe/health/client-port.js'
+import { type HostSession, OpenFailure } from '../../src/ssh/host-session.js'
 import { verdictOn } from './signals.fixture.js'
 
 /** Decides the outcome of a connection between two hosts, which are numbered from 1. */
@@ -25,7 +25,7 @@ const surveyed = async (network: Network, serving = ['1', '2', '3']) => {
       })
     return { member: name, openTcp } as HostSession
   })
-  const finish = startClientPortSurvey(members, sessions)
+  const finish = startClientPortChecks(members, sessions)
   await setImmediate()
   const { rules, findings } = verdictOn({
     members: (await finish(serving)).map((clientPort) => ({ clientPort })),

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { cannotBeJudged, distinctProblems, healthAdvice, firstDownEndpoint } from '../../src/health/advice.js'
+import {
+  isBlockedByAuthentication,
+  distinctProblems,
+  healthAdvice,
+  firstDownEndpoint,
+} from '../../src/health/advice.js'
 import type { HealthKind } from '../../src/health/kind.js'
 import { problemKindOfError } from '../../src/health/rules/serving.js'
 import type { EndpointHealth, HealthProblem, HealthVerdict } from '../../src/health/verdict.js'
@@ -45,8 +50,8 @@ const verdict = (kinds: readonly HealthKind[], ...endpoints: readonly EndpointHe
 const DOWN = 'context deadline exceeded'
 
 describe('the advice for an unhealthy cluster', () => {
-  const hosts = { askedFrom: 'hosts' } as const
-  const runner = { askedFrom: 'runner' } as const
+  const hosts = { queriedFrom: 'hosts' } as const
+  const runner = { queriedFrom: 'runner' } as const
   it.each([
     [
       'points to systemctl status for a member that is down',
@@ -135,9 +140,11 @@ describe('a cluster that passes etcdctl endpoint health but denies all other req
   const down = { kind: 'down', text: DOWN } as const
 
   it('has unknown health, unless it also has another problem', () => {
-    expect(cannotBeJudged({ ...verdict([], well), problems: denied })).toBe(true)
-    expect(cannotBeJudged({ ...verdict([], well, ill(DOWN)), problems: [...denied, down] })).toBe(false)
-    expect(cannotBeJudged(verdict([], well))).toBe(false)
+    expect(isBlockedByAuthentication({ ...verdict([], well), problems: denied })).toBe(true)
+    expect(isBlockedByAuthentication({ ...verdict([], well, ill(DOWN)), problems: [...denied, down] })).toBe(
+      false,
+    )
+    expect(isBlockedByAuthentication(verdict([], well))).toBe(false)
   })
 
   it('has its authentication error reported only once', () =>

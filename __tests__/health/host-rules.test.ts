@@ -47,7 +47,13 @@ const hostWith = ({
     `disk|wal|${mode} 1048576 ${disk}|/d/member/wal`,
     ...read.map((part) => `read|${part}`),
   ]
-  const usual = { serviceName: 'kv', isInContainer: false, hasUnknownPaths: false, sentMs: 1e6, gotMs: 1e6 }
+  const usual = {
+    serviceName: 'kv',
+    isInContainer: false,
+    hasUnknownPaths: false,
+    sentMs: 1e6,
+    receivedMs: 1e6,
+  }
   return { host: ok(parseHostSignals(lines.join('\n').replaceAll('|', '\t'), { ...usual, ...context })) }
 }
 
@@ -159,7 +165,7 @@ describe('the health rules for hosts', () => {
     ['a unit that another one pulls in', { unit: 'UnitFileState=disabled RequiredBy=patroni.service' }],
     ['a member that answers after a brief freeze', { rows: ['state|7|T'] }],
     ['a member that has started since its service was read', { unit: STOPPED }],
-    ['a slow reply', { gotMs: 1e6 + 14_000 }],
+    ['a slow reply', { receivedMs: 1e6 + 14_000 }],
   ])('find no problem with %s', (_, output) => {
     const rules = withSecond(output).rules.filter(({ kind }) => KINDS.includes(kind))
     expect(rules.map(({ result }) => result)).toEqual(KINDS.map(() => 'passed'))
@@ -183,7 +189,7 @@ describe('the health rules for hosts', () => {
 
   it('give the advice for a crash loop even if the service is running between two crashes', () => {
     const verdict = withSecond({ unit: 'NRestarts=1', rows: ['restarts|1', EXIT] }, DOWN)
-    expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toContain('the plan operation')
+    expect(healthAdvice(verdict, { queriedFrom: 'hosts' })).toContain('the plan operation')
   })
 
   it("ignore the runner's clock", () => {
@@ -207,7 +213,7 @@ describe('the health rules for hosts', () => {
 })
 
 describe('the advice of a failed health check', () => {
-  const adviceOn = (verdict: ReturnType<typeof verdictOn>) => healthAdvice(verdict, { askedFrom: 'hosts' })
+  const adviceOn = (verdict: ReturnType<typeof verdictOn>) => healthAdvice(verdict, { queriedFrom: 'hosts' })
 
   it('blames a full disk for a crash, but not for a manual stop', () => {
     expect(adviceOn(withSecond({ unit: FAILED, disk: '500 1 0 0' }, DOWN))).toMatch(

@@ -30,7 +30,7 @@ const TIMEOUT = 'context deadline exceeded'
 
 const found = ({ findings }: HealthVerdict) =>
   findings.map(({ kind, members }) => [kind, ...members].join(' '))
-const adviceFor = (verdict: HealthVerdict) => healthAdvice(verdict, { askedFrom: 'hosts' })
+const adviceFor = (verdict: HealthVerdict) => healthAdvice(verdict, { queriedFrom: 'hosts' })
 
 describe('the alarm NOSPACE', () => {
   const verdictWith = (dbSize: number) =>
@@ -108,7 +108,13 @@ describe('a reset connection', () => {
 })
 
 const verdictWithRows = (rows: string, answers: ClusterAnswers) => {
-  const context = { serviceName: 'etcd', isInContainer: false, hasUnknownPaths: false, sentMs: 0, gotMs: 0 }
+  const context = {
+    serviceName: 'etcd',
+    isInContainer: false,
+    hasUnknownPaths: false,
+    sentMs: 0,
+    receivedMs: 0,
+  }
   const unit = ['ActiveState=active', 'LoadState=loaded', 'UnitFileState=enabled'].map(
     (line) => `unit\t${line}`,
   )
@@ -128,7 +134,7 @@ describe('a member that cannot read its key', () => {
   })
 
   it('is blamed instead of client-cert by a check through endpoints', () =>
-    expect(healthAdvice(verdictOn({ from: 'endpoints' }, answers), { askedFrom: 'runner' })).toContain(
+    expect(healthAdvice(verdictOn({ from: 'endpoints' }, answers), { queriedFrom: 'runner' })).toContain(
       'key and CA of the members named here',
     ))
 })

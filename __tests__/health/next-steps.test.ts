@@ -22,7 +22,7 @@ it('the advice mentions the peer port only if every unhealthy member runs withou
     const endpoints = answers.endpoints.map((one, at) =>
       down.includes(at) ? { ...unhealthy(one, TIMEOUT), status: one.status } : one,
     )
-    return healthAdvice(verdictOn({}, { ...answers, endpoints }), { askedFrom: 'hosts' })
+    return healthAdvice(verdictOn({}, { ...answers, endpoints }), { queriedFrom: 'hosts' })
   }
   expect(adviceWithDown(1)).toContain('peer port')
   expect(adviceWithDown(1, 2)).toContain('systemctl status')
@@ -34,7 +34,7 @@ it('the advice mentions the firewall if the runner gets no answer from an endpoi
     withEndpoint(1, (one) => unhealthy(one, TIMEOUT)),
   )
   expect(verdict.findings[0]?.next).toContain('no firewall blocks the client port')
-  expect(healthAdvice(verdict, { askedFrom: 'runner' })).toBe(verdict.findings[0]?.next)
+  expect(healthAdvice(verdict, { queriedFrom: 'runner' })).toBe(verdict.findings[0]?.next)
 })
 
 it('the advice does not point to the journal of a host that a check without root cannot reach', () => {
@@ -63,7 +63,7 @@ it('the advice is to disarm the alarm of a removed member before deleting any hi
 
 it('a failed health check suggests defrag for NOSPACE, diagnose for latency, and no command for CORRUPT', () => {
   const runFor = (verdict: ReturnType<typeof verdictOn>) =>
-    healthNextStep(verdict, { askedFrom: 'hosts' }).nextRun
+    healthNextStep(verdict, { queriedFrom: 'hosts' }).nextRun
   const alarmed = (alarm: string) => verdictOn({}, withAlarms({ memberId: IDS[0]!, alarm }))
   expect(runFor(alarmed('NOSPACE'))).toEqual({ set: { operation: 'defrag', 'recover-space': 'true' } })
   expect(runFor(alarmed('CORRUPT'))).toBeNull()

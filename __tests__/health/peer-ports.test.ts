@@ -2,8 +2,8 @@ import { PassThrough } from 'node:stream'
 import { expect, it } from 'vitest'
 import type { SignalSource } from '../../src/health/signals.js'
 import type { Site } from '../../src/host/site.js'
-import { startPeerPortSurvey } from '../../src/observe/health/peer-ports.js'
-import { type Command, OpenFailure } from '../../src/ssh/port.js'
+import { startPeerPortChecks } from '../../src/observe/health/peer-ports.js'
+import { type Command, OpenFailure } from '../../src/ssh/host-session.js'
 import { IDS, nameOf, urlOf } from '../cluster/answers.fixture.js'
 import { verdictOn } from './signals.fixture.js'
 
@@ -45,7 +45,7 @@ const check = async (scene: Scene) => {
     },
   })) as unknown as Site[]
   const members = NAMES.map((name, index) => ({ name, peerUrl: peerUrl(index) }))
-  const peerPorts = await startPeerPortSurvey(members, sites)(serving)
+  const peerPorts = await startPeerPortChecks(members, sites)(serving)
   const { rules, findings } = verdictOn({ links, peerPorts, from })
   const result = rules.find(({ title }) => title.includes('accepts new TCP connections'))?.result
   return { result, findings, commands }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { healthAdvice } from '../../src/health/advice.js'
-import { attemptOf, withAttempts } from '../../src/health/attempts.js'
+import { toAttempt, withAttempts } from '../../src/health/attempts.js'
 import { findCauses } from '../../src/health/causes.js'
 import type { HostSignals } from '../../src/health/host-signals.js'
 import type { MemberSignals } from '../../src/health/signals.js'
@@ -42,7 +42,7 @@ const FROZEN = hostWith({ process: ok({ pid: 7, serviceName: 'etcd', frozen: { b
 
 const kindsIn = ({ findings }: HealthVerdict) => findings.map(({ kind }) => kind)
 const stepsIn = ({ findings }: HealthVerdict) => [...new Set(findings.map(({ next }) => next))]
-const adviceOn = (verdict: HealthVerdict) => healthAdvice(verdict, { askedFrom: 'hosts' })
+const adviceOn = (verdict: HealthVerdict) => healthAdvice(verdict, { queriedFrom: 'hosts' })
 
 describe('a root cause among the health findings', () => {
   it('is listed before its symptoms, and its advice replaces theirs', () => {
@@ -221,7 +221,7 @@ describe('a lock that another run holds during a health check', () => {
 
   it('passes fail-on: warning together with the warnings that it explains, but other warnings still fail', () => {
     const upgrading = withStatus(0, { storageVersion: '3.5.0' })
-    const attempts = [attemptOf(0, 1, verdictOn({}, DOWN)), attemptOf(2, 3, verdictOn({}))]
+    const attempts = [toAttempt(0, 1, verdictOn({}, DOWN)), toAttempt(2, 3, verdictOn({}))]
     const verdict = withAttempts(verdictOn({ otherRun }, upgrading), attempts, false)
     expect(kindsIn(verdict)).toEqual(['maintenance', 'recovered', 'cluster-version'])
     expect(stepsIn(verdict)).toEqual([WAIT])

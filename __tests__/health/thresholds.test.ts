@@ -219,7 +219,13 @@ const withDisk = (figures: { freeBytes?: number; freeInodes?: number }, size: nu
   )
 }
 
-const CONTEXT = { serviceName: 'etcd', isInContainer: false, hasUnknownPaths: false, sentMs: 0, gotMs: 0 }
+const CONTEXT = {
+  serviceName: 'etcd',
+  isInContainer: false,
+  hasUnknownPaths: false,
+  sentMs: 0,
+  receivedMs: 0,
+}
 const { certPem } = makeCa({ key: 'P-256' })
 const PEMS = { certificate: certPem, ca: certPem }
 const EXPIRY_MS = certificatesIn(certPem)[0]!.notAfter.getTime()

@@ -4,12 +4,12 @@ import type { HealthVerdict } from '../../src/health/verdict.js'
 import type { Site } from '../../src/host/site.js'
 import { compareData, type DataQueries } from '../../src/observe/data.js'
 import { readMetricsAsRoot } from '../../src/observe/health/metrics.js'
-import { askLoopback } from '../../src/observe/loopback.js'
+import { metricsGetter } from '../../src/observe/metrics-client.js'
 import { comparableMembers } from '../../src/observe/health/probe.js'
 import { findRaftMismatches } from '../../src/run/health/raft-members.js'
 import { inspectRunningMembers, withoutHostSignals } from '../../src/run/health/running-members.js'
 import type { Run } from '../../src/run/run.js'
-import { OpenFailure } from '../../src/ssh/port.js'
+import { OpenFailure } from '../../src/ssh/host-session.js'
 import {
   expected,
   failed,
@@ -118,7 +118,7 @@ it.each<[OpenFailure['kind'], readonly string[]]>([
       layout: { caDir: '/ca' },
     } as unknown as Site
     const member = { ...memberAt('10.0.0.1'), clientUrl: 'http://10.0.0.1:2379' }
-    const metrics = await readMetricsAsRoot(site, member, askLoopback(site))
+    const metrics = await readMetricsAsRoot(site, member, metricsGetter(site))
     const verdict = verdictOn({ members: metrics.ok ? [] : [{ metrics }] })
     expect([resultOf(verdict, 'slow-disk'), warnedMembers(verdict)]).toEqual(['not checked', warned])
   },

@@ -6,7 +6,7 @@ import {
   type MetricsAnswers,
   NO_FORWARDING,
   NO_SESSION,
-  NOBODY_LISTENS,
+  METRICS_PORT_CLOSED,
   type SelfReport,
 } from '../../src/health/metrics-port.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
@@ -54,7 +54,7 @@ const reportOf = (index: number): SelfReport => ({
 const PASSED = { error: '', tookMs: 1, alarm: '' }
 
 it.each<readonly [string, Partial<MetricsAnswers>]>([
-  ['is closed', { report: failed(NOBODY_LISTENS), check: undefined }],
+  ['is closed', { report: failed(METRICS_PORT_CLOSED), check: undefined }],
   ['is on an unreachable host', { report: failed(NO_SESSION), check: undefined }],
   ['cannot be forwarded to', { report: failed(NO_FORWARDING), check: undefined }],
   ['reports no leader', { report: ok({ ...reportOf(1), hasLeader: false }) }],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Divergence } from '../../src/cluster/status/divergence.js'
 import { healthAdvice } from '../../src/health/advice.js'
-import { judgeClusterHealth } from '../../src/health/evaluate.js'
+import { evaluateAnswers } from '../../src/health/evaluate.js'
 import { expected, good, IDS, nameOf, withAlarms } from '../cluster/answers.fixture.js'
 import { SAME_HASHES, verdictOn } from './signals.fixture.js'
 
@@ -17,7 +17,7 @@ const SAYS =
   'etcd-10.0.0.2 and etcd-10.0.0.3 are at revision 66 after 76 entries of the log'
 
 describe("a health check that compares the members' data", () => {
-  const verdict = judgeClusterHealth(good, expected)
+  const verdict = evaluateAnswers(good, expected)
 
   it('is unhealthy if the data differs, even if every endpoint is healthy', () => {
     const diverged = verdictOn({ data: { divergence }, atOdds: [] })
@@ -27,7 +27,7 @@ describe("a health check that compares the members' data", () => {
 
   it('lists differing data first, followed by the other problems', () => {
     const answers = withAlarms({ memberId: IDS[1]!, alarm: 'CORRUPT' })
-    const alarmed = judgeClusterHealth(answers, expected)
+    const alarmed = evaluateAnswers(answers, expected)
     expect(verdictOn({ data: { divergence } }, answers).problems).toEqual([
       { kind: 'data', text: SAYS },
       ...alarmed.problems,
@@ -36,8 +36,10 @@ describe("a health check that compares the members' data", () => {
 
   it.each(['runner', 'hosts'] as const)(
     'warns against restarting or removing members if the data differs, when run from the %s',
-    (askedFrom) => {
-      const advice = healthAdvice(verdictOn({ data: { divergence }, atOdds: [] }), { askedFrom })
+    (queriedFrom) => {
+      const advice = healthAdvice(verdictOn({ data: { divergence }, atOdds: [] }), {
+        queriedFrom: queriedFrom,
+      })
       expect(advice).toMatch(/^do not restart, remove or replace any member: take a snapshot of each/)
     },
   )

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterAnswers, EndpointAnswers } from '../../src/cluster/status/answers.js'
-import { judgeClusterHealth } from '../../src/health/evaluate.js'
+import { evaluateAnswers } from '../../src/health/evaluate.js'
 import { headline, verdictLines } from '../../src/report/lines.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { CLUSTER, endpoint, expected, failed, good, IDS, nameOf, ok } from '../cluster/answers.fixture.js'
@@ -63,6 +63,6 @@ describe('a health check whose user may not read member statuses', () => {
       'authentication',
     ],
   ])('still fails for %s', (_, answers, wanted, kind) =>
-    expect(judgeClusterHealth(answers, wanted)).toMatchObject({ healthy: false, problems: [{ kind }] }),
+    expect(evaluateAnswers(answers, wanted)).toMatchObject({ healthy: false, problems: [{ kind }] }),
   )
 })

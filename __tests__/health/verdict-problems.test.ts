@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterAnswers, Expectations } from '../../src/cluster/status/answers.js'
-import { judgeClusterHealth } from '../../src/health/evaluate.js'
+import { evaluateAnswers } from '../../src/health/evaluate.js'
 import {
   CLUSTER,
   IDS,
@@ -196,7 +196,7 @@ const CASES: readonly Case[] = [
 
 describe('the health check of an unhealthy cluster', () => {
   it.each(CASES)('reports $title', ({ answers, problems, expectations }) => {
-    const verdict = judgeClusterHealth(answers, { ...expected, ...expectations })
+    const verdict = evaluateAnswers(answers, { ...expected, ...expectations })
     expect(verdict.healthy).toBe(false)
     expect(verdict.problems.map(({ text }) => text)).toEqual(
       problems.map((problem) => (typeof problem === 'string' ? problem : expect.stringMatching(problem))),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { findRaftMismatch } from '../../src/cluster/status/raft-members.js'
 import { healthAdvice, memberToBlame } from '../../src/health/advice.js'
-import { judgeClusterHealth } from '../../src/health/evaluate.js'
+import { evaluateAnswers } from '../../src/health/evaluate.js'
 import {
   expected,
   failed,
@@ -58,7 +58,7 @@ describe("a health check with each member's raft membership", () => {
         text: expect.stringMatching(/^etcd-10\.0\.0\.2 uses an outdated member list: it leaves out /),
       },
     ])
-    expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toMatch(
+    expect(healthAdvice(verdict, { queriedFrom: 'hosts' })).toMatch(
       /^run deploy, which repairs it; until then, do not restart/,
     )
   })
@@ -81,12 +81,12 @@ describe("a health check with each member's raft membership", () => {
 
   it('reports a cluster version below the release of a member', () => {
     const heldAt = (storageVersion: string) =>
-      judgeClusterHealth(withStatus(0, { version: '3.6.15', storageVersion }), expected).heldAt
+      evaluateAnswers(withStatus(0, { version: '3.6.15', storageVersion }), expected).heldAt
     expect(['3.5.0', '3.6.0', ''].map(heldAt)).toEqual(['3.5', undefined, undefined])
   })
 
   it('reports a downgrade that was left enabled', () => {
-    expect(judgeClusterHealth(withStatus(0, { downgradeTo: '3.5.0' }), expected)).toMatchObject({
+    expect(evaluateAnswers(withStatus(0, { downgradeTo: '3.5.0' }), expected)).toMatchObject({
       healthy: true,
       downgradeTo: '3.5.0',
     })

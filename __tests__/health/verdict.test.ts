@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterAnswers, Expectations } from '../../src/cluster/status/answers.js'
-import { judgeClusterHealth } from '../../src/health/evaluate.js'
+import { evaluateAnswers } from '../../src/health/evaluate.js'
 import { healthLines } from '../../src/report/lines.js'
 import {
   CLUSTER,
@@ -18,13 +18,13 @@ import {
 } from '../cluster/answers.fixture.js'
 
 it('a health check passes with a note if the members run different patch releases', () => {
-  const verdict = judgeClusterHealth(withStatus(0, { version: '3.6.99' }), expected)
+  const verdict = evaluateAnswers(withStatus(0, { version: '3.6.99' }), expected)
   expect(verdict).toMatchObject({ healthy: true, findings: [] })
   expect(verdict.notes).toEqual([expect.stringContaining(`staged or unfinished (${nameOf(0)} runs 3.6.99;`)])
 })
 
 describe('the health check of a healthy cluster', () => {
-  const verdict = judgeClusterHealth(good, { ...expected, clusterId: CLUSTER, maxLatencyMs: 3 })
+  const verdict = evaluateAnswers(good, { ...expected, clusterId: CLUSTER, maxLatencyMs: 3 })
 
   it('passes, and reports the IDs and the version', () =>
     expect(verdict).toMatchObject({
@@ -53,25 +53,25 @@ describe('the health check of a healthy cluster', () => {
       [0, 1, 2].map((i) => ({ ...member(i), peerUrls: [`https://[2001:DB8:0::${i + 1}]:2380`] })),
     )
     const members = [0, 1, 2].map((i) => ({ name: nameOf(i), peerUrl: `https://[2001:db8::${i + 1}]:2380` }))
-    expect(judgeClusterHealth(spelt, { ...expected, members }).problems).toEqual([])
+    expect(evaluateAnswers(spelt, { ...expected, members }).problems).toEqual([])
   })
 })
 
 describe('the health check of an inconsistent or unhealthy cluster', () => {
   it('reports no leader or cluster ID if the members disagree', () => {
-    expect(judgeClusterHealth(withStatus(2, { leader: IDS[2] }), expected).leader).toBe('')
-    expect(judgeClusterHealth(withStatus(2, { leader: '' }), expected).leader).toBe('')
-    expect(judgeClusterHealth(withStatus(2, { clusterId: 'abc' }), expected).clusterId).toBe('')
+    expect(evaluateAnswers(withStatus(2, { leader: IDS[2] }), expected).leader).toBe('')
+    expect(evaluateAnswers(withStatus(2, { leader: '' }), expected).leader).toBe('')
+    expect(evaluateAnswers(withStatus(2, { clusterId: 'abc' }), expected).clusterId).toBe('')
   })
 
   it('reports the lowest running version', () =>
-    expect(judgeClusterHealth(withStatus(1, { version: '3.5.9' }), expected).version).toBe('3.5.9'))
+    expect(evaluateAnswers(withStatus(1, { version: '3.5.9' }), expected).version).toBe('3.5.9'))
 
   it('prints the lines of etcdctl endpoint health, including unhealthy ones', () => {
     const answers = withEndpoint(1, (from) =>
       unhealthy(from, 'context deadline exceeded', 'dial tcp: refused'),
     )
-    expect(healthLines(judgeClusterHealth(answers, expected))).toEqual([
+    expect(healthLines(evaluateAnswers(answers, expected))).toEqual([
       'https://10.0.0.1:2379 is healthy: successfully committed proposal: took = 2.210885ms',
       'https://10.0.0.2:2379 is unhealthy: failed to commit proposal: context deadline exceeded',
       'https://10.0.0.3:2379 is healthy: successfully committed proposal: took = 2.210885ms',
@@ -80,7 +80,7 @@ describe('the health check of an inconsistent or unhealthy cluster', () => {
 
   it('prints every endpoint as unhealthy if there is an alarm, with any etcdctl version', () =>
     expect(
-      healthLines(judgeClusterHealth(withAlarms({ memberId: IDS[0] ?? '', alarm: 'NOSPACE' }), expected)),
+      healthLines(evaluateAnswers(withAlarms({ memberId: IDS[0] ?? '', alarm: 'NOSPACE' }), expected)),
     ).toEqual(
       [0, 1, 2].map((i) => `${urlOf(i)} is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE`),
     ))
@@ -94,22 +94,22 @@ describe('a health check through endpoints, without expected members', () => {
   }
 
   it('takes the name from the member list, and is healthy', () =>
-    expect(judgeClusterHealth(one, anyone)).toMatchObject({
+    expect(evaluateAnswers(one, anyone)).toMatchObject({
       healthy: true,
       endpoints: [{ name: nameOf(0) }],
     }))
 
   it('adds a note for each voter that was not checked', () =>
-    expect(judgeClusterHealth(one, anyone).notes).toEqual([
+    expect(evaluateAnswers(one, anyone).notes).toEqual([
       'member etcd-10.0.0.2 (18e1b1602639adb) is not covered by any of the checked endpoints',
       'member etcd-10.0.0.3 (fd422379fda50e48) is not covered by any of the checked endpoints',
     ]))
 
   it('has no notes if all members were checked', () =>
-    expect(judgeClusterHealth(good, anyone).notes).toBeUndefined())
+    expect(evaluateAnswers(good, anyone).notes).toBeUndefined())
 
   it('still fails for a member that never started', () =>
     expect(
-      judgeClusterHealth(withMembers([member(0), member(1), { ...member(2), name: '' }]), anyone).problems,
+      evaluateAnswers(withMembers([member(0), member(1), { ...member(2), name: '' }]), anyone).problems,
     ).toHaveLength(1))
 })

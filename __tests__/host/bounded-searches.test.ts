@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readDataExcerpts } from '../../src/host/data.js'
 import { readFacts } from '../../src/host/facts.js'
 import { checkMemberFiles } from '../../src/host/find-etcds.js'
-import { addressesOfName, decodeSocket, readRunningFacts } from '../../src/host/network.js'
+import { resolveOwnAddresses, decodeSocket, readRunningFacts } from '../../src/host/network.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
@@ -84,7 +84,7 @@ describe.each(SHELLS)('host searches, sockets and addresses under $name', ({ arg
       getent: String.raw`printf '%s STREAM\n' 10.0.0.3 10.0.0.3 192.0.2.3 0.0.0.3 fd00::3`,
       ip: String.raw`printf '2: eth0 inet %s scope global\n' 10.0.0.3/24 fd00::3/64`,
     })
-    expect(await addressesOfName(session, 'db3')).toEqual(['10.0.0.3', 'fd00::3'])
+    expect(await resolveOwnAddresses(session, 'db3')).toEqual(['10.0.0.3', 'fd00::3'])
   })
 })
 

@@ -1,7 +1,7 @@
 import { shellScript } from '../../script/generators/shell-json.js'
 import type { Layout } from '../../src/cluster/desired.js'
-import { rollStateDir, ROOTS } from '../../src/host/roll.js'
-import type { HostSession } from '../../src/ssh/port.js'
+import { memberStateDir, HOST_DIRS } from '../../src/host/staged-files.js'
+import type { HostSession } from '../../src/ssh/host-session.js'
 
 const SCRIPT = shellScript(`state_dir=$1
 . lib/member-change.sh
@@ -15,12 +15,12 @@ if has_unconfirmed_change && [ "$(read_outcome)" != reverting ]; then echo uncon
 export const changeState = async (
   session: HostSession,
   layout: Pick<Layout, 'serviceName'>,
-  roots = ROOTS,
+  roots = HOST_DIRS,
 ): Promise<string> => {
   const { code, stdout, stderr } = await session.run({
     label: 'ask for unconfirmed changes',
     script: SCRIPT,
-    args: [rollStateDir(layout, roots)],
+    args: [memberStateDir(layout, roots)],
     timeoutMs: 15_000,
   })
   if (code !== 0) throw new Error(stderr)

@@ -63,7 +63,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       program('etcdctl', 'echo x509: certificate has expired >&2; exit 1')
       expect(await judged()).toMatchObject({
         kind: 'refused',
-        said: expect.stringContaining('x509: certificate'),
+        output: expect.stringContaining('x509: certificate'),
       })
       expect(left()).toBe(false)
     })
@@ -73,7 +73,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       program('etcdctl', 'exit 1')
       expect(await judged()).toMatchObject({
         kind: 'refused',
-        said: expect.stringContaining('does not match'),
+        output: expect.stringContaining('does not match'),
       })
     })
 

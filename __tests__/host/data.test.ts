@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { parseSyncTimes, measureSyncTimes } from '../../src/host/data.js'
 import { sh } from '../../src/host/scripts.js'
-import type { Command } from '../../src/ssh/port.js'
+import type { Command } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf } from './site.js'
 

@@ -7,12 +7,12 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import {
   explainExecError,
   prefetchingEtcdctl,
-  etcdctlAtRest,
+  runEtcdctlOffline,
   etcdctlOn,
   saveSnapshotPaced,
 } from '../../src/host/etcdctl.js'
-import { commandFailure } from '../../src/host/refusal.js'
-import type { Command, HostSession } from '../../src/ssh/port.js'
+import { commandFailure } from '../../src/host/run-script.js'
+import type { Command, HostSession } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf, siteThatRuns } from './site.js'
 
@@ -127,7 +127,7 @@ describe.each(SHELLS)("an offline etcdctl command on a member's database under $
     const dir = await mkdtemp(join(tmpdir(), 'at-rest-'))
     const database = join(dir, 'db')
     const run = (words: string[], timeoutMs: number) =>
-      etcdctlAtRest(siteThatRuns(localSession(argv)), database, { argv: words, timeoutMs })
+      runEtcdctlOffline(siteThatRuns(localSession(argv)), database, { argv: words, timeoutMs })
     expect((await run(says, 20_000)).code).not.toBe(0)
     expect(existsSync(database)).toBe(false)
 

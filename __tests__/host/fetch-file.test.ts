@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
-import { fetchFile, type Seal } from '../../src/host/snapshot.js'
-import type { Command } from '../../src/ssh/port.js'
+import { fetchFile, type Encrypt } from '../../src/host/snapshot.js'
+import type { Command } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './private-directory.js'
 
@@ -87,12 +87,12 @@ describe.each(SHELLS)('copying a file from a host to the runner under $name', ({
     const path = join(folder, 'from')
     writeFileSync(path, randomBytes(40 * MIB))
     let come = 0
-    const stuck: Seal = async (plain) => {
+    const stuck: Encrypt = async (plain) => {
       await plain.getReader().read()
       await sleep(500)
       throw new Error(`${come} bytes had come`)
     }
-    const file = { path, to: join(folder, 'to'), sha256: 'a'.repeat(64), size: 40 * MIB, seal: stuck }
+    const file = { path, to: join(folder, 'to'), sha256: 'a'.repeat(64), size: 40 * MIB, encrypt: stuck }
     await expect(fetchFile(session, { ...file, onProgress: (bytes) => void (come = bytes) })).rejects.toThrow(
       /machine: (?:0|[4-8]\d{6}) bytes had come/,
     )
@@ -109,8 +109,8 @@ describe.each(SHELLS)('copying a file from a host to the runner under $name', ({
     const invert = new TransformStream<Uint8Array, Uint8Array>({
       transform: (chunk, out) => out.enqueue(chunk.map((byte) => ~byte)),
     })
-    const seal: Seal = (plain) => Promise.resolve(plain.pipeThrough(invert))
-    await fetchFile(session, { ...file, seal, onProgress: (so) => void seen.push(so) })
+    const encrypt: Encrypt = (plain) => Promise.resolve(plain.pipeThrough(invert))
+    await fetchFile(session, { ...file, encrypt, onProgress: (so) => void seen.push(so) })
     expect(readFileSync(to).equals(Buffer.from(bytes.map((byte) => ~byte)))).toBe(true)
     expect(seen.length).toBeGreaterThan(1)
     expect(seen.at(-1)).toBe(5 * MIB)

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdir, mkdtemp, readFile, rm, utimes, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { parseHostHistory, sinceRestore } from '../../src/host/history.js'
+import { parseHostHistory, readTimeSinceRestore } from '../../src/host/history.js'
 import { localSession, SHELLS } from './local-session.js'
 
 describe.each(SHELLS)('restore history and tool errors under $name', ({ argv }) => {
@@ -15,7 +15,11 @@ describe.each(SHELLS)('restore history and tool errors under $name', ({ argv }) 
       await utimes(`${dir}/${name}`, time, time)
     }
     const since = () =>
-      sinceRestore(localSession(argv), { serviceName: 'etcd', snapshotDir: dir, clusterId: 'c1' }, dir)
+      readTimeSinceRestore(
+        localSession(argv),
+        { serviceName: 'etcd', snapshotDir: dir, clusterId: 'c1' },
+        dir,
+      )
     await mkdir(`${dir}/etcd`)
     await Promise.all([put('etcd-c1-own.db', 3), put('etcd/restored', 2), put('etcd-c12-other.db', 1)])
     expect(await since()).toEqual({ ms: expect.closeTo(7_200_000, -5), hasBackup: false })

@@ -67,7 +67,7 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
       onTestFinished(() => rmSync(folder, { recursive: true }))
       const files = { lock: lockFilePath('etcd', folder), turn: join(folder, 'turn') }
       const site = siteOf(localSession(argv), { serviceName: 'pid:0' })
-      const take = () => holdLock(site, { serviceName: 'etcd', info, folder })
+      const take = () => holdLock(site, { serviceName: 'etcd', info, directory: folder })
       return { files, take, read: () => inspectMemberHost(site, files) }
     }
 

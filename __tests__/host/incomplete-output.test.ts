@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readFacts } from '../../src/host/facts.js'
-import { filesQuery, missingFiles } from '../../src/host/files.js'
+import { missingFilesCommand, findMissingFiles } from '../../src/host/files.js'
 import { findEtcds, readService } from '../../src/host/find-etcds.js'
 import { queryHostSignals, readRunningFacts } from '../../src/host/network.js'
 import { readRaftSnapshot } from '../../src/host/raft-members.js'
@@ -63,7 +63,7 @@ describe.each(SHELLS)('incomplete output of a script under $name', ({ argv }) =>
     ['queryHostSignals', (site) => queryHostSignals(site, 60, [], {})],
     ['readRaftSnapshot', readRaftSnapshot],
     ['readUnfinishedRestores', readUnfinishedRestores],
-    ['missingFiles', (site) => missingFiles(site, filesQuery('/none', ['/none']))],
+    ['findMissingFiles', (site) => findMissingFiles(site, missingFilesCommand('/none', ['/none']))],
   ])('makes %s fail if the shell gives up', async (_name, read) => {
     const site = siteWith({})
     const script = 'echo "sh: Cannot fork" >&2; exit 2'

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { readdirSync, rmSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
-import { memberPrefix } from '../../src/host/as-member.js'
+import { asMemberPrefix } from '../../src/host/as-member.js'
 import { ownFolder } from './private-directory.js'
 
 test.skipIf(process.getuid?.() !== 0)(
@@ -13,7 +13,7 @@ test.skipIf(process.getuid?.() !== 0)(
       process: { pid: 0, uid: 0, gid: 0, groups: '', container: '' },
       programs: { etcd: '', etcdctl: '', etcdutl: '' },
     }
-    const { stderr } = spawnSync('env', [...memberPrefix(toolkit, `${parent}/gone`), 'true'], {
+    const { stderr } = spawnSync('env', [...asMemberPrefix(toolkit, `${parent}/gone`), 'true'], {
       encoding: 'utf8',
     })
     expect(readdirSync(parent)).toEqual([])

@@ -78,7 +78,13 @@ describe.each(SHELLS)(
         at('units'),
         folder,
       )
-      const host = parseFacts({ member: 'kv', layout, tempDir: folder, trip: { sentMs: 0, gotMs: 0 }, text })
+      const host = parseFacts({
+        member: 'kv',
+        layout,
+        tempDir: folder,
+        trip: { sentMs: 0, receivedMs: 0 },
+        text,
+      })
       return { unit: host.service.needsReload, ca: host.process?.caChangedSince }
     }
 

@@ -7,8 +7,8 @@ import { Duplex } from 'node:stream'
 import type { ClientChannel } from 'ssh2'
 import { type ExecContext, runRemoteCommand } from '../../src/ssh/exec.js'
 import { holdCommand } from '../../src/ssh/hold.js'
-import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
-import type { Ending, StartedCommand } from '../../src/ssh/session-channel.js'
+import { type HostSession, OpenFailure } from '../../src/ssh/host-session.js'
+import type { ExitStatus, StartedCommand } from '../../src/ssh/session-channel.js'
 import { ENVIRONMENT, quote } from '../../src/ssh/shell.js'
 import { findTool } from '../e2e/support/tools.js'
 
@@ -124,10 +124,10 @@ export const localSession = (
       kill: (signal: NodeJS.Signals) => void process.kill(-pid, signal),
     }
     running.add(command)
-    let ending: Ending = { code: undefined, signal: undefined }
+    let ending: ExitStatus = { code: undefined, signal: undefined }
     child.once('exit', (code, signal) => (ending = { code: code ?? undefined, signal: signal ?? undefined }))
     child.once('close', () => running.delete(command))
-    return { channel: new LocalChannel(child) as unknown as ClientChannel, ending: () => ending }
+    return { channel: new LocalChannel(child) as unknown as ClientChannel, exitStatus: () => ending }
   }
   const context: ExecContext = {
     pool: {

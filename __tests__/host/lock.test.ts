@@ -4,7 +4,7 @@ import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { type HeldLock, holdLock } from '../../src/host/lock.js'
-import type { Command } from '../../src/ssh/port.js'
+import type { Command } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './private-directory.js'
 
@@ -19,7 +19,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 describe.each(SHELLS)('the run lock on a host under $name', ({ argv }) => {
   const session = () => localSession(argv)
   const take = (on = session(), serviceName = 'etcd'): Promise<HeldLock> =>
-    holdLock(on, { serviceName, info, folder })
+    holdLock(on, { serviceName, info, directory: folder })
   const content = (): string => readFileSync(join(folder, 'etcd-deploy-etcd.lock'), 'utf8')
 
   it('rejects a second run and reports which run holds the lock', async () => {
@@ -32,7 +32,11 @@ describe.each(SHELLS)('the run lock on a host under $name', ({ argv }) => {
   })
 
   it('names nobody if it is not known who started the run that holds the lock', async () => {
-    const lock = await holdLock(session(), { serviceName: 'etcd', info: { ...info, actor: '' }, folder })
+    const lock = await holdLock(session(), {
+      serviceName: 'etcd',
+      info: { ...info, actor: '' },
+      directory: folder,
+    })
     await expect(take()).rejects.toThrow('https://ci/run "7", since 2026-11-23T08:00:00Z;')
     await lock.release()
   })
@@ -71,13 +75,18 @@ describe.each(SHELLS)('the run lock on a host under $name', ({ argv }) => {
       ...on,
       hold: (command: Command) => on.hold({ ...command, stdin: new Readable({ read: () => {} }) }),
     }
-    const lock = await holdLock(cut, { serviceName: 'etcd', info, folder, heartbeatMs: 250 })
+    const lock = await holdLock(cut, { serviceName: 'etcd', info, directory: folder, heartbeatMs: 250 })
     await lock.ended
     await (await take()).release()
   })
 
   it('is kept while heartbeats arrive', async () => {
-    const lock = await holdLock(session(), { serviceName: 'etcd', info, folder, heartbeatMs: 1000 })
+    const lock = await holdLock(session(), {
+      serviceName: 'etcd',
+      info,
+      directory: folder,
+      heartbeatMs: 1000,
+    })
     let over = false
     void lock.ended.then(() => (over = true))
     await sleep(6000)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readConnectedClients, readRunningFacts } from '../../src/host/network.js'
 import { STATE_DIR } from '../../src/cluster/paths.js'
-import type { HostSession } from '../../src/ssh/port.js'
+import type { HostSession } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf } from './site.js'
 
@@ -83,9 +83,9 @@ it('a health check detects an unverified switch to authentication', async () => 
     local.run({ ...command, args: args.map((word) => (word === STATE_DIR ? folder : word)) })
   const site = siteOf({ ...local, run }, { serviceName: 'no-such-etcd', caDir })
   mkdirSync(join(folder, 'no-such-etcd/authentication'), { recursive: true })
-  expect((await readRunningFacts(site)).switchTimer).toBeUndefined()
+  expect((await readRunningFacts(site)).authTimer).toBeUndefined()
   writeFileSync(join(folder, 'no-such-etcd/authentication/cluster'), 'abc\n')
-  expect((await readRunningFacts(site)).switchTimer).toBe('gone')
+  expect((await readRunningFacts(site)).authTimer).toBe('gone')
 })
 
 it('a health check reads when the process started', async () => {

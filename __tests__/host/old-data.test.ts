@@ -1,9 +1,9 @@
 import { chmodSync, existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { removeOldFolder } from '../../src/host/old-data.js'
+import { removeOldDirectory } from '../../src/host/old-data.js'
 import { findSnapshotOnHost, inspectSnapshot } from '../../src/host/stored-snapshots.js'
-import { oldDataOn } from '../../src/observe/old-data.js'
+import { listOldData } from '../../src/observe/old-data.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './private-directory.js'
 
@@ -28,12 +28,12 @@ describe.each(SHELLS)('old data directories under $name', ({ argv }) => {
   })
   afterEach(() => rmSync(root, { recursive: true }))
   const remove = (name: string) =>
-    removeOldFolder(session, { serviceName: 'etcd', path: `${root}/data/${name}` }, `${root}/state`)
+    removeOldDirectory(session, { serviceName: 'etcd', path: `${root}/data/${name}` }, `${root}/state`)
 
   it('are listed if etcd-deploy set them aside, including in former locations, unless they are symlinks', async () => {
     for (const service of ['etcd', 'events']) put(`state/${service}/data-folders`, `${root}/former/member\n`)
     const where = { serviceName: 'etcd', folders: [`${root}/data/member`] }
-    const found = await oldDataOn(session, where, `${root}/state`)
+    const found = await listOldData(session, where, `${root}/state`)
     expect(found.map(({ name, time, revision, isShared }) => [name, time, revision, isShared])).toEqual([
       [OLD, '2026-12-01T03:00:00Z', '', undefined],
       [MOVED, '2026-12-02T03:00:00Z', '', true],

@@ -17,8 +17,8 @@ import {
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Layout } from '../../src/cluster/desired.js'
-import { armRevert, disarmRevert, revertNow } from '../../src/host/revert.js'
-import { type NextFiles, stageNext, swapStaged } from '../../src/host/roll.js'
+import { armRollbackTimer, disarmRollbackTimer, rollBackNow } from '../../src/host/rollback-timer.js'
+import { type StagedFiles, stageNext, swapStaged } from '../../src/host/staged-files.js'
 import { changeState } from './change-state.js'
 import { localSession } from './local-session.js'
 import { ownFolder } from './private-directory.js'
@@ -35,7 +35,7 @@ export const NEXT = {
   unit: 'new unit\n',
   ca: 'new ca\n',
   pair: { certificatePem: 'new cert\n', privateKeyPem: () => 'new key\n' },
-} satisfies NextFiles
+} satisfies StagedFiles
 
 export const put = (path: string, text: string, mode = 0o644): void => {
   writeFileSync(path, text)
@@ -96,8 +96,8 @@ export const oneMember = (shell: readonly string[]) => {
   put(join(layout.caDir, 'etcd-key.pem'), 'old key\n', 0o400)
   chownSync(join(layout.caDir, 'etcd-key.pem'), 1, 1)
 
-  const stage = (files: NextFiles = NEXT) => stageNext(siteOf(session, layout), files, roots)
-  const arm = (seconds = LONG) => armRevert(siteOf(session, layout), seconds, roots)
+  const stage = (files: StagedFiles = NEXT) => stageNext(siteOf(session, layout), files, roots)
+  const arm = (seconds = LONG) => armRollbackTimer(siteOf(session, layout), seconds, roots)
   const swap = () => swapStaged(siteOf(session, layout), roots)
   return {
     folder,
@@ -112,8 +112,8 @@ export const oneMember = (shell: readonly string[]) => {
     arm,
     swap,
     state: join(roots.stateDir, 'etcd'),
-    confirm: () => disarmRevert(siteOf(session, layout), '', roots),
-    revert: () => revertNow(siteOf(session, layout), roots),
+    confirm: () => disarmRollbackTimer(siteOf(session, layout), '', roots),
+    revert: () => rollBackNow(siteOf(session, layout), roots),
     where: () => changeState(session, layout, roots),
     /** Stages the files, starts the rollback timer and swaps the files in. */
     change: async (seconds = LONG): Promise<void> => {

@@ -6,8 +6,8 @@ import type { Layout } from '../../src/cluster/desired.js'
 import { correctKeyAndEnableService, ensureDirectories, putFiles, putUnit } from '../../src/host/files.js'
 import { holdLock } from '../../src/host/lock.js'
 import { activateRelease, pruneReleases, uploadArchive } from '../../src/host/release.js'
-import { armRevert, disarmRevert, revertNow } from '../../src/host/revert.js'
-import { clearStaged, stageNext, swapStaged } from '../../src/host/roll.js'
+import { armRollbackTimer, disarmRollbackTimer, rollBackNow } from '../../src/host/rollback-timer.js'
+import { clearStaged, stageNext, swapStaged } from '../../src/host/staged-files.js'
 import { tryKeyAndCertificate } from '../../src/host/check-key-pair.js'
 import { fetchFile, keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
 import { NEXT, oneMember, put } from './one-member.js'
@@ -146,7 +146,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
       holdLock(session, {
         serviceName: 'etcd',
         info: { run: '', actor: '', since: '' },
-        folder: join(folder, 'run'),
+        directory: join(folder, 'run'),
       }),
   },
   'staging a change': {
@@ -164,7 +164,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
       return [
         [
           `arming (${name})`,
-          { where, go: ({ session, layout, roots }) => armRevert(siteOf(session, layout), 9, roots) },
+          { where, go: ({ session, layout, roots }) => armRollbackTimer(siteOf(session, layout), 9, roots) },
         ],
         [
           `swapping (${name})`,
@@ -176,7 +176,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
             where,
             go: ({ session, layout, roots, state }) =>
               name === 'state'
-                ? revertNow(siteOf(session, layout), roots)
+                ? rollBackNow(siteOf(session, layout), roots)
                 : session
                     .run({ label: 'revert', script: `sh '${state}/previous/revert'`, timeoutMs: 30_000 })
                     .then(({ code, stderr }) => {
@@ -189,7 +189,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
   ),
   'confirming a change': {
     where: ({ state }) => state,
-    go: ({ session, layout, roots }) => disarmRevert(siteOf(session, layout), '', roots),
+    go: ({ session, layout, roots }) => disarmRollbackTimer(siteOf(session, layout), '', roots),
   },
 }
 

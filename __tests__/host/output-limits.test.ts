@@ -5,19 +5,19 @@ import { MAX_BYTES } from '../../src/ssh/exec.js'
 import { MAX_COLLECTED_BYTES } from '../../src/ssh/shell.js'
 import { localSession, SHELLS } from './local-session.js'
 
-/** The largest `mostBytes` of any command, that of src/host/old-data.ts. */
+/** The largest `maxBytes` of any command, that of src/host/old-data.ts. */
 const LARGEST_LIMIT = 64 * 1024 * 1024
 
 const PRINT = 'yes abcdefghijklmno | head -c "$1"; yes | head -c "$2" >&2; exit 3'
 
 describe.each(SHELLS)('the output of a script under $name', ({ argv }) => {
   const session = localSession(argv)
-  const print = (mostBytes: number, bytes: number, script = PRINT) =>
+  const print = (maxBytes: number, bytes: number, script = PRINT) =>
     session.run({
       label: 'print',
       script,
       args: [bytes, MAX_BYTES].map(String),
-      mostBytes,
+      maxBytes: maxBytes,
       timeoutMs: 50_000,
     })
 
@@ -39,7 +39,7 @@ describe.each(SHELLS)('the output of a script under $name', ({ argv }) => {
     const script = 'echo own; echo foreign >/proc/$$/fd/1'
     const piped = localSession(['/bin/sh', '-c', '"$@" | cat', 'sh', ...argv])
     await expect(
-      piped.run({ label: 'print', script, mostBytes: LARGEST_LIMIT, timeoutMs: 50_000 }),
+      piped.run({ label: 'print', script, maxBytes: LARGEST_LIMIT, timeoutMs: 50_000 }),
     ).rejects.toThrow('its output was mixed with other output')
   })
 

@@ -250,7 +250,7 @@ const layout = {
   serviceName: 'etcd',
   serviceUser: 'etcd',
 }
-const trip = { sentMs: 1_000, gotMs: 1_100 }
+const trip = { sentMs: 1_000, receivedMs: 1_100 }
 const coded = (text: string): string => Buffer.from(text).toString('base64')
 const parse = (...rows: readonly (readonly string[])[]) =>
   parseFacts({
@@ -426,13 +426,15 @@ describe("estimating a host's clock skew", () => {
     ['a host one second behind', [base - 960, base - 940], { clockSkewMs: -1000, clockErrorMs: 40 }],
     ['a round trip without network delay', [base, base + 100], { clockSkewMs: 0, clockErrorMs: 0 }],
   ])('gives the skew and its error margin for %s', (_name, [began, done], expected) => {
-    expect(estimateClockSkew([ns(began!), ns(done!)], { sentMs: base, gotMs: base + 100 })).toEqual(expected)
+    expect(estimateClockSkew([ns(began!), ns(done!)], { sentMs: base, receivedMs: base + 100 })).toEqual(
+      expected,
+    )
   })
 
   it('falls back to seconds if date does not support nanoseconds', () => {
     const { clockSkewMs } = estimateClockSkew(['1700000000N', '1700000000N'], {
       sentMs: base,
-      gotMs: base + 100,
+      receivedMs: base + 100,
     })
     expect(Math.abs(clockSkewMs)).toBeLessThan(1000)
   })

@@ -6,7 +6,7 @@ import { measureSyncTimes } from '../../src/host/data.js'
 import { uploadArchive } from '../../src/host/release.js'
 import { withScratchRelease } from '../../src/host/scratch-member.js'
 import { discardSnapshot, keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
-import { removeTemporary } from '../../src/host/temporary.js'
+import { removeTemporaryFiles } from '../../src/host/temporary.js'
 import { SHELLS } from './local-session.js'
 import { oneMember } from './one-member.js'
 import { siteOf } from './site.js'
@@ -22,7 +22,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('after a power loss under
   afterEach(() => host.remove())
 
   const cleanUp = () =>
-    removeTemporary(siteOf(host.session, host.layout), '', { roots: host.roots, locks: host.folder })
+    removeTemporaryFiles(siteOf(host.session, host.layout), '', { roots: host.roots, locks: host.folder })
   const find = (name: string): readonly string[] =>
     execFileSync('find', [host.folder, '-mindepth', '1', '-name', name, '-prune'], { encoding: 'utf8' })
       .split('\n')

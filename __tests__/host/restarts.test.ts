@@ -11,7 +11,13 @@ import {
 } from 'node:fs'
 import { dirname } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { closeTurn, forgetTurn, openTurn, readBootFacts, requestReboot } from '../../src/host/restarts.js'
+import {
+  closeTurn,
+  deleteRestartMarker,
+  openTurn,
+  readBootFacts,
+  requestReboot,
+} from '../../src/host/restarts.js'
 import { unwantedServicesFile } from '../../src/plan/restart/neighbours.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
@@ -253,7 +259,7 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
       isOpen: false,
       ageMs: expect.closeTo(86_400_000, -6) as unknown,
     })
-    await forgetTurn(site(), 'restart')
+    await deleteRestartMarker(site(), 'restart')
     expect(await note()).toBeUndefined()
   })
 
@@ -292,7 +298,7 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
     expect((await readBootFacts(site(), 'reboot', [])).stillDown).toBeUndefined()
     expect(await closeTurn(site(), 'reboot', 0)).toEqual([{ unit: 'shop.service', state: 'ended' }])
     expect((await readBootFacts(site(), 'reboot', [])).note).toMatchObject({ isOpen: false })
-    for (const end of [forgetTurn, openTurn]) {
+    for (const end of [deleteRestartMarker, openTurn]) {
       put(file)
       await end(site(), 'reboot')
       expect(existsSync(root + file)).toBe(false)

@@ -12,9 +12,9 @@ import {
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { armRevert } from '../../src/host/revert.js'
+import { armRollbackTimer } from '../../src/host/rollback-timer.js'
 import { restartService } from '../../src/host/service.js'
-import type { Command } from '../../src/ssh/port.js'
+import type { Command } from '../../src/ssh/host-session.js'
 import { SHELLS } from './local-session.js'
 import { NEW, NEXT, oneMember, put } from './one-member.js'
 import { siteOf } from './site.js'
@@ -76,7 +76,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
         run: (command: Command) => host.session.run({ ...command, stdin: '' }),
       }
       await host.stage()
-      await armRevert(siteOf(dying, host.layout), 300, host.roots)
+      await armRollbackTimer(siteOf(dying, host.layout), 300, host.roots)
       await host.swap()
       expect(await host.revert()).toBe('reverted')
       expect(host.world()).toEqual(before)

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { readUnconfirmedChange } from '../../src/host/roll.js'
+import { readUnconfirmedChange } from '../../src/host/staged-files.js'
 import { SHELLS } from './local-session.js'
 import { NEXT, oneMember } from './one-member.js'
 import { siteOf } from './site.js'

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { parseAuditLine, serviceState, writeAuditEntry } from '../../src/host/service.js'
+import { parseAuditLine, readServiceState, writeAuditEntry } from '../../src/host/service.js'
 import type { Site } from '../../src/host/site.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf } from './site.js'
@@ -62,7 +62,7 @@ describe.each(SHELLS)('reading the state of the etcd service under $name', ({ ar
       mode: 0o755,
     })
     const session = localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` })
-    const { subState } = await serviceState(siteOf(session), options)
+    const { subState } = await readServiceState(siteOf(session), options)
     return [subState, readFileSync(count).length]
   }
 

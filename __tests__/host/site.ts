@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import type { Layout } from '../../src/cluster/desired.js'
 import { METRICS_URL } from '../../src/etcd/flags/flags.js'
 import type { Site } from '../../src/host/site.js'
-import type { HostSession } from '../../src/ssh/port.js'
+import type { HostSession } from '../../src/ssh/host-session.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 
 const USUAL = desiredOf().layout

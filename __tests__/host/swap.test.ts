@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } fr
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { clearStaged } from '../../src/host/roll.js'
+import { clearStaged } from '../../src/host/staged-files.js'
 import { SHELLS } from './local-session.js'
 import { NEW, NEXT, oneMember } from './one-member.js'
 import { siteOf } from './site.js'

@@ -3,8 +3,8 @@ import { once } from 'node:events'
 import { chmodSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { withScratchFolder } from '../../src/host/scratch-member.js'
-import { removeTemporary } from '../../src/host/temporary.js'
+import { withScratchDir } from '../../src/host/scratch-member.js'
+import { removeTemporaryFiles } from '../../src/host/temporary.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
@@ -64,7 +64,7 @@ describe.each(SHELLS)('temporary files under $name', ({ argv }) => {
       dataDir: `${root}/data`,
       walDir: `${root}/wal`,
     }
-    await removeTemporary(siteOf(session, places), `${root}/snapshots`, {
+    await removeTemporaryFiles(siteOf(session, places), `${root}/snapshots`, {
       roots: { stateDir: `${root}/var/state`, unitDir: `${root}/units` },
       locks: `${root}/locks`,
     })
@@ -100,6 +100,6 @@ describe.each(SHELLS)('temporary files under $name', ({ argv }) => {
       await leftAfterRemoval()
       return [folder, unused].map(existsSync)
     }
-    expect(await withScratchFolder(session, left, `${root}/var`)).toEqual([true, false])
+    expect(await withScratchDir(session, left, `${root}/var`)).toEqual([true, false])
   })
 })

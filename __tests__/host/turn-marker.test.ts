@@ -4,11 +4,11 @@ import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { sshTurnMarkers } from '../../src/apply/turn-markers.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { UnfinishedTurn } from '../../src/cluster/roll/turn.js'
-import { disarmRevert } from '../../src/host/revert.js'
+import { disarmRollbackTimer } from '../../src/host/rollback-timer.js'
 import { sh } from '../../src/host/scripts.js'
 import type { Site } from '../../src/host/site.js'
 import { parseTurnMarkers, turnMarkerText } from '../../src/host/turn-marker.js'
-import type { Command } from '../../src/ssh/port.js'
+import type { Command } from '../../src/ssh/host-session.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { changed } from '../plan/change/worlds.js'
 import * as w from '../plan/world.js'
@@ -131,7 +131,7 @@ it.skipIf(process.getuid?.() !== 0).each(SHELLS)(
   async ({ argv }) => {
     const host = oneMember(argv)
     onTestFinished(() => host.remove())
-    const confirm = () => disarmRevert(siteOf(host.session, host.layout), '', host.roots, TURN)
+    const confirm = () => disarmRollbackTimer(siteOf(host.session, host.layout), '', host.roots, TURN)
     await host.change()
     await host.revert()
     expect([await confirm(), existsSync(`${host.state}/turn`)]).toEqual(['reverted', false])

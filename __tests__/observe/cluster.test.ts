@@ -9,8 +9,8 @@ import {
   memberCommands,
   type HostWithResults,
 } from '../../src/observe/cluster.js'
-import type { SeenHost } from '../../src/observe/links.js'
-import type { CommandResult } from '../../src/ssh/port.js'
+import type { ObservedMember } from '../../src/observe/links.js'
+import type { CommandResult } from '../../src/ssh/host-session.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 import { siteOf } from '../host/site.js'
 import { makeCa } from '../pki/openssl.js'
@@ -181,7 +181,7 @@ const askedBut = async (
   hosts: readonly (readonly [certificate: string, says: string | Error | undefined])[],
 ) => {
   const calls: (readonly string[])[] = []
-  const seen = hosts.map(([text, says], index): SeenHost => {
+  const seen = hosts.map(([text, says], index): ObservedMember => {
     const member = desired.members[index]!
     const run = ({ args = [] }: { args?: readonly string[] }) => {
       calls.push(args)

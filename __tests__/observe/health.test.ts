@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import type { EtcdctlResult, RunEtcdctl } from '../../src/etcd/api/etcdctl.js'
-import { judgeClusterHealth } from '../../src/health/evaluate.js'
+import { evaluateAnswers } from '../../src/health/evaluate.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { comparableMembers, dataQueries, probeHealth, waitHealthy } from '../../src/observe/health/probe.js'
 import { unhealthy, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
@@ -10,7 +10,7 @@ import { verdictOn } from '../health/signals.fixture.js'
 const URLS = ['https://10.0.0.1:2379', 'https://10.0.0.2:2379', 'https://10.0.0.3:2379']
 const endpoints = URLS.map((endpoint, index) => ({ endpoint, name: `etcd-${index + 1}` }))
 
-const atHome = endpoints.map((endpoint, own) => ({ ...endpoint, own }))
+const atHome = endpoints.map((endpoint, ownRunner) => ({ ...endpoint, ownRunner }))
 
 /**
  * How an endpoint behaves as seen from one runner. `down` refuses connections, and `overloaded` lets requests
@@ -71,7 +71,7 @@ const healthOf = (answers: Awaited<ReturnType<typeof probeHealth>>): (boolean | 
 describe('the cluster health probe', () => {
   it("queries each endpoint's health and status and one member list, all from the first host", async () => {
     const [first, second] = [place('healthy', 'healthy', 'healthy'), place('healthy', 'healthy', 'healthy')]
-    const answers = await probeHealth({ endpoints, from: [first.run, second.run] })
+    const answers = await probeHealth({ endpoints, runners: [first.run, second.run] })
     expect(healthOf(answers)).toEqual([true, true, true])
     expect(answers.endpoints.map(({ endpoint, name }) => [endpoint, name])).toEqual(
       endpoints.map(({ endpoint, name }) => [endpoint, name]),
@@ -87,7 +87,7 @@ describe('the cluster health probe', () => {
 
   it('takes the member list from a healthy endpoint', async () => {
     const { run, asked } = place('down', 'down', 'healthy')
-    const answers = await probeHealth({ endpoints, from: [run] })
+    const answers = await probeHealth({ endpoints, runners: [run] })
     expect(healthOf(answers)).toEqual([false, false, true])
     expect([answers.members.ok, answers.alarms.ok]).toEqual([true, true])
     expect(asked.filter((call) => /list/.test(call))).toEqual(['member list 3'])
@@ -98,18 +98,18 @@ describe('the cluster health probe', () => {
     ['has lost its connection', lost],
   ])('queries from another host if the first one %s', async (_name, first) => {
     const second = place('healthy', 'down', 'healthy')
-    const answers = await probeHealth({ endpoints, from: [first, second.run] })
+    const answers = await probeHealth({ endpoints, runners: [first, second.run] })
     expect(healthOf(answers)).toEqual([true, false, true])
   })
 
   it('reports the reason if no host can run the queries', async () => {
-    const answers = await probeHealth({ endpoints, from: [broken, lost] })
+    const answers = await probeHealth({ endpoints, runners: [broken, lost] })
     expect(healthOf(answers)[0]).toMatch(/No such file|connection is lost/)
     expect([answers.members.ok, answers.alarms.ok]).toEqual([false, false])
   })
 
   it('tries one fallback host per probe, and the next host in the next probe', async () => {
-    const probe = { endpoints, from: [place().run, openHost().run] }
+    const probe = { endpoints, runners: [place().run, openHost().run] }
     expect(healthOf(await probeHealth(probe))).toEqual([false, false, false])
     expect(healthOf(await probeHealth(probe, 1))).toEqual([true, true, true])
   })
@@ -120,7 +120,7 @@ describe('the cluster health probe', () => {
     ['down', ['endpoint health 2', 'endpoint health 2']],
   ] as const)('sends only two queries to a member that is %s', async (manner, expected) => {
     const hosts = URLS.map(() => place('healthy', manner, 'healthy'))
-    await probeHealth({ endpoints: atHome, from: hosts.map(({ run }) => run) })
+    await probeHealth({ endpoints: atHome, runners: hosts.map(({ run }) => run) })
     expect(hosts.flatMap(({ asked }) => asked).filter((call) => call.endsWith('2'))).toEqual(expected)
   })
 
@@ -129,7 +129,7 @@ describe('the cluster health probe', () => {
     const fetched = hosts.map(() => place())
     const answers = await probeHealth({
       endpoints: atHome,
-      from: hosts.map(({ run }) => run),
+      runners: hosts.map(({ run }) => run),
       prefetch: (runner, commands) => {
         for (const { argv, timeoutMs } of commands) void fetched[runner]!.run(argv, timeoutMs)
         return hosts[runner]!.run
@@ -151,7 +151,7 @@ describe('the cluster health probe', () => {
     ['cannot connect to it', place().run],
   ])('queries a member from another host if its own host %s', async (_name, own) => {
     const [second, third] = [openHost(), openHost()]
-    const probe = { endpoints: atHome, from: [own, second.run, third.run] }
+    const probe = { endpoints: atHome, runners: [own, second.run, third.run] }
     const answers = await probeHealth(probe)
     expect([...healthOf(answers), answers.members.ok]).toEqual([true, true, true, true])
     const statuses = await dataQueries(probe, answers).statuses(comparableMembers(answers))
@@ -161,14 +161,14 @@ describe('the cluster health probe', () => {
 
   it('suggests a firewall, and explains the fallback, only for a member that was queried from another host', async () => {
     const [first] = behindFirewalls()
-    const answers = await probeHealth({ endpoints: atHome, from: [first!.run, lost, place().run] })
+    const answers = await probeHealth({ endpoints: atHome, runners: [first!.run, lost, place().run] })
     expect(answers.endpoints.map(({ health }) => health.ok && health.value.cause)).toEqual([
       '',
       `${REFUSED}; its own host could not query it: the connection is lost; a firewall may close its client port to the other hosts, or the host is off`,
       REFUSED,
     ])
     expect(
-      judgeClusterHealth(answers, { members: undefined, clusterId: '', maxLatencyMs: undefined })
+      evaluateAnswers(answers, { members: undefined, clusterId: '', maxLatencyMs: undefined })
         .problems.filter(({ kind }) => kind === 'down')
         .map(({ symptom }) => symptom),
     ).toEqual(['host-unreachable', undefined])

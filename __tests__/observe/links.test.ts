@@ -4,7 +4,7 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import { afterEach, describe, expect, it } from 'vitest'
 import { holdProbeListener } from '../../src/host/network.js'
 import { tryConnection, withoutDeadPeers } from '../../src/observe/links.js'
-import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
+import { type HostSession, OpenFailure } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from '../host/local-session.js'
 import { siteOf } from '../host/site.js'
 import { members, runningHost } from '../plan/world.js'

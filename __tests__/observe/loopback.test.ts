@@ -5,17 +5,17 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, describe, expect, it } from 'vitest'
 import type { Site } from '../../src/host/site.js'
 import {
-  askLoopback,
+  metricsGetter,
   isReady,
-  type KeptLoopback,
-  keptLoopback,
+  type KeepAliveClient,
+  keepAliveClient,
   parseActivePeers,
   parseClusterVersion,
   preconnect,
   readMetricsPort,
   revisionFromMetrics,
-} from '../../src/observe/loopback.js'
-import { OpenFailure } from '../../src/ssh/port.js'
+} from '../../src/observe/metrics-client.js'
+import { OpenFailure } from '../../src/ssh/host-session.js'
 import { siteOf } from '../host/site.js'
 import { hostWith } from './host.fixture.js'
 
@@ -54,7 +54,7 @@ describe("a member's readiness according to /readyz", () => {
       asked.push(pathOf(request))
       answer(request, response)
     })
-    expect(await isReady(askLoopback(member), 20_000)).toBe(ready)
+    expect(await isReady(metricsGetter(member), 20_000)).toBe(ready)
     // On 3.4, each call of /health leaves a WAL entry that keeps 3.6 from starting.
     expect(asked).toEqual(['/readyz'])
   })
@@ -74,7 +74,7 @@ describe("a member's readiness according to /readyz", () => {
       response.statusCode = failing.every((check) => excluded.includes(check)) ? 200 : 503
       response.end()
     })
-    expect(await isReady(askLoopback(member), 20_000)).toBe(ready)
+    expect(await isReady(metricsGetter(member), 20_000)).toBe(ready)
   })
 
   it.each([
@@ -82,12 +82,12 @@ describe("a member's readiness according to /readyz", () => {
     ['is undefined if the SSH server prohibits forwarding', 'prohibited', undefined],
     ['is false if the connection fails', 'failed', false],
   ] as const)('%s', async (_name, kind, ready) => {
-    expect(await isReady(askLoopback(without(kind)), 20_000)).toBe(ready)
+    expect(await isReady(metricsGetter(without(kind)), 20_000)).toBe(ready)
   })
 
   it('is false after a timeout', async () => {
-    expect(await isReady(askLoopback(await host(() => undefined)), 50)).toBe(false)
-    expect(await isReady(askLoopback(siteOf({ openTcp: () => new Promise(() => undefined) })), 50)).toBe(
+    expect(await isReady(metricsGetter(await host(() => undefined)), 50)).toBe(false)
+    expect(await isReady(metricsGetter(siteOf({ openTcp: () => new Promise(() => undefined) })), 50)).toBe(
       false,
     )
   })
@@ -109,11 +109,13 @@ describe('the cluster version in the metrics', () => {
 
 it('a request to the metrics port distinguishes a broken connection from a refused one', async () => {
   const breaking = await host((request) => request.socket.destroy())
-  expect(await askLoopback(breaking)({ path: '/', timeoutMs: 20_000 })).toMatchObject({ kind: 'failed' })
-  expect(await askLoopback(without('refused'))({ path: '/', timeoutMs: 20_000 })).toEqual({ kind: 'nobody' })
+  expect(await metricsGetter(breaking)({ path: '/', timeoutMs: 20_000 })).toMatchObject({ kind: 'failed' })
+  expect(await metricsGetter(without('refused'))({ path: '/', timeoutMs: 20_000 })).toEqual({
+    kind: 'nobody',
+  })
 })
 
-const opened: KeptLoopback[] = []
+const opened: KeepAliveClient[] = []
 afterEach(() => opened.splice(0).forEach((kept) => kept.close()))
 
 /**
@@ -134,7 +136,7 @@ const member = async (listener: (answered: number, ...of: Parameters<RequestList
     openTcp: (...to) =>
       isDown ? Promise.reject(new OpenFailure('refused', 'open failed')) : host.openTcp(...to),
   })
-  const kept = keptLoopback(session)
+  const kept = keepAliveClient(session)
   opened.push(kept)
   return {
     kept,
@@ -146,7 +148,8 @@ const member = async (listener: (answered: number, ...of: Parameters<RequestList
     },
   }
 }
-const ask = ({ kept }: { kept: KeptLoopback }, timeoutMs = 20_000) => kept.ask({ path: '/readyz', timeoutMs })
+const ask = ({ kept }: { kept: KeepAliveClient }, timeoutMs = 20_000) =>
+  kept.get({ path: '/readyz', timeoutMs })
 
 describe('a persistent connection to the metrics port', () => {
   it('is reused, even if the previous response was not read to the end', async () => {
@@ -155,10 +158,10 @@ describe('a persistent connection to the metrics port', () => {
       setTimeout(() => response.end('two\n'), 20)
     })
     for (const enough of [undefined, /one/, undefined]) {
-      const reply = await asked.kept.ask({
+      const reply = await asked.kept.get({
         path: '/metrics',
         timeoutMs: 20_000,
-        ...(enough ? { enough } : {}),
+        ...(enough ? { stopAt: enough } : {}),
       })
       expect(reply).toEqual({ kind: 'answered', status: 200, body: enough ? 'one\n' : 'one\ntwo\n' })
       // Much longer than the rest of the response takes, even on a busy machine.
@@ -202,14 +205,14 @@ describe('a persistent connection to the metrics port', () => {
       else setTimeout(() => response.end('late'), 300)
     })
     await ask(asked)
-    const late = await asked.kept.ask({ path: '/readyz', timeoutMs: 20_000 })
+    const late = await asked.kept.get({ path: '/readyz', timeoutMs: 20_000 })
     expect(late).toMatchObject({ kind: 'answered', body: 'late' })
   })
 
   it('is not reused after renew()', async () => {
     const asked = await member((_, _request, response) => response.end('ok'))
     await ask(asked)
-    asked.kept.renew()
+    asked.kept.reconnect()
     await ask(asked)
     expect(asked.connections()).toBe(2)
   })
@@ -275,7 +278,7 @@ describe("reading a member's metrics", () => {
         response.write(metrics(row('6dc5c47294b9ea8e', 1)))
       }),
     )
-    expect(await readMetricsPort(askLoopback(endless), 20_000)).toEqual({
+    expect(await readMetricsPort(metricsGetter(endless), 20_000)).toEqual({
       peers: ['6dc5c47294b9ea8e'],
       clusterVersion: '3.5.0',
     })
@@ -288,12 +291,12 @@ describe("reading a member's metrics", () => {
   ])('detects from the same response whether users exist (auth revision %i)', async (revision, hasUsers) => {
     const page = `etcd_debugging_auth_revision ${revision}\n${metrics()}`
     const member = await host((_request, response) => response.end(page))
-    expect((await readMetricsPort(askLoopback(member), 20_000)).hasUsers).toBe(hasUsers)
+    expect((await readMetricsPort(metricsGetter(member), 20_000)).hasUsers).toBe(hasUsers)
   })
 
   it('returns nothing if the response is not a metrics page', async () => {
     const other = await hostWith(createServer((_request, response) => response.writeHead(404).end(metrics())))
-    expect(await readMetricsPort(askLoopback(other), 20_000)).toEqual({
+    expect(await readMetricsPort(metricsGetter(other), 20_000)).toEqual({
       peers: undefined,
       clusterVersion: undefined,
     })
@@ -301,7 +304,7 @@ describe("reading a member's metrics", () => {
 })
 
 describe('a metrics connection that is opened in advance', () => {
-  const askPreconnected = (site: Site) => askLoopback({ ...site, openTcp: preconnect(site, 20_000) })
+  const askPreconnected = (site: Site) => metricsGetter({ ...site, openTcp: preconnect(site, 20_000) })
   const member = async () => {
     const sockets: Socket[] = []
     const server = createServer(paths({ '/readyz': 200 })).on('connection', (socket) => sockets.push(socket))

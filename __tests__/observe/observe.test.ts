@@ -4,14 +4,14 @@ import { createServer } from 'node:tls'
 import { describe, expect, it } from 'vitest'
 import type { ClusterObserved } from '../../src/cluster/observed.js'
 import type { Site } from '../../src/host/site.js'
-import type { SeenHost } from '../../src/observe/links.js'
+import type { ObservedMember } from '../../src/observe/links.js'
 import {
   observeUpgrade,
   retryAtCurrentAddress,
   observeExitReason,
   observeServedCertificate,
 } from '../../src/observe/observe.js'
-import { type CommandResult, OpenFailure } from '../../src/ssh/port.js'
+import { type CommandResult, OpenFailure } from '../../src/ssh/host-session.js'
 import { siteOf } from '../host/site.js'
 import { memberAt } from '../pki/members.js'
 import { makeCa } from '../pki/openssl.js'
@@ -27,7 +27,7 @@ const DIRTY = failing('Error: detected custom v2 content in WAL records\n')
 /** Builds members from their running version and the result that their etcd tool returns. */
 const world = (...answers: readonly (readonly [version: string, answer: CommandResult | Error])[]) => {
   const ran: string[] = []
-  const hosts = answers.map(([, answer], index): SeenHost => {
+  const hosts = answers.map(([, answer], index): ObservedMember => {
     const member = members[index]!
     const run: Site['run'] = ({ args = [] }) => {
       ran.push(`${member.name}: ${args.slice(1).join(' ')}`)

@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { judgeRaftAgreement } from '../../src/cluster/status/raft-members.js'
-import { memberRowsOn, observeRaftMembers } from '../../src/observe/raft-members.js'
+import { observeMemberRows, observeRaftMembers } from '../../src/observe/raft-members.js'
 import { GROWN } from '../etcd/database.fixture.js'
 import { snapshotFile } from '../etcd/raft-snapshot.fixture.js'
 import { localSession, SHELLS } from '../host/local-session.js'
@@ -71,7 +71,7 @@ describe.each(SHELLS)("a member's effective raft configuration, under $name", ({
   ) => {
     const site = hostOf(argv, host)
     const layout = { serviceName: 'etcd', dataDir: join(folder, 'data') }
-    const found = await observeRaftMembers(siteOf(site, layout), { version, runs, snapshotFile })
+    const found = await observeRaftMembers(siteOf(site, layout), { version, isRunning: runs, snapshotFile })
     return { works: judgeRaftAgreement(found, LISTED), asked: site.ran.length > 0 }
   }
 
@@ -120,5 +120,5 @@ case "$*" in *'u8 -j 64 '* | *'u8 -j 4160 '*) echo x >>${folder}/commits; n=$((n
 echo "$n"`
   writeFileSync(join(bin, 'od'), `#!/bin/sh\n${od}\n`, { mode: 0o755 })
   const session = localSession(SHELLS[0]!.argv, { PATH: `${bin}:/usr/bin:/bin` })
-  expect((await memberRowsOn(siteOf(session, { dataDir: folder }))).rows).toHaveLength(3)
+  expect((await observeMemberRows(siteOf(session, { dataDir: folder }))).rows).toHaveLength(3)
 })

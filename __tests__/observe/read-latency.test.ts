@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Duplex } from 'node:stream'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { timePipelined, timingsOf } from '../../src/observe/health/pipeline.js'
+import { timePipelined, toTimings } from '../../src/observe/health/pipeline.js'
 import { measureReadLatency, watchReadLatency, withStalls } from '../../src/observe/health/read-latency.js'
 import { connectToEndpoint } from '../../src/runner/endpoint-connection.js'
 
@@ -17,7 +17,7 @@ describe('computing read latency from pipelined responses', () => {
     ['gives an upper bound if TCP holds back all but the first', { 102: 1, 200: 10 }, [20], true],
   ])('%s', (_, responsesAt, samples, isUpperBound) => {
     const arrivals = Object.entries(responsesAt).map(([at, responses]) => ({ atMs: Number(at), responses }))
-    expect(timingsOf(arrivals)).toEqual({ samples, isUpperBound })
+    expect(toTimings(arrivals)).toEqual({ samples, isUpperBound })
   })
 })
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { evaluateHealth } from '../../src/health/evaluate.js'
-import { askMemberItself } from '../../src/observe/health/self-report.js'
-import type { LoopbackReply } from '../../src/observe/loopback.js'
+import { querySelfReport } from '../../src/observe/health/self-report.js'
+import type { MetricsReply } from '../../src/observe/metrics-client.js'
 import { expected } from '../cluster/answers.fixture.js'
 
 /** The responses of a member's metrics port. Without `check`, its health check passes. */
@@ -12,11 +12,11 @@ interface Port {
   readonly hasLeader?: boolean
   readonly isLearner?: boolean
   readonly peers?: readonly string[]
-  readonly metrics?: LoopbackReply
-  readonly check?: LoopbackReply
+  readonly metrics?: MetricsReply
+  readonly check?: MetricsReply
 }
 
-const answered = (status: number, body: string): LoopbackReply => ({ kind: 'answered', status, body })
+const answered = (status: number, body: string): MetricsReply => ({ kind: 'answered', status, body })
 
 const metricsOf = ({
   id,
@@ -47,7 +47,7 @@ const judged = async (changes: readonly Port[], all: Port = {}) => {
   const members = await Promise.all(
     ['a', 'b', 'c'].map(async (name, index) => {
       const port = { id: name, leads: index === 0, peers: ['a', 'b', 'c'], ...all, ...changes[index] }
-      const answers = await askMemberItself(async ({ path }) => {
+      const answers = await querySelfReport(async ({ path }) => {
         paths.add(path)
         if (path === '/metrics') return port.metrics ?? answered(200, metricsOf(port))
         return port.check ?? answered(200, '{"health":"true","reason":""}')

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { HashKvEntry, StatusEntry } from '../../src/cluster/status/answers.js'
-import { compareSnapshotSource, type DataSource } from '../../src/observe/snapshot-source.js'
+import { compareSnapshotSource, type MemberQueries } from '../../src/observe/snapshot-source.js'
 
 /** A member's HashKV results in order, of which the last one repeats. A string is an error. */
 interface ReportSummary {
@@ -17,7 +17,7 @@ const DOWN: ReportSummary = { says: [], isDown: true }
  */
 const compare = async (...told: readonly ReportSummary[]) => {
   const asked: string[] = []
-  const [source, ...others] = told.map(({ says, version = '3.6.15', isDown }, index): DataSource => {
+  const [source, ...others] = told.map(({ says, version = '3.6.15', isDown }, index): MemberQueries => {
     const name = 'abcde'[index]!
     const status = { clusterId: '1', memberId: name, leader: 'b', version, isLearner: false } as StatusEntry
     let turn = 0

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../src/cluster/observed.js'
-import type { Call } from '../../src/host/users.js'
-import { observeUnmanagedUsers, queryIsEnabled, withUsersSeen } from '../../src/observe/users.js'
-import type { HostSession } from '../../src/ssh/port.js'
+import type { EtcdctlCall } from '../../src/host/users.js'
+import { observeUnmanagedUsers, queryAuthEnabled, withObservedUsers } from '../../src/observe/users.js'
+import type { HostSession } from '../../src/ssh/host-session.js'
 import { statusOf } from '../engine/views.fixture.js'
 import { siteOf } from '../host/site.js'
 import { running } from '../plan/change/worlds.js'
@@ -34,7 +34,7 @@ const wordsSent = async (observed: Observed): Promise<readonly string[][]> => {
     clusterVersion: observed.clusterVersion,
   })
   const sites = hosts.map(({ site }) => site)
-  await withUsersSeen({ ...w.desired, authentication: false }, { sites, observed }, new Map())
+  await withObservedUsers({ ...w.desired, authentication: false }, { sites, observed }, new Map())
   return sent
 }
 
@@ -63,9 +63,9 @@ describe('auth status, which crashes every 3.4 member,', () => {
   ])(
     'is not needed to find that authentication is %s on members of unknown versions',
     async (isOn, result) => {
-      const calls: Call[] = []
-      expect(await queryIsEnabled((asked) => (calls.push(...asked), Promise.resolve([result])))).toBe(isOn)
-      expect(calls.map(({ words }) => words)).toEqual([['member', 'list']])
+      const calls: EtcdctlCall[] = []
+      expect(await queryAuthEnabled((asked) => (calls.push(...asked), Promise.resolve([result])))).toBe(isOn)
+      expect(calls.map(({ args }) => args)).toEqual([['member', 'list']])
     },
   )
 })

@@ -10,11 +10,11 @@ import {
   retryWithOtherInputs,
   advisedRun,
 } from '../../src/failure.js'
-import { commandFailure, type FailuresByExitCode } from '../../src/host/refusal.js'
+import { commandFailure, type FailuresByExitCode } from '../../src/host/run-script.js'
 import { advisedRunOf } from '../../src/report/next-run.js'
 import { errorParts } from '../../src/report/problems.js'
 import { Cancelled } from '../../src/run/ending/cancel.js'
-import type { CommandResult, HostSession } from '../../src/ssh/port.js'
+import type { CommandResult, HostSession } from '../../src/ssh/host-session.js'
 import { combineHostFailures } from '../../src/ssh/session.js'
 
 const onHost = (code: number, stderr: string, known?: FailuresByExitCode): Failure =>

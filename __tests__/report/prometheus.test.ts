@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { evaluateHealth } from '../../src/health/evaluate.js'
-import { NOBODY_LISTENS } from '../../src/health/metrics-port.js'
+import { METRICS_PORT_CLOSED } from '../../src/health/metrics-port.js'
 import { verdictLines } from '../../src/report/lines.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { renderOutputs } from '../../src/report/outputs.js'
@@ -35,7 +35,7 @@ const withoutRoot: Partial<Outcome> = {
       name: nameOf(index),
       endpoint: `http://127.0.0.1:2381 on 10.0.0.${index + 1}`,
       ...(index === 2
-        ? { report: failed(NOBODY_LISTENS), check: undefined }
+        ? { report: failed(METRICS_PORT_CLOSED), check: undefined }
         : {
             report: ok({
               memberId: IDS[index]!,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { WriteProbe } from '../../src/apply/write-probe.js'
 import type { PhaseSpan } from '../../src/cluster/roll/phase.js'
-import { withChecksLeftOut } from '../../src/health/evaluate.js'
+import { withSkippedChecks } from '../../src/health/evaluate.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { type Message, renderMessage } from '../../src/message.js'
 import { rolloutListener } from '../../src/run/context/context.js'
@@ -49,7 +49,7 @@ describe('progress reporting during a rolling change', () => {
       ci: { warning: (message: Message) => void warnings.push(renderMessage(message)) },
     } as unknown as Run
     rolloutListener(run, undefined, { members: [] }).listener.skipped?.('no comparison')
-    const verdict = withChecksLeftOut({ healthy: true } as HealthVerdict, run.progress.leftOut)
+    const verdict = withSkippedChecks({ healthy: true } as HealthVerdict, run.progress.leftOut)
     expect(warnings).toEqual(['no comparison'])
     expect(verdict).toEqual({ healthy: true, unchecked: [{ kind: 'during-run', text: 'no comparison' }] })
   })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type ClusterAnswers, NO_ALARM_LIST } from '../../src/cluster/status/answers.js'
 import { healthAdvice } from '../../src/health/advice.js'
-import { attemptOf, withAttempts } from '../../src/health/attempts.js'
+import { toAttempt, withAttempts } from '../../src/health/attempts.js'
 import type { ReadLatency } from '../../src/health/latency.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import type { RunEtcdctl } from '../../src/etcd/api/etcdctl.js'
@@ -43,10 +43,10 @@ describe('a health check with several attempts', () => {
 
   it('reports what failed, and for how long', () => {
     const attempts = [
-      attemptOf(1000, 8000, verdictOn({}, downAt(1))),
-      attemptOf(9000, 16_000, verdictOn({}, downAt(1))),
-      attemptOf(21_000, 26_000, verdictOn({}, downAt(2))),
-      attemptOf(27_000, 28_000, verdictOn({})),
+      toAttempt(1000, 8000, verdictOn({}, downAt(1))),
+      toAttempt(9000, 16_000, verdictOn({}, downAt(1))),
+      toAttempt(21_000, 26_000, verdictOn({}, downAt(2))),
+      toAttempt(27_000, 28_000, verdictOn({})),
     ]
     const { findings, waitedMs } = withAttempts(verdictOn({}), attempts, false)
     expect(waitedMs).toBe(25_000)
@@ -67,7 +67,7 @@ describe('a health check with several attempts', () => {
   ])(
     'after a change, warns only if a member was slow to recover: down until %i ms gives %j',
     (atMs, findings) => {
-      const attempts = [0, atMs].map((from) => attemptOf(from, from + 5000, verdictOn({}, downAt(1))))
+      const attempts = [0, atMs].map((from) => toAttempt(from, from + 5000, verdictOn({}, downAt(1))))
       expect(found(withAttempts(verdictOn({}), attempts, true))).toEqual(findings)
     },
   )
@@ -129,7 +129,7 @@ describe('a slow member', () => {
       timeouts.add(argv.find((word) => word.startsWith('--command-timeout')))
       return { code: 1, stdout: '', stderr: 'no answer' }
     }
-    const probe = { endpoints: [{ endpoint: urlOf(0), name: '' }], from: [etcdctl] }
+    const probe = { endpoints: [{ endpoint: urlOf(0), name: '' }], runners: [etcdctl] }
     await clientCollector(healthRun({ 'health-timeout': '1s' }), probe, {}).probe()
     expect([...timeouts]).toEqual(['--command-timeout=5000ms'])
   })
@@ -137,7 +137,7 @@ describe('a slow member', () => {
   it('is not down if it has served the read', () => {
     const verdict = verdictOn({}, slow)
     expect(found(verdict)).toEqual([`latency ${nameOf(1)}`])
-    expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toContain('diagnose')
+    expect(healthAdvice(verdict, { queriedFrom: 'hosts' })).toContain('diagnose')
   })
 })
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { RunLock } from '../../src/host/lock.js'
 import { inspectRunningMembers } from '../../src/run/health/running-members.js'
 import { makeSite } from '../../src/run/locate/sites.js'
-import type { Command, HostSession } from '../../src/ssh/port.js'
+import type { Command, HostSession } from '../../src/ssh/host-session.js'
 import { healthRun } from './health-run.fixture.js'
 
 const LOCKED = `locked\t${btoa('{"operation":"reboot"}')}`

@@ -6,7 +6,7 @@ import type { Layout } from '../../src/cluster/desired.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
 import { findMembers } from '../../src/run/locate/for-queries.js'
 import type { Run } from '../../src/run/run.js'
-import type { HostSession } from '../../src/ssh/port.js'
+import type { HostSession } from '../../src/ssh/host-session.js'
 import { localSession } from '../host/local-session.js'
 import * as w from '../plan/world.js'
 

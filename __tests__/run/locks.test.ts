@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Failure } from '../../src/failure.js'
 import type { Run } from '../../src/run/run.js'
 import { withLocks } from '../../src/run/sessions.js'
-import type { HostSession } from '../../src/ssh/port.js'
+import type { HostSession } from '../../src/ssh/host-session.js'
 import { describeAbort } from '../../src/time/abort.js'
 import { makeActivityReporter } from '../../src/time/live.js'
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { checkMemberFiles } from '../../src/host/find-etcds.js'
-import { stagePairsInPlace } from '../../src/host/adopted-pairs.js'
+import { stageReplacementPairs } from '../../src/host/adopted-pairs.js'
 import { SHELLS } from '../host/local-session.js'
 import { oneMember } from '../host/one-member.js'
 import { siteOf } from '../host/site.js'
@@ -35,7 +35,7 @@ const stage = async (): Promise<void> => {
     certificatePem: pem('CERTIFICATE', role),
     privateKeyPem: () => pem('PRIVATE KEY', role),
   }))
-  await stagePairsInPlace(siteOf(host.session), rights, pairs, host.roots)
+  await stageReplacementPairs(siteOf(host.session), rights, pairs, host.roots)
 }
 const BENCH = 'tls/.etcd-deploy-etcd'
 const LINK = 'mv tls/peer.key other/key; ln -s ../other/key tls/peer.key'

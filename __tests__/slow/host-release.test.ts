@@ -21,10 +21,10 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import {
   activateRelease,
   type ReleaseArchive,
-  releaseInstalled,
+  isReleaseInstalled,
   uploadArchive,
 } from '../../src/host/release.js'
-import type { Command } from '../../src/ssh/port.js'
+import type { Command } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from '../host/local-session.js'
 import { ownFolder } from '../host/private-directory.js'
 
@@ -87,9 +87,9 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
 
     it('installs and activates it, and changes nothing the second time', async () => {
       const wanted = complete('3.5.16')
-      expect(await releaseInstalled(session, wanted)).toBe(false)
+      expect(await isReleaseInstalled(session, wanted)).toBe(false)
       await uploadArchive(session, wanted)
-      expect(await releaseInstalled(session, wanted)).toBe(true)
+      expect(await isReleaseInstalled(session, wanted)).toBe(true)
       expect(store()).toEqual([release(wanted)])
       const files = join(binDir, '.etcd', release(wanted))
       expect(readdirSync(files).sort()).toEqual(['.manifest', 'etcd', 'etcdctl', 'etcdutl'])
@@ -129,7 +129,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
         const says = `#!/bin/sh\n[ "$(id -u) $(id -G)" = '65534 65534' ] && [ ! -w "$0" ] && echo 'etcd Version: 3.5.30'\n`
         const wanted = archiveOf(`nobody-${mode}`, '3.5.30', { etcd: says, etcdctl: tool, etcdutl: tool })
         await uploadArchive(session, wanted)
-        expect(await releaseInstalled(session, wanted)).toBe(true)
+        expect(await isReleaseInstalled(session, wanted)).toBe(true)
       },
     )
 
@@ -142,7 +142,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       }
       expect(readdirSync(binDir).sort()).toEqual(['.etcd', 'etcd', 'etcdctl'])
       expect(readlinkSync(join(binDir, 'etcd'))).toContain('v3.4.23')
-      expect(await releaseInstalled(session, newer)).toBe(true)
+      expect(await isReleaseInstalled(session, newer)).toBe(true)
     })
 
     it("saves an existing regular binary, and keeps someone else's etcdutl link", async () => {
@@ -164,10 +164,10 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       await uploadArchive(session, wanted)
       await activateRelease(session, wanted)
       writeFileSync(join(binDir, '.etcd', release(wanted), 'etcd'), prints('3.5.16').replace('none', 'evil'))
-      expect(await releaseInstalled(session, wanted)).toBe(false)
+      expect(await isReleaseInstalled(session, wanted)).toBe(false)
       await expect(activateRelease(session, wanted)).rejects.toThrow(/is not there.*run again/)
       await uploadArchive(session, wanted)
-      expect(await releaseInstalled(session, wanted)).toBe(true)
+      expect(await isReleaseInstalled(session, wanted)).toBe(true)
       expect(execFileSync(join(binDir, 'etcd')).toString()).toContain('none')
     })
 
@@ -280,7 +280,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
         expect(await uploadWith(wanted, other)).toBe(
           Math.min(wanted.size, parts * Math.ceil(wanted.size / 4)),
         )
-        expect(await releaseInstalled(session, wanted)).toBe(true)
+        expect(await isReleaseInstalled(session, wanted)).toBe(true)
         expect(store()).toEqual([release(wanted)])
       })
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { holdLock } from '../../src/host/lock.js'
-import type { HeldCommand } from '../../src/ssh/port.js'
+import type { HeldCommand } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from '../host/local-session.js'
 import { OLDER_LOCK_SCRIPT } from '../host/older-lock-script.js'
 import { ownFolder } from '../host/private-directory.js'
@@ -34,7 +34,7 @@ const other = async (script: string, uid?: number): Promise<void> => {
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
   'the host lock with other users and earlier releases, using $name',
   ({ argv }) => {
-    const take = () => holdLock(localSession(argv), { serviceName: 'etcd', info, folder })
+    const take = () => holdLock(localSession(argv), { serviceName: 'etcd', info, directory: folder })
     const heart = () => new Readable({ read: () => {} })
     const takeAsBefore = (): Promise<HeldCommand> =>
       localSession(argv).hold({

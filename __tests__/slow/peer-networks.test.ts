@@ -3,7 +3,7 @@ import { type HostNetwork, peerAddressOf } from '../../src/cluster/addresses.js'
 import { type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { settingsFromUnit } from '../../src/etcd/unit/read-unit.js'
-import { toolCommand, withEndpointAsAsked } from '../../src/host/as-member.js'
+import { toolCommand, restoreRequestedEndpoint } from '../../src/host/as-member.js'
 import { readCertificate } from '../../src/pki/certificate.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
 import { firstStep, planRun } from '../../src/plan/make-plan.js'
@@ -19,7 +19,7 @@ import {
 } from '../../src/plan/unset-inputs/kept-inputs.js'
 import { planJson } from '../../src/report/json.js'
 import { makeSite } from '../../src/run/locate/sites.js'
-import type { HostSession } from '../../src/ssh/port.js'
+import type { HostSession } from '../../src/ssh/host-session.js'
 import { deploy, problemsIn, readWith } from '../inputs/setting.js'
 import { blockedOf, findingsOf, readyOf } from '../plan/acts.js'
 import { expectWording, mentioning } from '../plan/findings.js'
@@ -99,7 +99,7 @@ describe('listen= and peer= in hosts', () => {
     const row = (endpoint: string) =>
       JSON.stringify({ Endpoint: endpoint, clientURLs: ['https://10.0.0.1:2379'] })
     const argv = ['etcdctl', '--endpoints=https://203.0.113.1:2379']
-    expect(withEndpointAsAsked(site, argv, row('https://10.0.0.1:2379'))).toBe(
+    expect(restoreRequestedEndpoint(site, argv, row('https://10.0.0.1:2379'))).toBe(
       row('https://203.0.113.1:2379'),
     )
   })

@@ -1,24 +1,24 @@
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { connectFailure } from '../../src/ssh/connect-failure.js'
-import { OpenFailure } from '../../src/ssh/port.js'
+import { OpenFailure } from '../../src/ssh/host-session.js'
 import { openSession } from '../../src/ssh/session.js'
 import {
-  type ConnectTrouble,
+  type ConnectProblem,
   type LoginAttempt,
   type LoginEnding,
-  TroubleError,
+  ConnectError,
 } from '../../src/ssh/failure-kinds.js'
 import { failureOf } from './open.js'
 import { userKey } from './server.js'
 
 const target = { user: 'ops', host: 'fd00::7', port: 2222 }
 const place = { what: 'cannot connect over SSH', where: 'etcd-7 (ops@[fd00::7]:2222)', target }
-const sentence = (trouble: ConnectTrouble): string => connectFailure(new TroubleError(trouble), place).message
+const sentence = (trouble: ConnectProblem): string => connectFailure(new ConnectError(trouble), place).message
 
-const socket = (code: string): ConnectTrouble => ({ kind: 'socket', code, message: `connect ${code}` })
+const socket = (code: string): ConnectProblem => ({ kind: 'socket', code, message: `connect ${code}` })
 const key = { type: 'ssh-ed25519', fingerprint: 'SHA256:abc' }
-const login = (more: Partial<LoginAttempt>, said = '', ending: LoginEnding = 'refused'): ConnectTrouble => ({
+const login = (more: Partial<LoginAttempt>, said = '', ending: LoginEnding = 'refused'): ConnectProblem => ({
   kind: 'login',
   attempt: {
     user: 'ops',
@@ -30,16 +30,16 @@ const login = (more: Partial<LoginAttempt>, said = '', ending: LoginEnding = 're
     ...more,
   },
   ending,
-  said,
+  banner: said,
 })
-const forward = (kind: OpenFailure['kind'], message = ''): ConnectTrouble => ({
+const forward = (kind: OpenFailure['kind'], message = ''): ConnectProblem => ({
   kind: 'forward',
   failure: new OpenFailure(kind, message),
   hop: 'ops@bastion:22',
 })
 
 describe('explaining a failed SSH connection', () => {
-  it.each<[string, ConnectTrouble, RegExp]>([
+  it.each<[string, ConnectProblem, RegExp]>([
     [
       'an unknown host name',
       socket('ENOTFOUND'),
@@ -178,12 +178,12 @@ describe('explaining a failed SSH connection', () => {
     ],
     [
       'a server that does not speak SSH',
-      { kind: 'closed', stage: 'handshake', message: 'it hung up', said: '' },
+      { kind: 'closed', stage: 'handshake', message: 'it hung up', preamble: '' },
       /did not answer as an SSH server.*MaxStartups/,
     ],
     [
       'a disconnect during login',
-      { kind: 'closed', stage: 'login', message: 'it hung up', said: '' },
+      { kind: 'closed', stage: 'login', message: 'it hung up', preamble: '' },
       /during the login.*journalctl/,
     ],
   ])('explains %s', (_name, trouble, words) => {
@@ -193,7 +193,7 @@ describe('explaining a failed SSH connection', () => {
   })
 
   it("says nothing about the cluster's state, and leaves an already explained error unchanged", () => {
-    const failure = connectFailure(new TroubleError(socket('ECONNREFUSED')), place)
+    const failure = connectFailure(new ConnectError(socket('ECONNREFUSED')), place)
     expect(failure.facts.state).toBeUndefined()
     expect(connectFailure(failure, place)).toBe(failure)
   })

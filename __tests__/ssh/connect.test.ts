@@ -120,7 +120,7 @@ describe('the SSH login', () => {
     expect(failure.facts.next).toContain('~root/.ssh/authorized_keys')
     // No part of the key appears in the error, however deeply a logger prints it.
     const printed = inspect(failure, { depth: Infinity, showHidden: true })
-    expect(printed).toContain('TroubleError')
+    expect(printed).toContain('ConnectError')
     expect(printed).not.toContain('PRIVATE KEY')
     expect(printed).not.toContain(wrong.split('\n').slice(1, -2).join(''))
   })

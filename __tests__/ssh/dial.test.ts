@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { startLocalCommand } from '../../src/runner/shell.js'
 import { proxyCommandFor, unknownTokens, unsafeTokenValues } from '../../src/ssh/dial.js'
-import { openAll, type OpenOptions } from '../../src/ssh/session.js'
+import { openAllSessions, type OpenOptions } from '../../src/ssh/session.js'
 import { failureOf, optionsFor, streamed, targetOf } from './open.js'
 import { startServer, type TestServer } from './server.js'
 
@@ -50,7 +50,7 @@ describe('ssh-proxy-command', () => {
     const [a, b] = [await serve(), await serve()]
     const pids: number[] = []
     const knownHosts = `${a.knownHosts}\n${b.knownHosts}`
-    const sessions = await openAll(members(a, b), optionsFor(a, { knownHosts, ...by(RELAY, pids) }))
+    const sessions = await openAllSessions(members(a, b), optionsFor(a, { knownHosts, ...by(RELAY, pids) }))
     const big = 'x'.repeat(3_000_000)
     const echo = { label: 'x', script: 'cat', stdin: big, timeoutMs: 60_000 }
     const [said] = await Promise.all(sessions.map((session) => streamed(session, echo)))
@@ -58,7 +58,9 @@ describe('ssh-proxy-command', () => {
     expect(pids.map(alive)).toEqual([true, true])
     await Promise.all(sessions.map((session) => session.close()))
     await vi.waitFor(() => expect(pids.map(alive)).toEqual([false, false]), 10_000)
-    const stranger = await failureOf(openAll(members(a), optionsFor(a, { knownHosts: '', ...by(RELAY) })))
+    const stranger = await failureOf(
+      openAllSessions(members(a), optionsFor(a, { knownHosts: '', ...by(RELAY) })),
+    )
     expect(stranger.message).toContain('the host is not in ssh-known-hosts')
   })
 
@@ -69,7 +71,7 @@ describe('ssh-proxy-command', () => {
       jumps: [targetOf(bastion)],
       ...by(RELAY),
     })
-    const [session] = await openAll(members(a), options)
+    const [session] = await openAllSessions(members(a), options)
     expect(bastion.forwarded()).toEqual([`127.0.0.1:${a.port}`])
     await session?.close()
   })
@@ -90,7 +92,7 @@ describe('ssh-proxy-command', () => {
     // Only a command that never exits needs the timeout to expire.
     const connectTimeoutMs = command.endsWith('sleep 60') ? 2000 : 30_000
     const failure = await failureOf(
-      openAll(members(a), optionsFor(a, { connectTimeoutMs, ...by(command, pids) })),
+      openAllSessions(members(a), optionsFor(a, { connectTimeoutMs, ...by(command, pids) })),
     )
     expect(failure.message).toMatch(says)
     await vi.waitFor(() => expect(pids.map(alive)).toEqual([false]), 10_000)
@@ -100,7 +102,7 @@ describe('ssh-proxy-command', () => {
     const a = await serve()
     const pids: number[] = []
     const command = `trap 'echo "session expired" >&2; exit 9' USR1; ${RELAY} <&0 & wait`
-    const [session] = await openAll(members(a), optionsFor(a, by(command, pids)))
+    const [session] = await openAllSessions(members(a), optionsFor(a, by(command, pids)))
     const running = failureOf(
       session?.run({ label: 'wait', script: 'sleep 60', timeoutMs: 60_000 }) ?? Promise.resolve(),
     )

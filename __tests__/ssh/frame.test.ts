@@ -1,12 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import {
-  frameReader,
-  type FrameState,
-  type Mark,
-  newOutputDelimiter,
-  streamReader,
-} from '../../src/ssh/frame.js'
+import { frameReader, type FrameState, type Mark, newMark, streamReader } from '../../src/ssh/frame.js'
 import { IS_LONG_RUN } from '../long.js'
 
 /**
@@ -14,7 +8,7 @@ import { IS_LONG_RUN } from '../long.js'
  * parts of the delimiter, could combine with the next one into a false match.
  */
 const unlikeItself = (): Mark => {
-  const made = newOutputDelimiter()
+  const made = newMark()
   const repeats = [...made.text].some((_, at) => at > 0 && made.text.startsWith(made.text.slice(at)))
   return repeats ? unlikeItself() : made
 }

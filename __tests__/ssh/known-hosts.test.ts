@@ -10,7 +10,7 @@ import {
   knownKeyTypes,
   parseKnownHosts,
 } from '../../src/ssh/known-hosts.js'
-import { fingerprintOf, hostKeyAlgorithms, nameOfKey } from '../../src/ssh/wire.js'
+import { fingerprintOf, hostKeyAlgorithms, keyIdOf } from '../../src/ssh/wire.js'
 import { fingerprint, openSshKey, parsed } from './keys.js'
 
 const key = openSshKey('ed25519')
@@ -195,6 +195,6 @@ describe('choosing host key algorithms', () => {
   })
 
   it('gives an unrecognized key an empty type', () => {
-    expect(nameOfKey(Buffer.from('no key')).type).toBe('')
+    expect(keyIdOf(Buffer.from('no key')).type).toBe('')
   })
 })

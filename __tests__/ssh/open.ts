@@ -3,7 +3,7 @@ import { text } from 'node:stream/consumers'
 import { expect } from 'vitest'
 import type { SshTarget } from '../../src/cluster/member.js'
 import { Failure } from '../../src/failure.js'
-import type { Command, CommandResult, HostSession } from '../../src/ssh/port.js'
+import type { Command, CommandResult, HostSession } from '../../src/ssh/host-session.js'
 import { type OpenOptions, openSession } from '../../src/ssh/session.js'
 import { type TestServer, userKey } from './server.js'
 

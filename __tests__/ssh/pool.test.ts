@@ -1,6 +1,6 @@
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import type { HostSession } from '../../src/ssh/port.js'
+import type { HostSession } from '../../src/ssh/host-session.js'
 import { openSshKey, parsed } from './keys.js'
 import { failureOf, open, targetOf } from './open.js'
 import { lineFor, startServer, type TestServer, type TestServerOptions, userKey } from './server.js'

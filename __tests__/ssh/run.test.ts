@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { HostSession } from '../../src/ssh/port.js'
+import type { HostSession } from '../../src/ssh/host-session.js'
 import { failureOf, open, streamed } from './open.js'
 import { startServer, type TestServer } from './server.js'
 
@@ -157,7 +157,7 @@ describe('running a command over SSH', () => {
 
   it.each([
     ['more than 1 MiB', 'head -c 1048581 /dev/zero | tr "\\0" x', {}, /^it printed more than 1 MiB/],
-    ['more than its own limit', 'echo 0123456789abcdef', { mostBytes: 9 }, /^it printed more than 9 bytes/],
+    ['more than its own limit', 'echo 0123456789abcdef', { maxBytes: 9 }, /^it printed more than 9 bytes/],
     ['endless output', 'yes', {}, /^it printed more than 1 MiB/],
     ['endless error output', 'yes >&2', {}, /^it printed more than 1 MiB/],
   ] as const)('stops a command that prints %s', async (_name, script, more, why) => {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, expect, it, vi } from 'vitest'
 import { delayProxy } from '../../bench/delay-proxy.js'
-import type { HostSession } from '../../src/ssh/port.js'
+import type { HostSession } from '../../src/ssh/host-session.js'
 import { openSshKey, parsed } from './keys.js'
 import { failureOf, open } from './open.js'
 import { startServer, type TestServer, type TestServerOptions } from './server.js'

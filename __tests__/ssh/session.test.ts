@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest'
-import { openAll } from '../../src/ssh/session.js'
+import { openAllSessions } from '../../src/ssh/session.js'
 import { parsed } from './keys.js'
 import { failureOf, optionsFor, targetOf } from './open.js'
 import { startServer, type TestServer, type TestServerOptions, userKey } from './server.js'
@@ -31,7 +31,7 @@ describe('jump hosts', () => {
     const [first, second, a, b] = [await serve(bastions), await serve(bastions), await serve(), await serve()]
     const jumps = [targetOf(first, 'ops'), targetOf(second, 'ops')]
     const knownHosts = together(first, second, a, b)
-    const sessions = await openAll(members(a, b), optionsFor(a, { jumps, knownHosts }))
+    const sessions = await openAllSessions(members(a, b), optionsFor(a, { jumps, knownHosts }))
     expect(first.connections()).toBe(1)
     expect(second.connections()).toBe(1)
     expect(first.forwarded()).toEqual([`127.0.0.1:${second.port}`])
@@ -52,7 +52,7 @@ describe('jump hosts', () => {
     const [first, second, a] = [await serve(bastions), await serve(bastions), await serve()]
     const jumps = [targetOf(first, 'ops'), targetOf(second, 'ops')]
     const failure = await failureOf(
-      openAll(members(a), optionsFor(a, { jumps, knownHosts: together(first, a) })),
+      openAllSessions(members(a), optionsFor(a, { jumps, knownHosts: together(first, a) })),
     )
     expect(failure.message).toMatch(
       new RegExp(
@@ -66,13 +66,19 @@ describe('jump hosts', () => {
   it('that forbid forwarding are distinguished from targets that are down', async () => {
     const [jump, a] = [await serve({ ...bastions, forwarding: 'prohibited' }), await serve()]
     const options = optionsFor(a, { jumps: [targetOf(jump, 'ops')], knownHosts: together(jump, a) })
-    expect((await failureOf(openAll(members(a), options))).facts.why).toMatch(/does not allow forwarding/)
+    expect((await failureOf(openAllSessions(members(a), options))).facts.why).toMatch(
+      /does not allow forwarding/,
+    )
 
     const open = await serve(bastions)
     await a.close()
     servers.splice(servers.indexOf(a), 1)
     const failure = await failureOf(
-      openAll(members(a), { ...options, jumps: [targetOf(open, 'ops')], knownHosts: together(open, a) }),
+      openAllSessions(members(a), {
+        ...options,
+        jumps: [targetOf(open, 'ops')],
+        knownHosts: together(open, a),
+      }),
     )
     expect(failure.facts.why).toBe(
       `connection refused by 127.0.0.1:${a.port}, when connecting from jump host ops@127.0.0.1:${open.port}`,
@@ -84,7 +90,7 @@ describe('jump hosts', () => {
   it('fail the running commands if their connection is lost', async () => {
     const [jump, a] = [await serve(bastions), await serve()]
     const options = optionsFor(a, { jumps: [targetOf(jump, 'ops')], knownHosts: together(jump, a) })
-    const [session] = await openAll(members(a), options)
+    const [session] = await openAllSessions(members(a), options)
     const running = failureOf(
       session?.run({ label: 'x', script: 'sleep 60', timeoutMs: 60_000 }) ?? Promise.resolve(),
     )
@@ -101,7 +107,7 @@ describe('connecting to all hosts', () => {
   it('lists all failed hosts in one error, and closes the other connections', async () => {
     const [good, wrongKey, unknown] = [await serve(), await serve(bastions), await serve()]
     const options = optionsFor(good, { knownHosts: together(good, wrongKey) })
-    const failure = await failureOf(openAll(members(good, wrongKey, unknown), options))
+    const failure = await failureOf(openAllSessions(members(good, wrongKey, unknown), options))
     expect(failure.message).toMatch(
       /^2 of 3 hosts are unusable:\n- etcd-2 .*refused.*\n- etcd-3 .*not in ssh-kn/,
     )
@@ -111,7 +117,7 @@ describe('connecting to all hosts', () => {
 
   it('records the name and address of a host that fails, so that similar errors can be merged', async () => {
     const [known, unknown] = [await serve(), await serve()]
-    const { facts } = await failureOf(openAll(members(unknown), optionsFor(known)))
+    const { facts } = await failureOf(openAllSessions(members(unknown), optionsFor(known)))
     expect(facts.hosts).toEqual([{ where: facts.where, name: 'etcd-1', address: '127.0.0.1' }])
   })
 })
@@ -124,7 +130,7 @@ describe('a command that is run ahead of time during the SSH login', () => {
     const firstCommand = { label: 'read', script, args: [file], timeoutMs: 9000 }
     await writeFile(file, 'at login')
     const server = await serve()
-    const [session] = await openAll(members(server), optionsFor(server, { firstCommand }))
+    const [session] = await openAllSessions(members(server), optionsFor(server, { firstCommand }))
     onTestFinished(() => session!.close())
     await writeFile(file, 'later')
     return async (changed = {}) => (await session!.run({ ...firstCommand, ...changed })).stdout

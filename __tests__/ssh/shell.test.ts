@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
-import { frameReader, newOutputDelimiter, streamReader } from '../../src/ssh/frame.js'
-import type { Command } from '../../src/ssh/port.js'
+import { frameReader, newMark, streamReader } from '../../src/ssh/frame.js'
+import type { Command } from '../../src/ssh/host-session.js'
 import {
-  BOOT,
+  WRAPPERS,
   commandLine,
   type FrameKind,
   packShellWords,
@@ -61,7 +61,7 @@ const through = (
   kind: FrameKind = 'answer',
   sh = 'sh',
 ): string => {
-  const mark = newOutputDelimiter()
+  const mark = newMark()
   const line = commandLine({ label: 'x', ...command }, { sudo: false, mark, kind }).replace(
     ' sh -c ',
     ` ${sh} -c `,
@@ -97,7 +97,7 @@ describe('the command line that is sent over SSH', () => {
 
   it.each(LOGIN_SHELLS)('relays a password for sudo, and then the input, through %s', (shell) => {
     const command = { label: 'x', script: 'cat' }
-    const line = commandLine(command, { sudo: 'password', mark: newOutputDelimiter(), kind: 'answer' })
+    const line = commandLine(command, { sudo: 'password', mark: newMark(), kind: 'answer' })
     const flags = [...(shell === 'busybox' ? ['sh'] : []), '-c', line.replace(/sudo --stdin .*? -- /, '')]
     const options = { input: ' a\\b\n\nc\n\nd', env: { PATH: process.env['PATH'], SHLVL: '1' } }
     expect(spawnSync(shell, flags, options).stdout.toString()).toContain(' a\\b\nc\n\nd:0')
@@ -166,7 +166,7 @@ describe('the command line that is sent over SSH', () => {
   })
 
   it("puts the tool's name and the command's label in $0, without shell metacharacters", () => {
-    const mark = newOutputDelimiter()
+    const mark = newMark()
     const line = commandLine(
       { label: "look at what's\nthere!", script: 'id' },
       { sudo: true, mark, kind: 'answer' },
@@ -177,15 +177,15 @@ describe('the command line that is sent over SSH', () => {
   })
 
   it('uses a new delimiter each time, which never appears whole in the command line', () => {
-    const mark = newOutputDelimiter()
+    const mark = newMark()
     expect(mark.text).toHaveLength(32)
     const line = commandLine({ label: 'x', script: 'id' }, { sudo: false, mark, kind: 'answer' })
     expect(line).not.toContain(mark.text)
-    expect(newOutputDelimiter().text).not.toBe(mark.text)
+    expect(newMark().text).not.toBe(mark.text)
   })
 
   it('has the host terminate a command that exceeds its time limit, with or without sudo', () => {
-    const mark = newOutputDelimiter()
+    const mark = newMark()
     expect(
       commandLine({ label: 'x', script: 'id' }, { sudo: true, mark, kind: 'answer', limitMs: 1500 }),
     ).toMatch(/^sudo -n -- timeout -k 5 4 env -i /)
@@ -201,7 +201,7 @@ describe('the command line that is sent over SSH', () => {
     expect(() =>
       commandLine(
         { label: 'x', script: 'cat', args: ['x'.repeat(130_000)] },
-        { sudo: false, mark: newOutputDelimiter(), kind: 'answer' },
+        { sudo: false, mark: newMark(), kind: 'answer' },
       ),
     ).toThrow(/a Linux host accepts at most/)
   })
@@ -209,7 +209,7 @@ describe('the command line that is sent over SSH', () => {
 
 describe('the encoded arguments of a command line', () => {
   it('are safe inside single quotes in any shell, and short enough for csh', () => {
-    for (const word of Object.values(BOOT)) {
+    for (const word of Object.values(WRAPPERS)) {
       expect(word).toMatch(/^[\x20-\x7e]+$/)
       expect(word).not.toMatch(/['\\!]/)
       expect(word.length).toBeLessThan(1000)

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { PassThrough, Writable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { Command, HostSession } from '../../src/ssh/port.js'
+import type { Command, HostSession } from '../../src/ssh/host-session.js'
 import { failureOf, open } from './open.js'
 import { startServer, type TestServer } from './server.js'
 

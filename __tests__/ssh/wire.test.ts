@@ -27,7 +27,7 @@ describe('an SSH certificate', () => {
         principals: ['root', 'ops'],
         validAfter: new Date('2030-01-01T00:00:00Z'),
         validBefore: new Date('2031-01-01T00:00:00Z'),
-        sources: '10.0.0.0/8',
+        sourceAddresses: '10.0.0.0/8',
         authority: { fingerprint: authority },
       })
       expect(read?.key).toEqual(parsed(privateKey).getPublicSSH())

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
 import { isOutputSafeToLog } from '../../src/host/loggable-output.js'
 import { sh } from '../../src/host/scripts.js'
-import type { Command, CommandResult, HostSession } from '../../src/ssh/port.js'
+import type { Command, CommandResult, HostSession } from '../../src/ssh/host-session.js'
 import { withCancellation, withTranscript } from '../../src/ssh/wrappers.js'
 
 const reason = new Failure({ what: 'the run was cancelled' })

@@ -11,7 +11,7 @@ import { recordedSessions } from '../../__tests__/corpus/sessions.js'
 import { labUp } from '../../lab/lab.js'
 import { type FormName, LAYOUT_VERSION, layOut } from '../../lab/layouts/lay-out.js'
 import { run, start } from '../../lab/runner.js'
-import { openAll } from '../../src/ssh/session.js'
+import { openAllSessions } from '../../src/ssh/session.js'
 
 const FORMS: Readonly<Record<string, FormName | undefined>> = {
   own: undefined,
@@ -73,7 +73,7 @@ const retry = async <T,>(attempt: () => Promise<T>): Promise<T> => {
 
 const record = async (name: string, { hasTls }: Cluster): Promise<void> => {
   const members = addresses.map((host) => ({ name: host, ssh: { user: lab.ssh.user, host, port: 22 } }))
-  const live = await openAll(members, {
+  const live = await openAllSessions(members, {
     auth: { privateKey: inputs['ssh-private-key'] },
     knownHosts: inputs['ssh-known-hosts']!,
     hostKeyChecking: 'strict',

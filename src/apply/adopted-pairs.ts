@@ -1,7 +1,7 @@
 /** Issues and stages new key pairs (key and certificate) for adopted members. */
 import type { Member } from '../cluster/member.js'
-import { toolkitOf } from '../host/as-member.js'
-import { type PairInPlace, stagePairsInPlace } from '../host/adopted-pairs.js'
+import { clientToolsOf } from '../host/as-member.js'
+import { type ReplacementPair, stageReplacementPairs } from '../host/adopted-pairs.js'
 import { adoptedRenewal } from '../plan/adopted/certificates.js'
 import { hostOf } from '../plan/state/hosts.js'
 import type { ApplyContext, CertificatePair, HostContext } from './context.js'
@@ -12,7 +12,7 @@ export type IssuingContext = Pick<ApplyContext, 'desired' | 'observed' | 'materi
 const issueAdoptedPairs = (
   { desired, observed, materials, startedAt }: IssuingContext,
   member: Member,
-): Promise<readonly PairInPlace[]> =>
+): Promise<readonly ReplacementPair[]> =>
   Promise.all(
     adoptedRenewal(desired, hostOf(observed, member), observed.hosts, startedAt).pairs.map(
       async ({ role, key, certificate, request }) => ({
@@ -25,7 +25,7 @@ const issueAdoptedPairs = (
   )
 
 /** The new key pairs for a member's client port and peer port. A pair that is not renewed is absent. */
-export type NewPairs = Readonly<Partial<Record<PairInPlace['role'], CertificatePair>>>
+export type NewPairs = Readonly<Partial<Record<ReplacementPair['role'], CertificatePair>>>
 
 /**
  * Issues the keys and certificates that a renewal gives a member's client port and peer port, in any layout.
@@ -50,10 +50,10 @@ export const stageAdoptedPairs = async (
   context: IssuingContext,
   { member, site }: HostContext,
 ): Promise<void> => {
-  const runAs = toolkitOf(site)?.process ?? site.discovery?.process
+  const runAs = clientToolsOf(site)?.process ?? site.discovery?.process
   if (runAs === undefined) throw new Error(`the user of ${member.name} is not known`)
   const pairs = await issueAdoptedPairs(context, member)
   const distinct = new Map(pairs.map((pair) => [`${pair.keyPath}\t${pair.certificatePath}`, pair]))
 
-  await stagePairsInPlace(site, runAs, [...distinct.values()])
+  await stageReplacementPairs(site, runAs, [...distinct.values()])
 }

@@ -3,9 +3,9 @@
 
 import { finishTurns } from './stages/finish-turns.js'
 import { discardUnrecordedData } from '../host/restore.js'
-import { clearStaged } from '../host/roll.js'
+import { clearStaged } from '../host/staged-files.js'
 import { unprotectSnapshots } from '../host/stored-snapshots.js'
-import { removeTemporary } from '../host/temporary.js'
+import { removeTemporaryFiles } from '../host/temporary.js'
 import type { Stage, StageItems, StageKind, StageOf } from '../plan/stage.js'
 import {
   type StageGroup,
@@ -182,7 +182,7 @@ export const removeAbandonedFiles = async ({
       const layouts = [site.layout, ...(host?.destination && host.adopted ? [host.adopted.layout] : [])]
       const removeFiles = async (): Promise<void> => {
         await clearStaged(site).catch(() => {})
-        for (const layout of layouts) await removeTemporary({ ...site, layout }, desired.snapshot.dir)
+        for (const layout of layouts) await removeTemporaryFiles({ ...site, layout }, desired.snapshot.dir)
       }
       return [
         ...(host?.abandoned || host?.destination?.abandoned ? [removeFiles()] : []),

@@ -7,7 +7,7 @@
 import { whyKeyPairRejected } from '../etcd/exit-reason.js'
 import { Failure } from '../failure.js'
 import { tryKeyAndCertificate, type PairToCheck } from '../host/check-key-pair.js'
-import { describeHost } from '../host/refusal.js'
+import { describeHost } from '../host/run-script.js'
 import type { Site } from '../host/site.js'
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
@@ -120,7 +120,7 @@ const tryPair = async (
   const result = await tryKeyAndCertificate(site, { etcd: etcdBinary(site.layout, release), caPem, ...pair })
   if (result.kind === 'accepted') return { kind: 'accepted', took: formatDuration(performance.now() - start) }
   if (result.kind === 'untried') return result
-  const why = whyKeyPairRejected(result.said)
+  const why = whyKeyPairRejected(result.output)
   return why === ''
     ? { kind: 'untried', why: 'the temporary etcd did not answer' }
     : { kind: 'rejected', why }

@@ -4,7 +4,7 @@
  * host. A ping waits in the same queue, but does not depend on etcd.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 
 const PING_EVERY_MS = 25
 /** A ping that takes this much longer than the fastest one on its link has waited in a queue. */

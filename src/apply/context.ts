@@ -8,7 +8,7 @@ import type { RolloutResult, RolloutTask } from '../engine/driver.js'
 import type { RolloutRules } from '../engine/state.js'
 import { Failure, errorSentence, type StateFacts } from '../failure.js'
 import type { Site } from '../host/site.js'
-import type { Seal } from '../host/snapshot.js'
+import type { Encrypt } from '../host/snapshot.js'
 import type { Message } from '../message.js'
 import type { NewKeyPair } from '../plan/member-setup.js'
 import type { PlannedUnit, ReadyPlan } from '../plan/plan.js'
@@ -111,7 +111,7 @@ export interface ApplyContext extends StageContext {
   /** Runs an engine on the hosts, with the write probe and the listeners. Throws RolloutFailure. */
   readonly runEngine: RunEngine
   /** Encrypts the runner's copy of a snapshot for the recipients in `snapshot-encrypt-to`. */
-  readonly encrypt: Seal
+  readonly encrypt: Encrypt
   /** Runs `before-member` or `after-member` for a member that a restore stops. Throws Failure. */
   readonly restoreHook: (when: 'before' | 'after', member: Member) => Promise<unknown>
   /** Records results for the report. */

@@ -4,7 +4,7 @@ import type { Answer, StatusEntry, AlarmEntry, MemberListed } from '../cluster/s
 import { compareVersions, formatVersion, parseVersion } from '../cluster/version.js'
 import type { ClusterView, MemberView } from '../engine/driver.js'
 import { Failure, retryAfter, listOfProblems } from '../failure.js'
-import type { MemberState } from '../host/roll.js'
+import type { MemberState } from '../host/staged-files.js'
 import { withOpenStreams } from '../observe/links.js'
 import { undefinedIfLate } from '../time/abort.js'
 import {

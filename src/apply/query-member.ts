@@ -9,18 +9,18 @@ import type { Answer, HealthEntry, MemberListReply, StatusEntry } from '../clust
 import { mostCompleteList } from '../cluster/status/raft-members.js'
 import { errorClause } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
-import { memberState, type MemberState } from '../host/roll.js'
+import { readMemberState, type MemberState } from '../host/staged-files.js'
 import type { Site } from '../host/site.js'
-import { HEALTH, MEMBERS, type Question, STATUS } from '../observe/ask.js'
+import { HEALTH, MEMBERS, type Query, STATUS } from '../observe/query.js'
 import type { GatewayReader } from '../observe/gateway.js'
 import {
-  type AskLoopback,
-  askLoopback,
+  type MetricsGetter,
+  metricsGetter,
   isReady,
   type MemberMetrics,
   readMetricsPort,
-} from '../observe/loopback.js'
-import { OpenFailure } from '../ssh/port.js'
+} from '../observe/metrics-client.js'
+import { OpenFailure } from '../ssh/host-session.js'
 
 /** The members to observe, and the connections to them. */
 export interface ObservationTargets {
@@ -30,7 +30,7 @@ export interface ObservationTargets {
   /** Returns a member's HTTP gateway, if it can be used. The gateway is faster than etcdctl. */
   readonly gatewayOf?: (name: string) => GatewayReader | undefined
   /** Returns open connections to a member's metrics port, if there are any. */
-  readonly loopbackOf?: (name: string) => AskLoopback | undefined
+  readonly loopbackOf?: (name: string) => MetricsGetter | undefined
 }
 
 const NO_SESSION = 'there is no SSH connection to its host'
@@ -54,7 +54,7 @@ export const readServiceState = (
   const site = siteOf(name)
   return answerInTime(
     site &&
-      memberState(site, ANSWER_MS).then((value) => ({
+      readMemberState(site, ANSWER_MS).then((value) => ({
         ok: true as const,
         value,
       })),
@@ -74,9 +74,9 @@ export const readMetrics = async (
 const metricsClientFor = (
   { siteOf, loopbackOf }: ObservationTargets,
   { name }: Member,
-): AskLoopback | undefined => {
+): MetricsGetter | undefined => {
   const site = siteOf(name)
-  return site && (loopbackOf?.(name) ?? askLoopback(site))
+  return site && (loopbackOf?.(name) ?? metricsGetter(site))
 }
 
 /**
@@ -129,7 +129,7 @@ export const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
 const queryFromOtherHosts = async <T>(
   hosts: ObservationTargets,
   member: Member,
-  question: Question<T>,
+  question: Query<T>,
 ): Promise<Answer<T>> => {
   const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name))
   let answer: Answer<T> = { ok: false, reason: NO_SESSION }
@@ -223,11 +223,11 @@ const runEtcdctlFrom = <T>(
   { siteOf }: ObservationTargets,
   from: Member,
   to: Member,
-  { command, read }: Question<T>,
+  { command, parse }: Query<T>,
 ): Promise<Answer<T>> => {
   const site = siteOf(from.name)
   const { argv } = command({ endpoint: to.clientUrl, commandTimeoutMs: COMMAND_MS })
-  return answerInTime(site && etcdctlOn(site)(argv, PROCESS_MS).then((result) => read(result, to.clientUrl)))
+  return answerInTime(site && etcdctlOn(site)(argv, PROCESS_MS).then((result) => parse(result, to.clientUrl)))
 }
 
 /** Waits for an answer, and turns a timeout, an error or a missing session (undefined) into a reason. */

@@ -4,7 +4,7 @@ import { type RunLock, LockedByOther } from '../host/lock.js'
 import { readBootState, requestReboot } from '../host/restarts.js'
 import type { AuditEntry } from '../host/service.js'
 import type { Site } from '../host/site.js'
-import { isUnreachable, showsOtherHostKey } from '../ssh/connect-failure.js'
+import { isUnreachable, isHostKeyFailure } from '../ssh/connect-failure.js'
 import { isSudoPasswordRejected } from '../ssh/sudo-failure.js'
 import { pause, untilAborted } from '../time/abort.js'
 import { formatAge } from '../time/format.js'
@@ -78,7 +78,7 @@ export const rebootAndWait = async (site: Site, reboot: RebootOptions): Promise<
 }
 
 const isPermanentFailure = (error: unknown): boolean =>
-  showsOtherHostKey(error) ||
+  isHostKeyFailure(error) ||
   isSudoPasswordRejected(error) ||
   (error instanceof Failure && error.facts.kinds?.includes('lock-taken') === true)
 

@@ -1,6 +1,6 @@
 import { overridePaths, tlsFilePaths } from '../cluster/paths.js'
 import { errorSentence } from '../failure.js'
-import { recordLoadedFiles } from '../host/loaded.js'
+import { recordLoadedFiles } from '../host/loaded-files.js'
 import type { Site } from '../host/site.js'
 import { membersIn, type Stage } from '../plan/stage.js'
 import type { ApplyContext, StageContext } from './context.js'

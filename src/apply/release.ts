@@ -2,7 +2,7 @@ import type { Layout } from '../cluster/desired.js'
 import { toolPath } from '../cluster/paths.js'
 import { timeForBytes } from '../cluster/sizes.js'
 import { ensureDirectories } from '../host/files.js'
-import { activateRelease, releaseInstalled, releasePath, uploadArchive } from '../host/release.js'
+import { activateRelease, isReleaseInstalled, releasePath, uploadArchive } from '../host/release.js'
 import { MARKER_DIR } from '../host/temporary.js'
 import { formatByteProgress } from '../time/format.js'
 import type { ApplyContext, HostContext } from './context.js'
@@ -36,7 +36,7 @@ export const sendRelease = async (
   const [{ layout }, { release }] = [site, desired]
   const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version)
   const location = { binDir: layout.binDir, version: release.version, sha256 }
-  if (!isMissing && (await releaseInstalled(site, location)))
+  if (!isMissing && (await isReleaseInstalled(site, location)))
     debug(`${member.name}: etcd ${release.version} is already installed`)
   else {
     const timeoutMs = timeForBytes(size, MIN_UPLOAD_RATE)

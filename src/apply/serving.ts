@@ -4,8 +4,8 @@ import { shell } from '../advised-command.js'
 import { peerAddressOf } from '../cluster/addresses.js'
 import { portOf } from '../cluster/member.js'
 import { Failure, errorSentence, retryAfter } from '../failure.js'
-import { serviceState, type ServiceState } from '../host/service.js'
-import { OpenFailure } from '../ssh/port.js'
+import { readServiceState, type ServiceState } from '../host/service.js'
+import { OpenFailure } from '../ssh/host-session.js'
 import { servedSerial } from '../ssh/tls.js'
 import { formatDuration } from '../time/format.js'
 import { pollUntil } from '../time/poll.js'
@@ -53,7 +53,7 @@ export const waitUntilActive = async (
   const timeoutMs = timeToJoin(context)
   let waiting = hosts
   const readState = async (host: HostContext) => {
-    const state = await serviceState(host.site, { awaitsStart: true })
+    const state = await readServiceState(host.site, { awaitsStart: true })
     // An active member is reported even if another one is still starting, or has failed.
     if (state.activeState === 'active') onActive(host)
     return { host, state }

@@ -2,7 +2,7 @@
 import type { ChosenSnapshot } from '../cluster/data/snapshots.js'
 import { parentOf } from '../cluster/paths.js'
 import { deliverSnapshot, protectSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { formatByteProgress } from '../time/format.js'
 import type { ActivityReporter } from '../time/live.js'
 

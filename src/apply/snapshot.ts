@@ -30,8 +30,8 @@ import {
 import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/storage/data.js'
 import { Failure, type NextStep, RETRY, retryAfter, advisedRun } from '../failure.js'
 import { runEtcdctl, saveSnapshotPaced } from '../host/etcdctl.js'
-import { explainStderr } from '../host/refusal.js'
-import { type ScratchRefusal, withNewSnapshotRestored } from '../host/scratch-member.js'
+import { explainStderr } from '../host/run-script.js'
+import { type ScratchStartError, withNewSnapshotRestored } from '../host/scratch-member.js'
 import type { Site } from '../host/site.js'
 import {
   checkSnapshot,
@@ -41,7 +41,7 @@ import {
   type SnapshotToKeep,
 } from '../host/snapshot.js'
 import { MARKER_DIR } from '../host/temporary.js'
-import { NEWEST } from '../observe/ask.js'
+import { LATEST_REVISION } from '../observe/query.js'
 
 /** A member's revisions before and after its snapshot was saved, in decimal. */
 export interface RevisionsAround {
@@ -139,12 +139,12 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
   // The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
   // it has compacted to (observe/data.ts), but it can always hash its newest one.
   const known = age === 'right' ? await hashAt(revision) : undefined
-  const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(NEWEST)
+  const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(LATEST_REVISION)
   const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision)
-  const [member, at] = isNewest ? [newest, NEWEST] : [known, revision]
+  const [member, at] = isNewest ? [newest, LATEST_REVISION] : [known, revision]
   if (!member.ok) throw fail(`its member returned no hash of its keys: ${member.reason}`, RETRY)
   const { compactRevision } = member.value
-  const explain = ({ why, isRejected, step }: ScratchRefusal): Failure => {
+  const explain = ({ why, isRejected, step }: ScratchStartError): Failure => {
     if (!isRejected) {
       const otherwise =
         verify === 'restore' ? { next: 'fix that, or set snapshot-verify to digest' } : retryAfter('fix that')
@@ -171,7 +171,7 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
       next: 'run again, and run health, which compares all members',
       nextRun: advisedRun('health'),
     })
-  return at === NEWEST ? scratch.revision : revision
+  return at === LATEST_REVISION ? scratch.revision : revision
 }
 
 /**
@@ -179,7 +179,7 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
  * same. If `at` is "0", each was hashed at its newest revision.
  */
 export const restoreDifference = (member: KeyHash, scratch: KeyHash, at: string): string | undefined => {
-  if (at === NEWEST && member.revision !== scratch.revision) {
+  if (at === LATEST_REVISION && member.revision !== scratch.revision) {
     return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`
   }
   if (member.compactRevision !== scratch.compactRevision) {
@@ -212,7 +212,10 @@ export const requireSnapshotMatchesMember = async (
     throw fail('cannot check the snapshot against the data of its member', answer.reason, RETRY)
   }
   const compacted = async (): Promise<string> => {
-    const result = await runEtcdctl(site, endpointHashKv({ ...access, commandTimeoutMs: stepMs }, NEWEST))
+    const result = await runEtcdctl(
+      site,
+      endpointHashKv({ ...access, commandTimeoutMs: stepMs }, LATEST_REVISION),
+    )
     return valueOrThrow(hashKvAnswer(result, access.endpoint)).compactRevision
   }
   const age = await checkSnapshotRevision(revision, {

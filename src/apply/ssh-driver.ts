@@ -21,10 +21,10 @@ import {
 import { toAnswer, parseMemberList } from '../etcd/api/replies.js'
 import { NO_EXIT_REASON, type ExitReason } from '../etcd/exit-reason.js'
 import { Failure, type NextStep, retryAfter } from '../failure.js'
-import { countLastingSources } from '../host/connections.js'
+import { countConnectedAddresses } from '../host/connections.js'
 import { runEtcdctl } from '../host/etcdctl.js'
-import { armRevert, disarmRevert, revertNow } from '../host/revert.js'
-import { readUnconfirmedChange, ROOTS, swapStaged } from '../host/roll.js'
+import { armRollbackTimer, disarmRollbackTimer, rollBackNow } from '../host/rollback-timer.js'
+import { readUnconfirmedChange, HOST_DIRS, swapStaged } from '../host/staged-files.js'
 import {
   writeAuditEntry,
   type AuditEntry,
@@ -32,15 +32,15 @@ import {
   enableAndStart,
   restartService,
 } from '../host/service.js'
-import { dataDirAt, type Site } from '../host/site.js'
+import { siteDataDir, type Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 import { readMemberHistory } from '../host/start-history.js'
 import { syncDatabase } from '../host/sync-database.js'
 import { compareHashes, type DataQueries } from '../observe/data.js'
 import type { GatewayReader } from '../observe/gateway.js'
-import type { KeptLoopback } from '../observe/loopback.js'
-import { askRaftMembers } from '../observe/raft-members.js'
-import { memberQueriesAt } from '../observe/snapshot-source.js'
+import type { KeepAliveClient } from '../observe/metrics-client.js'
+import { queryRaftMembers } from '../observe/raft-members.js'
+import { memberQueries } from '../observe/snapshot-source.js'
 import { untilAborted } from '../time/abort.js'
 import type { ObservationTargets } from './query-member.js'
 import { sshHealthHosts } from './health-hosts.js'
@@ -54,7 +54,7 @@ const defragmentFailure = (name: string, why: string, step?: NextStep): Failure 
 const requireRoomOn = async (site: Site, { name, clientUrl }: Member): Promise<void> => {
   const status = await readStatusOn(site, { endpoint: clientUrl })
   if (!status.ok) throw defragmentFailure(name, status.reason)
-  const dataDir = dataDirAt(site)
+  const dataDir = siteDataDir(site)
   const need = spaceForDefragment(status.value.dbSizeInUse)
   const free = await queryFreeSpace(site, dataDir)
   if (free < need) {
@@ -78,7 +78,7 @@ export const defragmentOn = async (
   const command = defrag({ endpoint: clientUrl, commandTimeoutMs: timeoutMs })
   const answer = toAnswer(await untilAborted(runEtcdctl(site, command), wake), () => undefined)
   if (!answer.ok) throw defragmentFailure(name, answer.reason, stepOnAuthenticationError(answer.reason))
-  const unsynced = await syncDatabase(site, dataDirAt(site))
+  const unsynced = await syncDatabase(site, siteDataDir(site))
   return (
     unsynced &&
     `${name}: its new database file could not be synced into place (${unsynced}); run sync on that host, so that a power failure cannot bring the old one back`
@@ -223,7 +223,7 @@ export interface SshDriverOptions {
   /** Returns a member's HTTP gateway, if it can be used. The gateway is faster than etcdctl. */
   readonly gatewayOf?: (name: string) => GatewayReader | undefined
   /** Returns open connections to a member's metrics port, if there are any. */
-  readonly loopbackOf?: (name: string) => KeptLoopback | undefined
+  readonly loopbackOf?: (name: string) => KeepAliveClient | undefined
   /** The job and the user who started it, for the hosts' journals; empty if unknown. */
   readonly run: { readonly url: string; readonly actor: string }
   /** Runs the user's hook on the runner, and returns whether there is one. Throws if the hook fails. */
@@ -265,12 +265,12 @@ export const sshDriver = ({
   const oldAddresses = new Map(places.map((member) => [member.name, member]))
   const onRestarted = (name: string): void => {
     oldAddresses.delete(name)
-    loopbackOf(name)?.renew()
+    loopbackOf(name)?.reconnect()
   }
   const onRolledBack = (name: string): void => {
     const atOldAddress = places.find((member) => member.name === name)
     if (atOldAddress) oldAddresses.set(name, atOldAddress)
-    loopbackOf(name)?.renew()
+    loopbackOf(name)?.reconnect()
   }
   const currentMembers = (): readonly Member[] =>
     members.map((member) => oldAddresses.get(member.name) ?? member)
@@ -292,9 +292,9 @@ export const sshDriver = ({
     // Gateways connect to the desired addresses, so they cannot reach a member at its old one.
     gatewayOf: (name) => (oldAddresses.has(name) ? undefined : gatewayOf(name)),
     siteOf: (name) => byName.get(name),
-    loopbackOf: (name) => loopbackOf(name)?.ask,
+    loopbackOf: (name) => loopbackOf(name)?.get,
   }
-  const queriesOf = (name: string) => memberQueriesAt(memberOf(name), siteOf(name))
+  const queriesOf = (name: string) => memberQueries(memberOf(name), siteOf(name))
   const dataQueries: DataQueries = {
     statuses: (queried) => Promise.all(queried.map(({ name }) => queriesOf(name).status())),
     hashes: (queried, revision) =>
@@ -307,19 +307,19 @@ export const sshDriver = ({
     hashKv: (revision, pace, queried) => compareHashes(queried, dataQueries, { revision, pace }),
     moveLeader: (from, to) =>
       moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
-    arm: (name, seconds) => armRevert(siteOf(name), Math.ceil(seconds)),
+    arm: (name, seconds) => armRollbackTimer(siteOf(name), Math.ceil(seconds)),
     swap: (name) => swapStaged(siteOf(name)),
     restart: (name) => restartService(siteOf(name)).finally(() => onRestarted(name)),
     noteRestart: onRestarted,
     disarm: async (name, journalEntry, turn) => {
       const site = siteOf(name)
       const line = journalEntry === undefined ? '' : auditLine(site, auditEntry(journalEntry))
-      const outcome = await disarmRevert(site, line, ROOTS, turn)
+      const outcome = await disarmRollbackTimer(site, line, HOST_DIRS, turn)
       if (outcome === 'reverted') onRolledBack(name)
       return outcome
     },
     rollBack: async (name) => {
-      await revertNow(siteOf(name)).finally(() => onRolledBack(name))
+      await rollBackNow(siteOf(name)).finally(() => onRolledBack(name))
     },
     inspectUnconfirmed: (name) => readUnconfirmedChange(siteOf(name)),
     requireRoomToDefragment: (name) => requireRoomOn(siteOf(name), memberOf(name)),
@@ -331,10 +331,10 @@ export const sshDriver = ({
     startNewMember: (name) => enableAndStart(siteOf(name)),
     promote: (_, id, coordinator) => editorVia(coordinator).promote(id),
     updatePeerUrls: (id, peerUrl, coordinator) => editorVia(coordinator).readdress(id, peerUrl),
-    connectedPeers: (name) => countLastingSources(siteOf(name), portOf(memberOf(name).peerUrl)),
+    connectedPeers: (name) => countConnectedAddresses(siteOf(name), portOf(memberOf(name).peerUrl)),
     remove: (id, coordinator) => editorVia(coordinator).remove(id),
     compareMembership: async (name, version, listed) => {
-      const seen = await askRaftMembers(siteOf(name), version)
+      const seen = await queryRaftMembers(siteOf(name), version)
       const found = findRaftMismatch(name, seen, listed)
       return found?.works === 'no' ? found.says : undefined
     },

@@ -24,7 +24,12 @@ import { mainLoggedError } from '../etcd/exit-reason.js'
 import { listenPeerUrls } from '../etcd/flags/flags.js'
 import { errorClause, Failure, RETRY, retryAfter, retryWithOtherInputs } from '../failure.js'
 import { revokeOverConnection } from '../host/restore-leases.js'
-import { askClosedMember, CLOSED_EXITED, revokeLeasesWithEtcdctl, whileClosed } from '../host/restore.js'
+import {
+  queryIsolatedMember,
+  EXIT_ETCD_STOPPED,
+  revokeLeasesWithEtcdctl,
+  withIsolatedMember,
+} from '../host/restore.js'
 import type { Site } from '../host/site.js'
 import { nextStartValue } from '../plan/restore/hosts.js'
 import type { SharedRecord } from '../plan/restore/restore.js'
@@ -58,7 +63,7 @@ export const verifyRestoredMembers = (start: TrialStart): Promise<void> =>
   withAllScopes<TrialMember, void, void>(
     start.members,
     (restored, whileRunning) =>
-      whileClosed(restored.site, trialStartCommand(restored, start.record.version), whileRunning),
+      withIsolatedMember(restored.site, trialStartCommand(restored, start.record.version), whileRunning),
     async () => {
       // No client is served meanwhile, so requests that do not depend on each other are sent together.
       const serving = start.members.map((restored) => waitForRestoredStatus(start, restored))
@@ -128,8 +133,8 @@ const queryRestoredMember = async <T>(
   parse: (stdout: string) => T,
   ms: number,
 ): Promise<Answer<T>> => {
-  const result = await askClosedMember(restored.site, [restored.binaries.etcdctl, ...args], ms)
-  if (result.code !== CLOSED_EXITED) return toAnswer(result, parse)
+  const result = await queryIsolatedMember(restored.site, [restored.binaries.etcdctl, ...args], ms)
+  if (result.code !== EXIT_ETCD_STOPPED) return toAnswer(result, parse)
   throw restoreCheckFailure(
     `etcd exited: ${mainLoggedError(result.stderr) || 'it logged no reason'}`,
     restored.member.name,

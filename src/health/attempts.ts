@@ -1,4 +1,4 @@
-/** Evaluates a health check as a whole, so that its last attempt does not erase what the others saw. */
+/** Combines the attempts of a health check, so that the verdict also reports failures that have ended. */
 import { groupBy } from '../cluster/group-by.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
@@ -10,7 +10,7 @@ import type { EndpointHealth, HealthVerdict } from './verdict.js'
 export interface Attempt {
   readonly from: number
   readonly to: number
-  /** Empty if it passed. */
+  /** Empty if the attempt passed. */
   readonly errors: readonly HealthFinding[]
   readonly endpoints: readonly EndpointHealth[]
 }
@@ -18,7 +18,7 @@ export interface Attempt {
 /** After a change, members may need this long to connect to each other and to elect a leader. */
 const SETTLE_MS = 10_000
 
-export const attemptOf = (from: number, to: number, { findings, endpoints }: HealthVerdict): Attempt => ({
+export const toAttempt = (from: number, to: number, { findings, endpoints }: HealthVerdict): Attempt => ({
   from,
   to,
   errors: findings.filter(({ severity }) => severity === 'error'),
@@ -26,8 +26,8 @@ export const attemptOf = (from: number, to: number, { findings, endpoints }: Hea
 })
 
 /**
- * Adds what all `attempts` saw to the verdict on the last one. `followsChange` is true if the run has just
- * changed the hosts, so that failures in the first seconds are expected.
+ * Adds the results of all `attempts` to the verdict of the last attempt. `followsChange` is true if the run
+ * has just changed the hosts, so that failures in the first seconds are expected.
  */
 export const withAttempts = (
   verdict: HealthVerdict,
@@ -41,28 +41,28 @@ export const withAttempts = (
     const reads = attempts.flatMap((attempt) => attempt.endpoints[index]?.slowestReadMs ?? [])
     return reads.length === 0 ? endpoint : { ...endpoint, slowestReadMs: Math.max(...reads) }
   })
-  const whole = { ...verdict, endpoints, waitedMs }
+  const combined = { ...verdict, endpoints, waitedMs }
   const isUnexpected = failed.some(({ from }) => !followsChange || from - began >= SETTLE_MS)
-  if (!verdict.healthy || !isUnexpected) return whole
+  if (!verdict.healthy || !isUnexpected) return combined
   return {
-    ...whole,
+    ...combined,
     findings: rankFindings([recoveredFinding(failed, waitedMs), ...verdict.findings]),
     rules: [...verdict.rules, { kind: 'recovered', title: 'The first attempt passes', result: 'warning' }],
   }
 }
 
 const recoveredFinding = (failed: readonly Attempt[], waitedMs: number): HealthFinding => {
-  const sightings = failed.flatMap((attempt) => attempt.errors.map((error) => ({ attempt, error })))
-  // The text of a problem has figures that change between attempts.
-  const problems = groupBy(sightings, ({ error }) => [error.kind, ...error.members].join()).map((seen) => {
-    const attempts = [...new Set(seen.map(({ attempt }) => attempt))]
+  const occurrences = failed.flatMap((attempt) => attempt.errors.map((error) => ({ attempt, error })))
+  // Group by kind and members, because the figures in a problem's text change between attempts.
+  const problems = groupBy(occurrences, ({ error }) => [error.kind, ...error.members].join()).map((group) => {
+    const attempts = [...new Set(group.map(({ attempt }) => attempt))]
     const lastedMs = attempts.at(-1)!.to - attempts[0]!.from
-    return `for ${formatDuration(lastedMs)}, ${causeWithEvidence(seen[0].error)}`
+    return `for ${formatDuration(lastedMs)}, ${causeWithEvidence(group[0].error)}`
   })
   return {
     kind: 'recovered',
     severity: 'warning',
-    members: [...new Set(sightings.flatMap(({ error }) => error.members))].sort(),
+    members: [...new Set(occurrences.flatMap(({ error }) => error.members))].sort(),
     cause: `the check failed for ${formatDuration(waitedMs)}, in ${count(failed.length, 'attempt')}, before it passed`,
     evidence: problems.join('; '),
     next: 'unless this was planned, check the journals of those members and their hosts for that time',

@@ -18,22 +18,21 @@ import {
 import { joinSteps } from '../failure.js'
 import { count } from '../text.js'
 import { formatAge } from '../time/format.js'
-import { adviceOnNoLeader } from './advice.js'
+import { noLeaderAdvice } from './advice.js'
 import type { HealthFinding, ReportedFinding } from './finding.js'
-import { findingAmong } from './metrics.js'
-import { isWeighty, RECOVER } from './rules/database.js'
-import { ON_TRANSFERS } from './rules/leader-changes.js'
-import { DISK_WORK } from './rules/slow-disk.js'
-import { commandFor, withCommas } from './wording.js'
+import { combinedFinding } from './metrics.js'
+import { isLargeShare, RECOVER_SPACE_ADVICE } from './rules/database.js'
+import { TRANSFER_HINT } from './rules/leader-changes.js'
+import { SYNC_LABELS } from './rules/slow-disk.js'
+import { cliCommand, withCommas } from './format.js'
 
 const HOUR_MS = 3_600_000
-/** What the database needs for a revision besides name and value. */
+/** The bytes that a revision needs in the database, in addition to its key and value. */
 const ROW_OVERHEAD = 50
-/** Rows need at most this many times their bytes in pages. The rest of what is in use is not theirs. */
+/** Rows occupy at most this many times their size in pages. Any further space in use holds other data. */
 const MAX_PAGE_FACTOR = 2.5
 
-const namesOfMembers = (members: readonly MemberExamined[]): readonly string[] =>
-  members.map(({ name }) => name)
+const memberNames = (members: readonly MemberExamined[]): readonly string[] => members.map(({ name }) => name)
 const percentOf = (part: number, whole: number): string => `${Math.round((100 * part) / (whole || 1))} %`
 
 export const describePrefix = ({ prefix, isRest }: PrefixUsage): string =>
@@ -61,31 +60,34 @@ const asCause = (finding: HealthFinding): Cause => {
 /** Merges the health findings about members that do not serve with what their metrics and hosts show. */
 const outageCauses = (
   { members, alarms }: Examination,
-  found: readonly Cause[],
-  isNamed: (member: string) => boolean,
+  healthCauses: readonly Cause[],
+  hasRootCause: (member: string) => boolean,
 ): readonly Cause[] => {
-  const reported = (kind: string, name: string): string | undefined =>
-    found.find((one) => one.kind === kind && one.members.includes(name))?.cause
+  const reportedCause = (kind: string, name: string): string | undefined =>
+    healthCauses.find((cause) => cause.kind === kind && cause.members.includes(name))?.cause
   const isLeaderless = ({ name, role }: MemberExamined): boolean =>
-    role === 'no leader' || reported('no-leader', name) !== undefined
+    role === 'no leader' || reportedCause('no-leader', name) !== undefined
   const hasLeader = members.some(({ role }) => role === 'leader')
-  const isSilent = ({ role }: MemberExamined): boolean => role === 'down' || role === 'unknown'
+  const isUnresponsive = ({ role }: MemberExamined): boolean => role === 'down' || role === 'unknown'
   return [
-    ...findingAmong(
+    ...combinedFinding(
       members,
-      (one) => isLeaderless(one) && 'it runs, but sees no leader',
+      (member) => isLeaderless(member) && 'it runs, but sees no leader',
       (names) => ({
         kind: 'no-leader',
         cause: `there is no leader for ${names}, so no write succeeds there`,
-        next: `${adviceOnNoLeader(hasLeader)}${hasLeader ? '' : '; the health operation shows the ways back from a lost quorum'}`,
+        next: `${noLeaderAdvice(hasLeader)}${hasLeader ? '' : '; the health operation shows the ways back from a lost quorum'}`,
       }),
     ),
-    ...findingAmong(
-      members.filter((one) => !isLeaderless(one) && !isNamed(one.name)),
-      (one) => (isSilent(one) ? one.why || 'its service is not active' : reported('member-down', one.name)),
-      (names, ill) => ({
+    ...combinedFinding(
+      members.filter((member) => !isLeaderless(member) && !hasRootCause(member.name)),
+      (member) =>
+        isUnresponsive(member)
+          ? member.why || 'its service is not active'
+          : reportedCause('member-down', member.name),
+      (names, affected) => ({
         kind: 'member-down',
-        cause: ill.every(isSilent)
+        cause: affected.every(isUnresponsive)
           ? `there is no answer from ${names}`
           : `the health check fails on ${names}`,
         next: 'if no other finding gives the reason, run the health operation, which shows the journal',
@@ -105,25 +107,28 @@ const outageCauses = (
   ]
 }
 
-/** A merged cause takes the steps of its findings if all of them are symptoms. */
+/** If every finding in a merged cause is a symptom, the cause takes the next steps of their root causes. */
 const withStepOfRootCause = (merged: Cause, health: readonly HealthFinding[]): Cause => {
   const parts = merged.members.map((name) =>
-    health.find((one) => diagnosisKind(one) === merged.kind && one.members.includes(name) && one.rootCause),
+    health.find(
+      (finding) =>
+        diagnosisKind(finding) === merged.kind && finding.members.includes(name) && finding.rootCause,
+    ),
   )
   return parts.length > 0 && parts.every((part) => part !== undefined)
     ? { ...merged, next: joinSteps(parts.map(asCause)).next }
     : merged
 }
 
-const LARGER_QUOTA = 'raise --quota-backend-bytes (docs/defragmentation.md)'
+const RAISE_QUOTA_ADVICE = 'raise --quota-backend-bytes (docs/defragmentation.md)'
 
-/** Returns the bytes of the file that live keys and history take, or undefined if no database was read. */
-const sharesOfFile = ({ database, members }: Examination) => {
+/** Estimates how many bytes of the file are live keys and history. Undefined if no database was read. */
+const estimateSpaceUsage = ({ database, members }: Examination) => {
   const source = members.find(({ name }) => name === database?.member)
   if (database === undefined || source === undefined) return undefined
   const { liveBytes, historyBytes, keys, revisions } = database
   const [live, history] = [liveBytes + ROW_OVERHEAD * keys, historyBytes + ROW_OVERHEAD * (revisions - keys)]
-  // Pages are never full, and each kind of row gets its share of that.
+  // Pages are never full, so that overhead is divided proportionally between live keys and history.
   const inUse = source.dbSizeInUse || live + history
   const factor = Math.min(MAX_PAGE_FACTOR, inUse / (live + history || 1))
   return {
@@ -136,21 +141,21 @@ const sharesOfFile = ({ database, members }: Examination) => {
 
 /** If live keys fill the quota, deleting the history is not enough to clear NOSPACE. */
 const adviceWhenFull = (examination: Examination): string => {
-  const shares = sharesOfFile(examination)
+  const shares = estimateSpaceUsage(examination)
   return shares && isNearQuota(shares.live, shares.source.quota ?? 0)
-    ? `delete keys that are not needed (deletes still work), and only then ${RECOVER}; if all are needed, disarm the alarm and ${LARGER_QUOTA}`
-    : RECOVER
+    ? `delete keys that are not needed (deletes still work), and only then ${RECOVER_SPACE_ADVICE}; if all are needed, disarm the alarm and ${RAISE_QUOTA_ADVICE}`
+    : RECOVER_SPACE_ADVICE
 }
 
-/** Merges the alarm NOSPACE and the findings of nearly full databases, with advice for the contents. */
-const fullCauses = (examination: Examination, found: readonly Cause[]): readonly Cause[] => {
+/** Merges the NOSPACE alarm and the warnings about nearly full databases into one cause. */
+const databaseFullCauses = (examination: Examination, healthCauses: readonly Cause[]): readonly Cause[] => {
   const { members, alarms } = examination
-  const isStopped = alarms.includes('NOSPACE')
-  const reported = found.flatMap((one) => (one.kind === 'database-full' ? one.members : []))
+  const hasSpaceAlarm = alarms.includes('NOSPACE')
+  const reported = healthCauses.flatMap((one) => (one.kind === 'database-full' ? one.members : []))
   const full = members.filter(({ name, dbSize = 0, quota = 0 }) =>
-    isStopped ? isNearQuota(dbSize, quota) : reported.includes(name),
+    hasSpaceAlarm ? isNearQuota(dbSize, quota) : reported.includes(name),
   )
-  if (!isStopped && full.length === 0) return []
+  if (!hasSpaceAlarm && full.length === 0) return []
   const sizes = full.map(
     ({ name, dbSize = 0, quota = 0 }) =>
       `${name} has ${shortSize(dbSize)}${quota > 0 ? ` of ${shortSize(quota)}` : ''}`,
@@ -158,12 +163,12 @@ const fullCauses = (examination: Examination, found: readonly Cause[]): readonly
   return [
     {
       kind: 'database-full',
-      members: namesOfMembers(full),
-      cause: isStopped
+      members: memberNames(full),
+      cause: hasSpaceAlarm
         ? 'the database is full, and the cluster accepts no writes'
         : 'the database is nearly full, and at its quota the cluster accepts no writes',
-      evidence: [...(isStopped ? ['the alarm NOSPACE is raised'] : []), ...sizes].join('; '),
-      next: isStopped ? adviceWhenFull(examination) : `remove what fills it, or ${LARGER_QUOTA}`,
+      evidence: [...(hasSpaceAlarm ? ['the alarm NOSPACE is raised'] : []), ...sizes].join('; '),
+      next: hasSpaceAlarm ? adviceWhenFull(examination) : `remove what fills it, or ${RAISE_QUOTA_ADVICE}`,
     },
   ]
 }
@@ -187,34 +192,36 @@ const lastCompactionAgoMs = (members: readonly MemberExamined[]): number =>
 const historyCause = (examination: Examination, database: DatabaseContents, naming: ClusterNaming): Cause => {
   const { members, alarms } = examination
   const isCompacted = members.some((one) => one.autoCompaction) || lastCompactionAgoMs(members) < HOUR_MS
-  const [most] = database.prefixes.toSorted((a, b) => b.historyBytes - a.historyBytes)
-  const [hot] = database.mostRewritten
+  const [mostHistory] = database.prefixes.toSorted((a, b) => b.historyBytes - a.historyBytes)
+  const [hotKey] = database.mostRewritten
   const compact = ['--', 'compact', String(database.revision), '--physical', '--command-timeout', '10m']
-  const now = alarms.includes('NOSPACE')
-    ? RECOVER
-    : `run ${commandFor(naming, 'etcdctl', compact)} to delete the history, and then ${commandFor(naming, 'defrag', ['--defrag-threshold', MIN_DEFRAG_THRESHOLD])}`
+  const immediateFix = alarms.includes('NOSPACE')
+    ? RECOVER_SPACE_ADVICE
+    : `run ${cliCommand(naming, 'etcdctl', compact)} to delete the history, and then ${cliCommand(naming, 'defrag', ['--defrag-threshold', MIN_DEFRAG_THRESHOLD])}`
   return {
     kind: isCompacted ? 'long-history' : 'no-compaction',
     members: [],
     cause: `old revisions fill the database, because ${isCompacted ? 'they come faster than they are compacted' : 'nothing compacts them'}`,
     evidence: [
       `${shortSize(database.historyBytes)} are history and ${shortSize(database.liveBytes)} are live`,
-      ...(most ? [`${shortSize(most.historyBytes)} of the history are under ${describePrefix(most)}`] : []),
-      ...(hot ? [`${hot.key} has ${withCommas(hot.revisions)} revisions`] : []),
+      ...(mostHistory
+        ? [`${shortSize(mostHistory.historyBytes)} of the history are under ${describePrefix(mostHistory)}`]
+        : []),
+      ...(hotKey ? [`${hotKey.key} has ${withCommas(hotKey.revisions)} revisions`] : []),
       describeCompaction(examination),
     ].join('; '),
-    next: `${now}; to keep it small, ${isCompacted ? 'write those keys less often, or deploy with a shorter --auto-compaction-retention' : 'deploy with --auto-compaction-retention=1h'} in etcd-args`,
+    next: `${immediateFix}; to keep it small, ${isCompacted ? 'write those keys less often, or deploy with a shorter --auto-compaction-retention' : 'deploy with --auto-compaction-retention=1h'} in etcd-args`,
   }
 }
 
 const contentCauses = (examination: Examination, naming: ClusterNaming): readonly Cause[] => {
-  const shares = sharesOfFile(examination)
+  const shares = estimateSpaceUsage(examination)
   if (shares === undefined) return []
   const { database, source, live, history } = shares
   const { liveBytes } = database
   const largest = database.prefixes.toSorted((a, b) => b.liveBytes - a.liveBytes).slice(0, 3)
   const [top] = largest
-  const standsOut = top !== undefined && top.prefix !== '' && top.liveBytes >= liveBytes / 2
+  const isTopDominant = top !== undefined && top.prefix !== '' && top.liveBytes >= liveBytes / 2
   const isHalfFull = source.dbSize >= (source.quota || Infinity) / 2
   const rows = largest
     .filter((row) => row === top || row.liveBytes >= liveBytes / 20)
@@ -222,76 +229,78 @@ const contentCauses = (examination: Examination, naming: ClusterNaming): readonl
       (row) =>
         `${describePrefix(row)} has ${shortSize(row.liveBytes)} in ${withCommas(row.keys)} ${row.keys === 1 ? 'key' : 'keys'}, ${percentOf(row.liveBytes, liveBytes)} of the live data`,
     )
-  const keys = standsOut ? `the keys under ${top.prefix}` : 'live keys'
+  const keys = isTopDominant ? `the keys under ${top.prefix}` : 'live keys'
   const usage = source.quota ? `, which uses ${percentOf(source.dbSize, source.quota)} of its quota` : ''
   const large: Cause = {
     kind: 'large-prefix',
     members: [],
     cause: isHalfFull ? `${keys} fill the database` : `${keys} take most of the database${usage}`,
     evidence: rows.join('; '),
-    next: `${isHalfFull ? '' : 'if that size is expected, do nothing; otherwise '}delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'the defrag operation with recover-space: true' : 'a compaction and the defrag operation'}. If all are needed, keep the database below 80 % of its quota, or ${LARGER_QUOTA}`,
+    next: `${isHalfFull ? '' : 'if that size is expected, do nothing; otherwise '}delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'the defrag operation with recover-space: true' : 'a compaction and the defrag operation'}. If all are needed, keep the database below 80 % of its quota, or ${RAISE_QUOTA_ADVICE}`,
   }
   return [
-    ...((standsOut || isHalfFull) && isWeighty(live, source) ? [large] : []),
-    ...(isWeighty(history, source) ? [historyCause(examination, database, naming)] : []),
+    ...((isTopDominant || isHalfFull) && isLargeShare(live, source) ? [large] : []),
+    ...(isLargeShare(history, source) ? [historyCause(examination, database, naming)] : []),
   ]
 }
 
-/** Finds leases that are granted and forgotten. A lease is without keys for a moment after each grant. */
+/** Detects leaked leases. The threshold is high because every lease is briefly without keys when granted. */
 const leaseCauses = ({ database }: Examination, naming: ClusterNaming): readonly Cause[] => {
-  const { count: all = 0, withoutKeys = 0, longestTtlSeconds = 0 } = database?.leases ?? {}
-  if (withoutKeys < Math.max(1000, all / 2)) return []
+  const { count: total = 0, withoutKeys = 0, longestTtlSeconds = 0 } = database?.leases ?? {}
+  if (withoutKeys < Math.max(1000, total / 2)) return []
   return [
     {
       kind: 'leaked-leases',
       members: [],
       cause: 'a client grants leases and does not revoke them, and every member keeps them all in memory',
-      evidence: `${withCommas(withoutKeys)} of ${withCommas(all)} leases have no key, and the longest lasts ${formatAge(longestTtlSeconds * 1000)}`,
-      next: `make that client reuse or revoke its leases; they end with their TTL, or by ${commandFor(naming, 'etcdctl', ['--', 'lease', 'revoke', 'ID'])} with the IDs from lease list`,
+      evidence: `${withCommas(withoutKeys)} of ${withCommas(total)} leases have no key, and the longest lasts ${formatAge(longestTtlSeconds * 1000)}`,
+      next: `make that client reuse or revoke its leases; they end with their TTL, or by ${cliCommand(naming, 'etcdctl', ['--', 'lease', 'revoke', 'ID'])} with the IDs from lease list`,
     },
   ]
 }
 
-/** Notes changes of the leader that are too few for a finding, by the member that has seen most. */
+/** Returns a note on leader changes that are too few for a finding, for the member with the most changes. */
 const leaderChangeNotes = (members: readonly MemberExamined[]): readonly string[] => {
   const changesAt = ({ speed }: MemberExamined): number => speed?.leaderChanges.sinceStart ?? 0
   const [most] = members.toSorted((a, b) => changesAt(b) - changesAt(a))
   if (most?.speed === undefined || changesAt(most) === 0) return []
   return [
-    `${most.name} has seen ${count(changesAt(most), 'change')} of the leader in the ${formatAge(most.speed.uptimeMs)} since its start, and requests may have failed during each; ${ON_TRANSFERS}`,
+    `${most.name} has seen ${count(changesAt(most), 'change')} of the leader in the ${formatAge(most.speed.uptimeMs)} since its start, and requests may have failed during each; ${TRANSFER_HINT}`,
   ]
 }
 
 /** Returns remarks about the figures that are worth knowing but are not errors. */
 const examinationNotes = (
   { members, database, windowMs }: Examination,
-  found: readonly Cause[],
+  healthCauses: readonly Cause[],
 ): readonly string[] => {
-  const about = (isMeant: (one: MemberExamined) => boolean, clause: (names: string) => string) => {
-    const names = namesOfMembers(members.filter(isMeant))
+  const noteFor = (matches: (one: MemberExamined) => boolean, clause: (names: string) => string) => {
+    const names = memberNames(members.filter(matches))
     return names.length === 0
       ? []
       : [clause(names.length === members.length ? 'every member' : names.join(', '))]
   }
   return [
-    ...(['logSyncs', 'databaseCommits'] as const).flatMap((work) =>
-      about(
-        (one) =>
-          !found.some(({ kind, members: slow }) => kind === 'slow-disk' && slow.includes(one.name)) &&
-          [one.speed?.[work].window, one.speed?.[work].sinceStart].some(
+    ...(['logSyncs', 'databaseCommits'] as const).flatMap((syncType) =>
+      noteFor(
+        (member) =>
+          !healthCauses.some(
+            ({ kind, members: slow }) => kind === 'slow-disk' && slow.includes(member.name),
+          ) &&
+          [member.speed?.[syncType].window, member.speed?.[syncType].sinceStart].some(
             (span) =>
-              span && span.samples >= SAMPLES_FOR_P99 && (span.p99Ms ?? 0) / 2 >= RECOMMENDED_MS[work],
+              span && span.samples >= SAMPLES_FOR_P99 && (span.p99Ms ?? 0) / 2 >= RECOMMENDED_MS[syncType],
           ),
         (names) =>
-          `on ${names}, ${DISK_WORK[work]} have a p99 over the recommended ${RECOMMENDED_MS[work]} ms, but few outlast a heartbeat`,
+          `on ${names}, ${SYNC_LABELS[syncType]} have a p99 over the recommended ${RECOMMENDED_MS[syncType]} ms, but few outlast a heartbeat`,
       ),
     ),
-    ...about(
+    ...noteFor(
       ({ speed }) => speed !== undefined && speed.logSyncs.window.samples < SAMPLES_FOR_P99,
       (names) =>
         `${names} synced its log fewer than ${SAMPLES_FOR_P99} times in ${formatAge(windowMs)}, which can show a very slow disk but no p99: go by the figures since the start, or run this under load`,
     ),
-    ...(found.some(({ kind }) => kind === 'leader-changes') ? [] : leaderChangeNotes(members)),
+    ...(healthCauses.some(({ kind }) => kind === 'leader-changes') ? [] : leaderChangeNotes(members)),
     ...(database?.estimates ?? []).map((estimate) => `these are estimates: ${estimate}`),
   ]
 }
@@ -302,13 +311,17 @@ export const findCauses = (
   health: readonly HealthFinding[],
   naming: ClusterNaming = {},
 ): Diagnosis => {
-  const found = health.map(asCause)
+  const healthCauses = health.map(asCause)
   const roots = health.filter(({ isRootCause }) => isRootCause).map(asCause)
-  const isNamed = (name: string): boolean =>
+  const hasRootCause = (name: string): boolean =>
     roots.some(({ kind, members }) => kind === 'member-down' && members.includes(name))
   const merged = [
-    ...outageCauses(examination, found, isNamed).map((cause) => withStepOfRootCause(cause, health)),
-    ...(roots.some(({ kind }) => kind === 'database-full') ? [] : fullCauses(examination, found)),
+    ...outageCauses(examination, healthCauses, hasRootCause).map((cause) =>
+      withStepOfRootCause(cause, health),
+    ),
+    ...(roots.some(({ kind }) => kind === 'database-full')
+      ? []
+      : databaseFullCauses(examination, healthCauses)),
   ]
   const isMerged = ({ kind, members }: Cause): boolean =>
     kind === 'member-down' || kind === 'no-leader'
@@ -316,7 +329,7 @@ export const findCauses = (
       : merged.some((one) => one.kind === kind)
   const others = (severity: HealthFinding['severity']): readonly Cause[] =>
     health
-      .filter((one) => one.severity === severity && !one.isRootCause)
+      .filter((finding) => finding.severity === severity && !finding.isRootCause)
       .map(asCause)
       .filter((cause) => !isMerged(cause))
   return {
@@ -329,7 +342,7 @@ export const findCauses = (
       ...others('warning'),
     ],
     prefixes: examination.database?.prefixes ?? [],
-    notes: examinationNotes(examination, found),
+    notes: examinationNotes(examination, healthCauses),
     ...examination,
   }
 }

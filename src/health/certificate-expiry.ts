@@ -10,14 +10,14 @@ import { count } from '../text.js'
 import { formatTimestamp } from '../time/format.js'
 import type { HealthFinding } from './finding.js'
 
-const portsOf = (member: MemberPems): readonly MemberPems[] =>
+const clientAndPeerPems = (member: MemberPems): readonly MemberPems[] =>
   member.peer ? [member, member.peer] : [member]
 
 const firstExpiry = (
   members: readonly MemberPems[],
 ): (ChainExpiry & { readonly certificate: string }) | undefined =>
   byExpiry(
-    members.flatMap(portsOf).flatMap(({ certificate, ca }) => {
+    members.flatMap(clientAndPeerPems).flatMap(({ certificate, ca }) => {
       const expiry = chainExpiry(certificate, ca)
       return expiry ? { ...expiry, certificate } : []
     }),
@@ -30,8 +30,8 @@ export const certificateDaysLeft = (members: readonly MemberPems[], now: Date): 
 }
 
 /**
- * Describes the member certificate or CA that expires first; undefined if none is due. The
- * inputs affect only the advice, never the date.
+ * Describes the member certificate or CA that expires first, or returns undefined if no renewal is due.
+ * The CA in the inputs affects only the advice, never the expiry date.
  */
 export const expiryProblem = (
   pems: readonly MemberPems[],
@@ -49,22 +49,23 @@ export const expiryProblem = (
   if (days * DAY_MS >= renewBeforeMs) return undefined
   const expires =
     days < 0 ? `expired at ${formatTimestamp(first.notAfter)}` : `expires in ${count(days, 'day')}`
-  const folder = pems.find(({ selfMadeIn }) => selfMadeIn)?.selfMadeIn
-  if (folder !== undefined)
+  const directory = pems.find(({ selfMadeIn }) => selfMadeIn)?.selfMadeIn
+  if (directory !== undefined)
     return {
       cause: `a certificate that etcd has made itself ${expires}, and etcd does not renew it`,
-      next: `on one member at a time, delete ${folder} and restart etcd`,
+      next: `on one member at a time, delete ${directory} and restart etcd`,
     }
   const ca = first.ca && daysUntil(first.ca.notAfter, now) <= days ? first.ca : undefined
-  const what = `${ca ? 'the CA of the members' : 'a certificate'} ${expires}`
+  const description = `${ca ? 'the CA of the members' : 'a certificate'} ${expires}`
   if (pems.some(({ isInContainer }) => isInContainer))
-    return { cause: what, next: 'renew it with the tool that set up the containers' }
+    return { cause: description, next: 'renew it with the tool that set up the containers' }
   if (caChange?.step === 'trust')
     return {
-      cause: what,
+      cause: description,
       next: 'finish the CA rotation before that (ca-rotation: finish), or the members will reject each other',
     }
-  if (ca === undefined || caChange) return { cause: what, next: 'deploy with ca-cert and ca-key renews it' }
+  if (ca === undefined || caChange)
+    return { cause: description, next: 'deploy with ca-cert and ca-key renews it' }
   const hasSuccessor =
     latestReissue(ca, certificatesIn(caPem), now) !== ca ||
     (issuerPem !== '' &&
@@ -72,17 +73,17 @@ export const expiryProblem = (
       !bundleContains(caPem, ca.pem))
   if (days < 0)
     return {
-      cause: what,
+      cause: description,
       next: 'run plan with a valid CA in ca-cert to get the recovery steps (docs/ca-rotation.md)',
     }
   return hasSuccessor
     ? {
-        cause: `${what}, and they do not use the CA certificate in ca-cert yet`,
+        cause: `${description}, and they do not use the CA certificate in ca-cert yet`,
         next: 'run deploy, which installs it or lists the manual steps (docs/ca-rotation.md)',
         nextRun: advisedRun('deploy'),
       }
     : {
-        cause: `${what}, and their certificates with it`,
+        cause: `${description}, and their certificates with it`,
         next: 'no deploy can renew them, so replace the CA before that (docs/ca-rotation.md)',
       }
 }
@@ -90,9 +91,9 @@ export const expiryProblem = (
 /** Allows for a difference between the clocks of the CA and the host. */
 const CLOCK_SKEW_MS = 60_000
 
-/** Checks whether a member's chain ends at a CA that was issued after etcd started, and so is not loaded. */
+/** Checks whether a member's CA was issued after etcd started, in which case etcd has not loaded it. */
 export const hasUnloadedCa = (member: MemberPems, etcdStartedAt: Date): boolean =>
-  portsOf(member).some(({ certificate, ca: caPem }) => {
+  clientAndPeerPems(member).some(({ certificate, ca: caPem }) => {
     const ca = chainExpiry(certificate, caPem)?.ca
     return (
       ca && bundleContains(caPem, ca.pem) && ca.notBefore.getTime() > etcdStartedAt.getTime() + CLOCK_SKEW_MS

@@ -14,28 +14,28 @@ import type { HealthVerdict, RuleResult, Unchecked } from './verdict.js'
 
 /** Evaluates every health rule. The cluster is healthy unless one reports an error. */
 export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
-  const input = ruleInput(signals)
+  const input = toRuleInput(signals)
   const { answers, expected, data, atOdds = [], state } = input
   const results = HEALTH_RULES.flatMap(({ check, ...rule }) => {
     const evaluation = check(input)
     return evaluation ? { ...rule, ...evaluation } : []
   })
-  // An alert that never ends hides the next one, so permanent advice is only a note.
+  // A permanent alert would hide new alerts, so advice about the cluster's setup is only a note.
   const isNote = ({ isAdvice }: HealthFinding): boolean => isAdvice === true && !input.reportsPast
   const all = results.flatMap((result) => result.findings)
-  const found = all.filter((finding) => !isNote(finding))
+  const unranked = all.filter((finding) => !isNote(finding))
   const gaps = results.flatMap((result) => result.gaps)
-  const findings = rankFindings([...found, ...uncheckedWarnings(gaps, found.filter(isError))])
+  const findings = rankFindings([...unranked, ...uncheckedWarnings(gaps, unranked.filter(isError))])
   const errors = findings.filter(isError)
   const unchecked = gaps.map(({ unexpected, ...gap }): Unchecked =>
     unexpected ? { ...gap, isUnexpected: true } : gap,
   )
-  const mixed = describeMixedVersions(
+  const mixedVersions = describeMixedVersions(
     state.endpoints.map(({ name, endpoint, version }) => ({ member: name || endpoint, version })),
   )
   const notes = [
     ...(answers && !expected.members ? membershipNotes(answers) : []),
-    ...(mixed === undefined ? [] : [mixed]),
+    ...(mixedVersions === undefined ? [] : [mixedVersions]),
     ...all.filter(isNote).map(findingMessage),
   ]
   return {
@@ -58,7 +58,7 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
   }
 }
 
-const ruleInput = (signals: HealthSignals): RuleInput => {
+const toRuleInput = (signals: HealthSignals): RuleInput => {
   const probed = signals.answers ? stateFromAnswers(signals.answers) : stateFromMetricsPorts(signals.ports)
   const endpoints = probed.endpoints.map((health, index) =>
     withLatency(health, signals.reads?.[index], signals.answers ? 'etcdctl' : 'request'),
@@ -78,10 +78,10 @@ const ruleOutcome = (kind: string, { findings, gaps }: Evaluation): RuleResult['
   return gaps.some((gap) => gap.kind === kind) ? 'not checked' : 'passed'
 }
 
-export const judgeClusterHealth = (answers: ClusterAnswers, expected: Expectations): HealthVerdict =>
+export const evaluateAnswers = (answers: ClusterAnswers, expected: Expectations): HealthVerdict =>
   evaluateHealth({ answers, expected, from: expected.members ? 'hosts' : 'endpoints', atOdds: [] })
 
-export const withChecksLeftOut = (verdict: HealthVerdict, texts: readonly string[] = []): HealthVerdict => {
+export const withSkippedChecks = (verdict: HealthVerdict, texts: readonly string[] = []): HealthVerdict => {
   const more = texts.map((text): Unchecked => ({ kind: 'during-run', text }))
   return more.length === 0 ? verdict : { ...verdict, unchecked: [...(verdict.unchecked ?? []), ...more] }
 }

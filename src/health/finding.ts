@@ -2,7 +2,7 @@ import type { NextStep } from '../failure.js'
 import type { HealthKind } from './kind.js'
 import type { HealthFinding as ReportedFinding } from './reported-finding.js'
 
-/** A finding as reports have it. Its kind is any string, because later releases add kinds. */
+/** A finding as it appears in reports. Its kind can be any string, because later releases add kinds. */
 export type { ReportedFinding }
 
 /** How a member fails, if that changes the advice. */
@@ -13,7 +13,7 @@ export interface HealthStep extends NextStep {
   readonly nextInDiagnosis?: string | undefined
 }
 
-/** The findings that a cause accounts for. */
+/** Selects the findings that a root cause explains. */
 export interface Symptoms {
   readonly kinds: readonly HealthKind[]
   /** Default: the members of the cause. Empty for the whole cluster. */
@@ -22,15 +22,15 @@ export interface Symptoms {
 
 export interface HealthFinding extends ReportedFinding, Omit<HealthStep, 'next'> {
   readonly kind: HealthKind
-  /** The member with which `cause` begins, as `memberCause` sets it. */
+  /** The member that `cause` begins with. Set by `memberCause`. */
   readonly subject?: string | undefined
   readonly symptom?: Symptom
   /** The name of the alarm, if `kind` is `alarm`. */
   readonly alarm?: string
-  /** It is about how the cluster was set up, and stays as it is. Only `diagnose` reports it as a finding. */
+  /** The finding is permanent advice about the cluster's setup, which only `diagnose` lists as a finding. */
   readonly isAdvice?: boolean
   readonly explains?: Symptoms
-  /** Set by `rankFindings` on a symptom, whose next step is then that of this cause. */
+  /** Set by `rankFindings` on a symptom, which then has the next step of this root cause. */
   readonly rootCause?: { readonly kind: HealthKind }
 }
 

@@ -12,9 +12,9 @@ export interface ServiceSignals extends Omit<ServiceFact, 'unit'> {
   readonly name: string
   /** The units that start this one. */
   readonly pulledInBy: readonly string[]
-  /** How its last process ended. Empty unless it has failed or was restarted recently. */
+  /** How the last process exited. Empty unless the service has failed or was restarted recently. */
   readonly lastExit: ExitReason
-  /** The unit's directive or environment file that gives the next start `--force-new-cluster`. */
+  /** The unit directive or environment file that passes `--force-new-cluster` at the next start. */
   readonly forcesNewClusterIn?: string | undefined
 }
 
@@ -46,7 +46,7 @@ export interface DiskSignals {
   readonly freeInodes: number
 }
 
-interface ForeignPath {
+interface InaccessiblePath {
   readonly path: string
   readonly uid: number
 }
@@ -56,9 +56,9 @@ export interface BootSignals {
   /** The unit, binary, config and TLS files that no longer exist. */
   readonly missing: readonly string[]
   /** The data directories that etcd, which runs as `uid`, cannot write to because another user owns them. */
-  readonly foreign: readonly ForeignPath[]
-  /** The TLS and config files that it cannot read for that reason. */
-  readonly unreadable: readonly ForeignPath[]
+  readonly unwritable: readonly InaccessiblePath[]
+  /** The TLS and config files that etcd cannot read because another user owns them. */
+  readonly unreadable: readonly InaccessiblePath[]
   /** The variables in the unit's `Environment` whose flag is in `ExecStart` too. */
   readonly shadowed: readonly string[]
 }

@@ -2,6 +2,7 @@ import { isLockedOut } from '../cluster/status/answers.js'
 import { COMMAND_TIMEOUT_MS } from '../etcd/api/etcdctl.js'
 import type { EndpointHealth, LatencyMethod } from './verdict.js'
 
+/** The measured read latency of one endpoint. */
 export interface ReadLatency {
   readonly latencyMs: number
   readonly latencyMethod: LatencyMethod
@@ -14,7 +15,7 @@ const OVERHEADS: Readonly<Partial<Record<LatencyMethod, string>>> = {
   request: 'the network path from this machine',
 }
 
-/** Returns what a figure includes besides the read; undefined unless it is only an upper bound. */
+/** Returns what a latency figure includes besides the read, or undefined if it measures only the read. */
 export const latencyOverhead = (method: LatencyMethod | undefined): string | undefined =>
   method && OVERHEADS[method]
 
@@ -23,25 +24,25 @@ export const upperBoundNotes = (endpoints: readonly EndpointHealth[]): readonly 
     const names = endpoints
       .filter(({ latencyMethod }) => latencyMethod === method)
       .map(({ name, endpoint }) => name || endpoint)
-    const whose = names.length === endpoints.length ? 'each member' : names.join(', ')
-    return names.length === 0 ? [] : `The latency of ${whose} includes ${overhead}.`
+    const subject = names.length === endpoints.length ? 'each member' : names.join(', ')
+    return names.length === 0 ? [] : `The latency of ${subject} includes ${overhead}.`
   })
 
 export const hasServedRead = ({ down, error }: EndpointHealth): boolean => !down && !isLockedOut(error)
 
 export const withLatency = (
   health: EndpointHealth,
-  timed: ReadLatency | undefined,
+  measured: ReadLatency | undefined,
   checkedBy: 'etcdctl' | 'request',
 ): EndpointHealth => {
   const { tookMs: latencyMs } = health
   if (latencyMs === undefined) return health
   if (!hasServedRead(health)) return { ...health, latencyMs, latencyMethod: 'timeout' }
-  return { ...health, latencyMs, latencyMethod: checkedBy, slowestReadMs: latencyMs, ...timed }
+  return { ...health, latencyMs, latencyMethod: checkedBy, slowestReadMs: latencyMs, ...measured }
 }
 
-/** The exported latency of a member that could not be asked: the timeout of a query. */
-export const UNASKED_LATENCY_MS = COMMAND_TIMEOUT_MS
+/** The latency to export for a member that could not be queried. */
+export const UNREACHABLE_LATENCY_MS = COMMAND_TIMEOUT_MS
 
 /** Returns the latency for the outputs. */
 export const exportedLatency = ({
@@ -52,4 +53,4 @@ export const exportedLatency = ({
 }: EndpointHealth): Pick<EndpointHealth, 'latencyMs' | 'latencyMethod'> =>
   healthy || latencyMs !== undefined
     ? { latencyMs, latencyMethod }
-    : { latencyMs: UNASKED_LATENCY_MS, latencyMethod: 'timeout' }
+    : { latencyMs: UNREACHABLE_LATENCY_MS, latencyMethod: 'timeout' }

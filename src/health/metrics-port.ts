@@ -6,7 +6,7 @@ import type { AlarmEntry, Answer } from '../cluster/status/answers.js'
 import { lowestVersion, minorIfBelow } from '../cluster/version.js'
 import type { EndpointHealth, ReportedState } from './verdict.js'
 
-/** What a member says about itself at its metrics port. IDs are lower-case hex without leading zeros. */
+/** What a member reports about itself at its metrics port. IDs are lower-case hex without leading zeros. */
 export interface SelfReport {
   readonly memberId: string
   readonly version: string
@@ -27,48 +27,49 @@ export interface SelfReport {
 export interface SelfCheck {
   /** Why the read failed; empty if it succeeded, or was not tried because of an alarm. */
   readonly error: string
-  /** Milliseconds, the way from the runner included. */
+  /** Includes the round trip from the runner. */
   readonly tookMs: number
-  /** The first alarm of the cluster; empty if there is none, and undefined if this release does not tell. */
+  /** The cluster's first alarm. Empty if there is none, and undefined if this release does not report it. */
   readonly alarm: string | undefined
 }
 
 /** The answers of one member's metrics port. */
 export interface MetricsAnswers {
   readonly name: string
-  /** The port's URL and its host, for people. */
+  /** The port's URL and its host, for display. */
   readonly endpoint: string
   readonly report: Answer<SelfReport>
-  /** Undefined without a report, and for a release that has no harmless check. */
+  /** Undefined if there is no report, or if this release has no check without side effects. */
   readonly check: SelfCheck | undefined
 }
 
-/** The reasons why a member's metrics port cannot be asked. They say nothing about the member. */
+/** The reasons why a metrics port cannot be queried. None of them implies that the member is down. */
 export const NO_FORWARDING = 'sshd does not let this login forward to the metrics port'
 export const NO_SESSION = 'its host cannot be reached over SSH'
-export const NO_LISTENER = 'nothing listens there, nor on any other host'
+export const NO_METRICS_PORTS = 'nothing listens there, nor on any other host'
 
-/** Checks whether an endpoint's error is one of those. */
-export const isUnasked = (error: string): boolean => [NO_FORWARDING, NO_SESSION, NO_LISTENER].includes(error)
+export const isPortInaccessible = (error: string): boolean =>
+  [NO_FORWARDING, NO_SESSION, NO_METRICS_PORTS].includes(error)
 
 /**
- * Checks whether the members that could not be asked must be down: others answer, and none of those has a
- * connection to a member that does not.
+ * Checks whether the members with an inaccessible metrics port must be down. That is the case if other
+ * members answer, and are connected only to each other.
  */
-export const areUnaskedDown = (members: readonly MetricsAnswers[]): boolean => {
+export const areInaccessibleDown = (members: readonly MetricsAnswers[]): boolean => {
   const reports = members.flatMap(({ report }) => (report.ok ? report.value : []))
   const ids = reports.map(({ memberId }) => memberId)
   return reports.length > 0 && reports.every(({ peers }) => peers.every((id) => ids.includes(id)))
 }
 
-/** The reason for a member whose metrics port is closed. */
-export const NOBODY_LISTENS = 'nothing listens there'
+export const METRICS_PORT_CLOSED = 'nothing listens there'
 
 export const stateFromMetricsPorts = (members: readonly MetricsAnswers[]): ReportedState => {
-  // Most other tools set up no metrics port, and that looks the same as a cluster that is stopped.
-  const isMute = members.every(({ report }) => !report.ok && report.reason === NOBODY_LISTENS)
+  // Most other tools configure no metrics port, which is indistinguishable from a stopped cluster.
+  const areAllClosed = members.every(({ report }) => !report.ok && report.reason === METRICS_PORT_CLOSED)
   const endpoints = members.map((member) =>
-    endpointFromMetrics(isMute ? { ...member, report: { ok: false, reason: NO_LISTENER } } : member),
+    endpointFromMetrics(
+      areAllClosed ? { ...member, report: { ok: false, reason: NO_METRICS_PORTS } } : member,
+    ),
   )
   const leaders = endpoints.filter(({ isLeader }) => isLeader)
   // The metrics port does not say which member has raised an alarm.
@@ -91,12 +92,12 @@ export const stateFromMetricsPorts = (members: readonly MetricsAnswers[]): Repor
 
 const endpointFromMetrics = ({ name, endpoint, report, check }: MetricsAnswers): EndpointHealth => {
   const self = report.ok ? report.value : undefined
-  const fault = report.ok
+  const downReason = report.ok
     ? report.value.hasLeader
       ? (check?.error ?? '')
       : 'it sees no leader'
     : report.reason
-  const error = fault || (check?.alarm ? `Active Alarm(s): ${check.alarm}` : '')
+  const error = downReason || (check?.alarm ? `Active Alarm(s): ${check.alarm}` : '')
   return {
     endpoint,
     name,
@@ -113,6 +114,6 @@ const endpointFromMetrics = ({ name, endpoint, report, check }: MetricsAnswers):
     raftIndex: '',
     alarms: [],
     error,
-    down: fault !== '',
+    down: downReason !== '',
   }
 }

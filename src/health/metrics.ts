@@ -1,6 +1,6 @@
 /**
- * What the rules on etcd's metrics share. etcd counts from the start of its process, so one reading cannot
- * tell a current problem from an old one. The difference between two readings, the window, can.
+ * Helpers for the rules that use etcd's metrics. etcd's counters start with the process, so a single reading
+ * cannot distinguish a current problem from an old one. The rules use the window between two readings.
  */
 import type { MemberMetrics } from '../etcd/api/vital-signs.js'
 import { type CheckedMember, type HealthRule, type MemberRule, memberRule } from './rule.js'
@@ -19,20 +19,20 @@ export const metricsRule = (rule: Omit<MemberRule<MetricsSignal>, 'signal'>): He
 export const isFrequent = (events: number, { speed }: MemberMetrics, everyMs: number): boolean =>
   events >= Math.max(1, speed.uptimeMs / everyMs)
 
-/** Returns one finding about all members that have evidence, or none. */
-export const findingAmong = <Member extends { readonly name: string }, Description>(
+/** Returns a single finding that covers every member with evidence. Empty if no member has evidence. */
+export const combinedFinding = <Member extends { readonly name: string }, Description>(
   members: readonly Member[],
   evidenceOf: (member: Member) => string | false | undefined,
-  describe: (names: string, ill: readonly Member[]) => Description,
+  describe: (names: string, affected: readonly Member[]) => Description,
 ): readonly (Description & { readonly members: readonly string[]; readonly evidence: string })[] => {
-  const ill = members.filter(evidenceOf)
-  if (ill.length === 0) return []
-  const names = ill.map(({ name }) => name)
-  const evidence = ill
-    .map((one) => {
-      const text = evidenceOf(one) || ''
-      return ill.length === 1 || text.startsWith(`${one.name} `) ? text : `${one.name}: ${text}`
+  const affected = members.filter(evidenceOf)
+  if (affected.length === 0) return []
+  const names = affected.map(({ name }) => name)
+  const evidence = affected
+    .map((member) => {
+      const text = evidenceOf(member) || ''
+      return affected.length === 1 || text.startsWith(`${member.name} `) ? text : `${member.name}: ${text}`
     })
     .join('; ')
-  return [{ ...describe(names.join(', '), ill), members: names, evidence }]
+  return [{ ...describe(names.join(', '), affected), members: names, evidence }]
 }

@@ -1,7 +1,7 @@
-/** Puts each cause above its symptoms. A rule only declares what its finding `explains`. */
+/** Sorts each root cause before its symptoms. A rule only declares what its finding `explains`. */
 import type { HealthFinding, Symptoms } from './finding.js'
 
-/** What other rules find on a member that cannot serve. */
+/** The kinds of finding that other rules report for a member that cannot serve. */
 export const OUTAGE: Symptoms = {
   kinds: [
     'down',
@@ -26,18 +26,18 @@ const explains = (cause: HealthFinding, symptom: HealthFinding): boolean => {
 }
 
 /**
- * Moves each cause in front of its symptoms, and gives them its next step. `all` have the most serious first,
- * which decides between two causes. A symptom stays, because alerts match its kind, unless its cause has that
- * kind too.
+ * Moves each cause in front of its symptoms, and gives them its next step. `all` must be sorted by
+ * seriousness, because a symptom with two causes takes the first. Symptoms are kept because alerts match
+ * their kind, unless the cause has the same kind.
  */
 export const rankFindings = (all: readonly HealthFinding[]): readonly HealthFinding[] => {
   const findings = all.filter((one) => !all.some((cause) => cause.kind === one.kind && explains(cause, one)))
-  const withCauses = (finding: HealthFinding, seen: readonly HealthFinding[] = []): HealthFinding[] => {
+  const causeChain = (finding: HealthFinding, seen: readonly HealthFinding[] = []): HealthFinding[] => {
     const cause = findings.find((one) => !seen.includes(one) && explains(one, finding))
-    return [...(cause ? withCauses(cause, [...seen, finding]) : []), finding]
+    return [...(cause ? causeChain(cause, [...seen, finding]) : []), finding]
   }
-  return [...new Set(findings.flatMap((finding) => withCauses(finding)))].map((finding) => {
-    const root = withCauses(finding)[0]!
+  return [...new Set(findings.flatMap((finding) => causeChain(finding)))].map((finding) => {
+    const root = causeChain(finding)[0]!
     if (root !== finding) return asSymptomOf(root, finding)
     const isRootCause =
       finding.explains !== undefined &&

@@ -1,6 +1,6 @@
 /**
- * The two ways to build a health rule. Both call `evaluate` only with values, and turn every missing value
- * into a gap, so a rule cannot pass on a signal that was not read.
+ * Builders for health rules. They pass only values to `evaluate`, and report each missing value as a gap (a
+ * check that could not be made), so a rule cannot pass on a signal that was not read.
  */
 import { groupBy } from '../cluster/group-by.js'
 import type { FindingCause, HealthFinding, HealthStep } from './finding.js'
@@ -10,7 +10,7 @@ import type { HealthSignals, MemberSignals, SignalSource } from './signals.js'
 import type { ReportedState, EndpointHealth, Unchecked } from './verdict.js'
 
 export interface CheckedMember extends MemberSignals {
-  /** Its name, or its URL at `endpoints`, where a member that is down has no name. */
+  /** The member's name. With the `endpoints` input it is the URL, as a member that is down has no name. */
   readonly name: string
   readonly health: EndpointHealth
 }
@@ -45,16 +45,16 @@ export interface HealthRule {
 }
 
 interface RuleDefinition extends Pick<HealthRule, 'kind' | 'title'> {
-  /** The words after "not checked:" if the signal is unavailable. */
+  /** The text that follows "not checked:" if the signal is unavailable. */
   readonly subject: string
-  /** The titles in the checks that have less evidence. */
+  /** Overrides `title` for signal sources that provide less evidence. */
   readonly narrowerTitles?: Partial<Record<SignalSource, string>>
 }
 
 interface ClusterRule<Value> extends RuleDefinition {
   readonly signal: (input: RuleInput) => Signal<Value> | undefined
   readonly evaluate: (value: Value, input: RuleInput) => readonly HealthFinding[]
-  /** What the value does not cover. */
+  /** Returns the parts of the rule that the value is not sufficient to check. */
   readonly gaps?: (value: Value, input: RuleInput) => readonly RuleGap[]
 }
 
@@ -146,8 +146,8 @@ export const gapWithoutRoot = (from: Exclude<SignalSource, 'hosts'>): Gap =>
 
 export const NOT_AT_METRICS_PORT = expectedGap('this needs root or endpoints')
 
-/** A rule about the cluster as a whole must not pass merely because nobody answers. */
-export const gapIfSilent = ({ state }: RuleInput): Gap | undefined =>
+/** Returns a gap if no member answers, so that a rule on the whole cluster does not pass without evidence. */
+export const gapIfNoneAnswers = ({ state }: RuleInput): Gap | undefined =>
   state.endpoints.every(({ memberId }) => memberId === '')
     ? expectedGap('no member reports its status')
     : undefined

@@ -29,7 +29,7 @@ import { FAST_DISKS } from './rules/slow-disk.js'
 import { FAST_LINKS } from './rules/slow-link.js'
 import { CLUSTER_VERSION, NO_UNFINISHED_RESTORE } from './rules/unfinished.js'
 
-/** Every health rule, the most serious first. Findings keep this order, but follow their causes. */
+/** Every health rule, the most serious first. Findings keep this order, except that causes lead symptoms. */
 export const HEALTH_RULES: readonly HealthRule[] = [
   SAME_DATA,
   RAFT_MEMBERS,

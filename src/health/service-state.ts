@@ -7,7 +7,7 @@ type UnitState = Omit<ServiceFact, 'unit'>
 export const isStoppedCleanly = ({ activeState, result }: UnitState): boolean =>
   activeState === 'inactive' && (result === 'success' || result === '')
 
-/** A check may also catch a crash loop in the middle of a start. */
+/** Also true in the middle of a start, if the service is in a crash loop. */
 export const hasCrashed = ({ activeState, subState, restarts }: UnitState): boolean =>
   activeState === 'failed' ||
   subState.startsWith('auto-restart') ||

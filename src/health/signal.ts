@@ -1,13 +1,13 @@
-/** What a health rule reads: a value, or the reason why there is none. Every `Answer` is a signal. */
+/** The input of a health rule: a value, or the reason why it is missing. Every `Answer` is a signal. */
 export type Signal<Value> = { readonly ok: true; readonly value: Value } | Gap
 
 export interface Gap {
   readonly ok: false
-  /** A clause. It includes the way to check the rule, if there is one. */
+  /** A clause, which also explains how to enable the check if that is possible. */
   readonly reason: string
   /**
-   * A read that should work has failed, which is the warning `unchecked`. Absent if the gap belongs to the
-   * mode of the check, or to the way the cluster is set up, and so also occurs in a healthy cluster.
+   * A read failed that normally works, which causes the warning `unchecked`. Absent if the gap results from
+   * the mode of the check or from the cluster's setup, and therefore also occurs in a healthy cluster.
    */
   readonly isUnexpected?: boolean
 }

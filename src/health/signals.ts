@@ -22,12 +22,12 @@ import type { MemberJournal } from './timeline.js'
 /** Where the signals were read: on the hosts as root, only at their metrics ports, or at `endpoints`. */
 export type SignalSource = 'hosts' | 'metrics' | 'endpoints'
 
-/** The signals that are read again and again while a check waits for the cluster. */
+/** The signals that are polled while a check waits for the cluster to become healthy. */
 export type ProbeSignals =
   | { readonly answers: ClusterAnswers; readonly ports?: undefined }
   | { readonly ports: readonly MetricsAnswers[]; readonly answers?: undefined }
 
-/** What a member's metrics show. Its round trips lead to names. */
+/** A member's metrics, with the peer IDs in its round trips replaced by member names. */
 export interface MetricsSignal extends MemberMetrics, RaftTimeouts {
   /** False if the timeouts are etcd's defaults, because the member's settings were not read. */
   readonly knowsTimeouts: boolean
@@ -38,17 +38,16 @@ export interface MetricsSignal extends MemberMetrics, RaftTimeouts {
 /** The signals of one member, other than its answers to the probe. */
 export interface MemberSignals {
   readonly host?: Signal<HostSignals> | undefined
-  /** Absent in the gates and the final check of a change: a past outage must not block its repair. */
+  /** Absent in the health gates and final check of a change, so that a past outage cannot block its fix. */
   readonly journal?: Signal<MemberJournal> | undefined
   readonly certificates?: Signal<MemberPems> | undefined
-  /** Absent if they are unknown. */
   readonly settings?: readonly EtcdFlag[] | undefined
-  /** Settings that endanger its data or do not work. Each sentence includes the advice. */
+  /** Warnings, with advice, about settings that endanger the member's data or do not work. */
   readonly settingRisks?: Signal<readonly string[]> | undefined
-  /** Likewise, settings that only make it less secure. */
+  /** Warnings, with advice, about settings that only make the member less secure. */
   readonly settingAdvice?: readonly string[] | undefined
   readonly clientPort?: Signal<ClientPortReach> | undefined
-  /** The quota in its settings, in bytes. etcd reports it in a status only since 3.6. */
+  /** The quota in the member's settings, in bytes. etcd's status includes the quota only since 3.6. */
   readonly quota?: number | undefined
   readonly timeouts?: RaftTimeouts | undefined
   readonly metrics?: Signal<MetricsSignal> | undefined
@@ -61,8 +60,9 @@ export interface DetailSignals {
   /** The timed reads, in the same order. They are repeated while one exceeds `max-latency`. */
   readonly reads?: readonly (ReadLatency | undefined)[] | undefined
   readonly data?: DataCompared | undefined
+  /** The members whose raft configuration differs from the member list. */
   readonly atOdds?: readonly RaftMismatch[] | undefined
-  /** The members for which `atOdds` has no evidence. */
+  /** The members whose raft configuration could not be read. */
   readonly raftUnknown?: readonly string[] | undefined
   readonly links?: readonly PeerReport[] | undefined
   readonly peerPorts?: readonly PeerPortAttempt[] | undefined
@@ -82,11 +82,11 @@ export interface RuleContext {
     /** The input `client-cert`, as PEM. */
     readonly clientCertificate?: string
   }
-  /** The members' listeners are known from their settings, which say more than the member list. */
+  /** The members' listeners are known from their settings, which are more complete than the member list. */
   readonly knowsListeners?: boolean
-  /** The run may just have changed the release, which the cluster version follows within seconds. */
+  /** The run may have just changed the etcd version. The cluster version follows within seconds. */
   readonly changesRelease?: boolean
-  /** Also report permanent advice and ended slowness, which a scheduled check would repeat for months. */
+  /** Also report setup advice and past slowness, which a scheduled check would repeat for months. */
   readonly reportsPast?: boolean
   /** The cluster's name in etcd-clusters.yml, for the commands in advice. */
   readonly clusterName?: string | undefined

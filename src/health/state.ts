@@ -10,16 +10,16 @@ import {
   isLockedOut,
 } from '../cluster/status/answers.js'
 import { lowestVersion, minorIfBelow } from '../cluster/version.js'
-import { type ReportedState, describeEndpoint, type EndpointHealth, whoAnswered } from './verdict.js'
+import { type ReportedState, describeEndpoint, type EndpointHealth, responderIds } from './verdict.js'
 
 export const stateFromAnswers = (answers: ClusterAnswers): ReportedState => {
   const list = answers.members.ok ? answers.members.value : undefined
   const alarms = answers.alarms.ok ? answers.alarms.value : []
   const endpoints = answers.endpoints.map((endpoint) =>
-    endpointVerdict(endpoint, list?.members ?? [], alarms),
+    toEndpointHealth(endpoint, list?.members ?? [], alarms),
   )
   const statuses = endpointStatuses(answers).map(({ status }) => status)
-  const clusterIds = answers.endpoints.flatMap((endpoint) => whoAnswered(endpoint)?.clusterId ?? [])
+  const clusterIds = answers.endpoints.flatMap((endpoint) => responderIds(endpoint)?.clusterId ?? [])
   const [downgradeTo] = statuses.flatMap((status) => status.downgradeTo ?? [])
   const [heldAt] = statuses.flatMap((status) => minorIfBelow(status.storageVersion, status.version) ?? [])
   return {
@@ -36,8 +36,8 @@ export const stateFromAnswers = (answers: ClusterAnswers): ReportedState => {
 
 const agreedValue = (values: readonly string[]): string => (new Set(values).size === 1 ? values[0]! : '')
 
-/** Returns one phrase for the endpoints whose status etcd denied, or none. */
-export const withoutStatus = (answers: ClusterAnswers | undefined): readonly string[] => {
+/** Returns a phrase that lists the endpoints whose status request etcd denied. Empty if there are none. */
+export const describeStatusDenied = (answers: ClusterAnswers | undefined): readonly string[] => {
   const denied = answers?.endpoints.filter(({ identity }) => identity !== undefined) ?? []
   if (denied.length === 0) return []
   return [
@@ -45,7 +45,7 @@ export const withoutStatus = (answers: ClusterAnswers | undefined): readonly str
   ]
 }
 
-const endpointVerdict = (
+const toEndpointHealth = (
   answers: EndpointAnswers,
   listed: MemberListReply['members'],
   alarms: readonly AlarmEntry[],
@@ -53,7 +53,7 @@ const endpointVerdict = (
   const { endpoint, name, health, status } = answers
   const entry = health.ok ? health.value : undefined
   const facts = status.ok ? status.value : undefined
-  const memberId = whoAnswered(answers)?.memberId ?? ''
+  const memberId = responderIds(answers)?.memberId ?? ''
   const error = healthError(health, alarms)
   return {
     endpoint,
@@ -91,5 +91,5 @@ export const healthError = (health: Answer<HealthEntry>, alarms: readonly AlarmE
   return `${ALARM_PREFIX}(s): ${[...new Set(alarms.map(({ alarm }) => alarm))].join(' ')}`
 }
 
-/** The start of etcdctl's error for an alarm (etcdctl/ctlv3/command/ep_command.go), which ours shares. */
+/** The start of etcdctl's error for an alarm (etcdctl/ctlv3/command/ep_command.go). Ours is the same. */
 export const ALARM_PREFIX = 'Active Alarm'

@@ -1,11 +1,11 @@
-/** A cluster at a glance: what the table of `status` and `health` shows, and their reports hold. */
+/** Builds the cluster overview that `status` and `health` print as a table and include in their reports. */
 import type { StoredSnapshot } from '../cluster/data/snapshots.js'
 import { isPlainUrl } from '../cluster/member.js'
 import { isLockedOut, type MemberListed } from '../cluster/status/answers.js'
 import { hasServedRead, latencyOverhead } from './latency.js'
-import { isUnasked } from './metrics-port.js'
+import { isPortInaccessible } from './metrics-port.js'
 import type { SignalSource } from './signals.js'
-import { type EndpointHealth, type HealthVerdict, isStray } from './verdict.js'
+import { type EndpointHealth, type HealthVerdict, isInOtherCluster } from './verdict.js'
 
 /** The default of `renew-before`: with fewer days left on a certificate, a deploy is due. */
 export const RENEWAL_DUE_DAYS = 30
@@ -76,51 +76,53 @@ export interface ClusterStatus {
 }
 
 export const clusterStatus = (verdict: HealthVerdict, readings: Readings): ClusterStatus => {
-  const listed = verdict.endpoints.map((seen) => listedAs(seen, verdict.members))
+  const listed = verdict.endpoints.map((health) => findInMemberList(health, verdict.members))
   return {
     from: readings.from,
     clusterId: verdict.clusterId || null,
     members: [
-      ...verdict.endpoints.map((seen, index) => ({
-        ...checkedMember(seen, listed[index], readings),
-        ...(isStray(verdict, seen) && { health: 'failing' as const }),
+      ...verdict.endpoints.map((health, index) => ({
+        ...checkedMember(health, listed[index], readings),
+        ...(isInOtherCluster(verdict, health) && { health: 'failing' as const }),
       })),
-      ...verdict.members.filter((one) => !listed.includes(one)).map((one) => uncheckedMember(one, verdict)),
+      ...verdict.members
+        .filter((member) => !listed.includes(member))
+        .map((member) => uncheckedMember(member, verdict)),
     ],
     snapshots: readings.snapshots ?? null,
   }
 }
 
 /** Finds an endpoint's member in the member list: by its ID or, if it did not answer, its name or URL. */
-const listedAs = (
+const findInMemberList = (
   { memberId, name, endpoint }: EndpointHealth,
   members: readonly MemberListed[],
 ): MemberListed | undefined =>
   members.find(({ id }) => id === memberId) ??
-  members.find((one) => (name !== '' && one.name === name) || one.clientUrls.includes(endpoint))
+  members.find((member) => (name !== '' && member.name === name) || member.clientUrls.includes(endpoint))
 
 const checkedMember = (
-  seen: EndpointHealth,
+  health: EndpointHealth,
   listed: MemberListed | undefined,
   { from, members }: Readings,
 ): MemberAtAGlance => {
-  const read = members.find(({ of }) => of === (from === 'endpoints' ? seen.endpoint : seen.name))
-  const hasStatus = seen.version !== ''
-  const isLearner = seen.isLearner || listed?.isLearner === true
+  const reading = members.find(({ of }) => of === (from === 'endpoints' ? health.endpoint : health.name))
+  const hasStatus = health.version !== ''
+  const isLearner = health.isLearner || listed?.isLearner === true
   // The URL of a metrics port says nothing about the client port.
-  const hasCertificate = from === 'metrics' ? null : read?.servesTls || !isPlainUrl(seen.endpoint)
+  const hasCertificate = from === 'metrics' ? null : reading?.servesTls || !isPlainUrl(health.endpoint)
   return {
-    name: seen.name || listed?.name || seen.endpoint,
-    health: healthWord(seen),
-    role: isLearner ? 'learner' : !hasStatus ? null : seen.isLeader ? 'leader' : 'follower',
-    version: seen.version || null,
-    dbSize: hasStatus ? seen.dbSize : null,
-    quota: hasStatus ? quotaOrNull(seen.dbSizeQuota || read?.quota) : null,
+    name: health.name || listed?.name || health.endpoint,
+    health: healthLabel(health),
+    role: isLearner ? 'learner' : !hasStatus ? null : health.isLeader ? 'leader' : 'follower',
+    version: health.version || null,
+    dbSize: hasStatus ? health.dbSize : null,
+    quota: hasStatus ? quotaOrNull(health.dbSizeQuota || reading?.quota) : null,
     // The duration of a failed read is only its timeout.
-    latencyMs: hasServedRead(seen) ? (seen.latencyMs ?? seen.tookMs ?? null) : null,
-    ...(latencyOverhead(seen.latencyMethod) && { isLatencyUpperBound: true }),
+    latencyMs: hasServedRead(health) ? (health.latencyMs ?? health.tookMs ?? null) : null,
+    ...(latencyOverhead(health.latencyMethod) && { isLatencyUpperBound: true }),
     hasCertificate,
-    certificateDaysLeft: hasCertificate ? (read?.certificateDaysLeft ?? null) : null,
+    certificateDaysLeft: hasCertificate ? (reading?.certificateDaysLeft ?? null) : null,
   }
 }
 
@@ -128,15 +130,15 @@ const checkedMember = (
 const quotaOrNull = (bytes: number | undefined): number | null =>
   bytes === undefined ? null : Math.max(0, bytes)
 
-/** Sums up the health of an endpoint; null if the run was not able or allowed to ask it. */
-const healthWord = ({
+/** Returns null if the run could not reach the endpoint, or was denied access to it. */
+const healthLabel = ({
   healthy,
   down,
   error,
   version,
   isLearner,
 }: EndpointHealth): MemberAtAGlance['health'] => {
-  if (isLockedOut(error) || isUnasked(error)) return null
+  if (isLockedOut(error) || isPortInaccessible(error)) return null
   if (isLearner) return 'learner'
   if (healthy) return 'ok'
   if (!down) return 'alarm'

@@ -1,4 +1,4 @@
-/** Decides whether a check waits to read the metrics again. A healthy cluster must not pay for that. */
+/** Decides whether a check waits for another reading of the metrics, so that healthy clusters skip it. */
 import { hasFrequentFailures, hasTooFewSlowRequests } from './rules/requests.js'
 import { hasSlowSyncsInWindow, slowSyncsNow, slowSyncsSinceStart } from './rules/slow-disk.js'
 import { slowRoundTrips } from './rules/slow-link.js'
@@ -7,13 +7,13 @@ import type { MetricsSignal } from './signals.js'
 /** A disk that keeps up leaves only a few proposals waiting, even under load. */
 const MANY_PENDING = 10
 
-/** A read waits for the sync that is in progress, so on average for half of a slow one. */
+/** A read waits for the sync in progress, so a slow sync delays it by half of its duration on average. */
 const DELAYED_READ_MS = 15
 
 /**
- * Checks whether a disk may just have become slow, by a window that is only as long as the probe. In one
- * reading, the onset looks like a few old syncs on a member that has run for months. `delayMs` is how much
- * longer than usual a read of this check took on that member.
+ * Checks whether a disk may have just become slow, using only the short window of the probe. The counters
+ * since the start cannot show this: on a member that has run for months, a few slow syncs could be old.
+ * `delayMs` is how much longer than usual this check's read took on the member.
  */
 export const mayHaveBecomeSlow = (
   signal: MetricsSignal,

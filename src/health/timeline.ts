@@ -5,15 +5,15 @@ import { quorumOf } from '../cluster/member.js'
 export const RECENT_OUTAGE_MINUTES = 60
 
 type UnitEvent = 'booted' | 'starting' | 'started' | 'stopping' | 'crashed'
-/** A run of etcd-deploy has stopped the member once for a change, or up to twice for a rollback. */
-type OwnEvent = 'changed' | 'rolled-back'
+/** etcd-deploy's own journal entries. A change stops the member once, and a rollback up to twice. */
+type DeployEvent = 'changed' | 'rolled-back'
 /** At each start, raft is `created` without data or `loaded` with it, and then has no leader. */
 type RaftEvent = 'created' | 'loaded' | 'lost-leader' | 'found-leader' | 'changed-leader'
 
 export interface JournalEvent {
-  readonly type: UnitEvent | OwnEvent | RaftEvent | 'transfer' | 'became-leader' | 'raised' | 'disarmed'
+  readonly type: UnitEvent | DeployEvent | RaftEvent | 'transfer' | 'became-leader' | 'raised' | 'disarmed'
   readonly at: number
-  /** For `booted`: the last sign that the host was up before. */
+  /** For `booted`: the last time at which the host is known to have been up before this boot. */
   readonly aliveAt?: number
   readonly alarm?: string
 }
@@ -23,7 +23,7 @@ export interface MemberJournal {
   readonly since: number
   /** How far back etcd's own lines were read, at most to `since`. Undefined if the journal has none. */
   readonly loggedSince: number | undefined
-  /** Oldest first. Those of systemd and etcd-deploy may be older than `since`. */
+  /** Oldest first. Events of systemd and etcd-deploy may be older than `since`. */
   readonly events: readonly JournalEvent[]
 }
 
@@ -33,17 +33,17 @@ export interface Span {
   readonly to: number
 }
 
-/** A time in which a member served no requests. */
-export interface Absence extends Span {
+/** A period in which a member served no requests. */
+export interface Downtime extends Span {
   /** `unknown`: the journal has the start, but not how the process before it ended. */
   readonly reason: 'no-leader' | 'stop' | 'reboot' | 'crash' | 'power-loss' | 'unknown'
-  /** A power loss leaves no entry, so it began at some time between this and `from`. */
+  /** A power loss leaves no journal entry, so it began at some time between `earliest` and `from`. */
   readonly earliest?: number | undefined
-  readonly isOurs?: boolean
+  readonly isByDeploy?: boolean
 }
 
 /** Returns the events since a new member first had a leader, or all of them for an older member. */
-export const eventsOfMember = ({ events }: MemberJournal): readonly JournalEvent[] => {
+export const eventsSinceJoin = ({ events }: MemberJournal): readonly JournalEvent[] => {
   const created = events.findLastIndex(({ type }) => type === 'created')
   if (created < 0) return events
   const joined = events.findIndex(({ type }, index) => index > created && type === 'found-leader')
@@ -53,46 +53,46 @@ export const eventsOfMember = ({ events }: MemberJournal): readonly JournalEvent
 export const isNewMember = ({ events }: MemberJournal): boolean =>
   events.some(({ type }) => type === 'created')
 
-const ORDERLY: readonly Absence['reason'][] = ['stop', 'reboot', 'unknown']
+const CLEAN_STOP_REASONS: readonly Downtime['reason'][] = ['stop', 'reboot', 'unknown']
 
-/** Returns the absences that lasted into the last hour, oldest first. */
-export const absencesIn = (journal: MemberJournal): readonly Absence[] => {
-  const all: Absence[] = []
+/** Returns the downtimes that lasted into the last hour, oldest first. */
+export const findDowntimes = (journal: MemberJournal): readonly Downtime[] => {
+  const all: Downtime[] = []
   const openReason = () => (all.at(-1)?.to === Infinity ? all.at(-1)!.reason : undefined)
-  const amend = (change: Partial<Absence>): void => void all.push({ ...all.pop()!, ...change })
-  const begin = (reason: Absence['reason'], from: number, earliest?: number): void => {
-    if (openReason() === 'no-leader') amend({ to: earliest ?? from })
+  const updateLast = (change: Partial<Downtime>): void => void all.push({ ...all.pop()!, ...change })
+  const begin = (reason: Downtime['reason'], from: number, earliest?: number): void => {
+    if (openReason() === 'no-leader') updateLast({ to: earliest ?? from })
     if (!openReason()) all.push({ reason, from, to: Infinity, earliest })
   }
-  // The entries of runs can be older than the unit.
+  // etcd-deploy's entries can be older than the unit's first start.
   const firstStart = journal.events.find(({ type }) => type === 'started')?.at ?? Infinity
-  const firstOfRaft = journal.events.find(({ type }) => /^(?:created|loaded|\w+-leader)$/.test(type))
-  for (const event of eventsOfMember(journal)) {
+  const firstRaftEvent = journal.events.find(({ type }) => /^(?:created|loaded|\w+-leader)$/.test(type))
+  for (const event of eventsSinceJoin(journal)) {
     const { type, at, aliveAt } = event
     const [open, waitsForLeader] = [openReason(), ['no-leader', 'unknown'].includes(openReason() ?? '')]
     if (type === 'stopping') begin('stop', at)
     else if (type === 'crashed') begin('crash', at)
-    else if (type === 'booted' && open === 'stop') amend({ reason: 'reboot' })
+    else if (type === 'booted' && open === 'stop') updateLast({ reason: 'reboot' })
     else if (type === 'booted' && firstStart < at) begin('power-loss', at, aliveAt)
-    else if (type === 'started' && open && !waitsForLeader) amend({ to: at })
+    else if (type === 'started' && open && !waitsForLeader) updateLast({ to: at })
     else if (type === 'loaded' && !open) begin(all.length === 0 ? 'unknown' : 'no-leader', at)
     else if (type === 'lost-leader' && !open) begin('no-leader', at)
-    else if (type === 'found-leader' && waitsForLeader) amend({ to: at })
-    // raft logs this only after a time without a leader, which therefore began before the oldest line.
-    else if (type === 'found-leader' && !open && event === firstOfRaft)
+    else if (type === 'found-leader' && waitsForLeader) updateLast({ to: at })
+    // raft logs this only after a period without a leader, so that period began before the oldest line.
+    else if (type === 'found-leader' && !open && event === firstRaftEvent)
       all.push({ reason: 'no-leader', from: journal.loggedSince ?? at, to: at })
     else if (type === 'changed' || type === 'rolled-back')
-      for (const own of all
+      for (const stop of all
         .filter(({ reason }) => reason !== 'no-leader')
         .slice(type === 'changed' ? -1 : -2))
-        if (ORDERLY.includes(own.reason)) all[all.indexOf(own)] = { ...own, isOurs: true }
+        if (CLEAN_STOP_REASONS.includes(stop.reason)) all[all.indexOf(stop)] = { ...stop, isByDeploy: true }
   }
   return all.filter(({ to }) => to >= journal.since)
 }
 
 export const overlaps = (a: Span, b: Span): boolean => a.from < b.to && b.from < a.to
 
-/** Returns the times in which too many members were absent for a quorum. `members` has a list for each. */
+/** Returns the periods in which too many members were down for a quorum. Takes one list for each member. */
 export const timesWithoutQuorum = (members: readonly (readonly Span[])[]): readonly Span[] => {
   const tolerated = members.length - quorumOf(members.length)
   const times = [...new Set(members.flat().flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)

@@ -3,8 +3,8 @@ import type { HealthFinding } from './finding.js'
 import type { CheckedMember, RuleGap } from './rule.js'
 
 /**
- * Returns a warning for each member, and one for the cluster, on which a read failed that should work. An
- * error already tells that something is wrong there, and usually is the reason for the gap.
+ * Returns a warning for each member, and for the cluster, where a read failed unexpectedly. Members that
+ * already have an error are skipped, because that error is usually why the read failed.
  */
 export const uncheckedWarnings = (
   gaps: readonly RuleGap[],

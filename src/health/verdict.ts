@@ -70,7 +70,7 @@ export interface Unchecked {
 }
 
 /** Returns the IDs of the member that answered at an endpoint and of its cluster; undefined if unknown. */
-export const whoAnswered = ({
+export const responderIds = ({
   status,
   identity,
 }: EndpointAnswers): Pick<StatusEntry, 'memberId' | 'clusterId'> | undefined =>
@@ -79,7 +79,7 @@ export const whoAnswered = ({
 export const describeEndpoint = ({ endpoint, name }: { endpoint: string; name: string }): string =>
   name === '' ? endpoint : `${name} (${endpoint})`
 
-/** What the members have said about themselves and their cluster. */
+/** What the members report about themselves and their cluster. */
 export interface ReportedState {
   /** In the order of `hosts` (or `endpoints`). */
   readonly endpoints: readonly EndpointHealth[]
@@ -110,8 +110,8 @@ export interface HealthVerdict extends ReportedState, RulesVerdict {
   readonly waitedMs?: number
 }
 
-/** Checks whether an endpoint serves a cluster other than that of the majority. It may still be `healthy`. */
-export const isStray = ({ findings }: HealthVerdict, { name, endpoint }: EndpointHealth): boolean =>
+/** Checks whether an endpoint belongs to a different cluster than the majority. It may still be `healthy`. */
+export const isInOtherCluster = ({ findings }: HealthVerdict, { name, endpoint }: EndpointHealth): boolean =>
   findings.some(
     ({ kind, members }) => kind === 'cluster' && (members.includes(name) || members.includes(endpoint)),
   )

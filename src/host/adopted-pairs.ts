@@ -1,13 +1,13 @@
 import type { EtcdProcess } from '../cluster/paths.js'
 import { processArguments } from './as-member.js'
 import { putFiles } from './files.js'
-import { runScript } from './refusal.js'
-import { lockFailures, rollStateDir, ROOTS } from './roll.js'
+import { runScript } from './run-script.js'
+import { lockFailures, memberStateDir, HOST_DIRS } from './staged-files.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 /** A new key and certificate for the paths that another tool chose. */
-export interface PairInPlace {
+export interface ReplacementPair {
   readonly role: 'server' | 'peer'
   readonly keyPath: string
   readonly certificatePath: string
@@ -16,19 +16,19 @@ export interface PairInPlace {
 }
 
 /**
- * Stages new keys and certificates that will replace those of another tool's member, with the same paths,
- * owners and modes. Call it after `stageNext`. `rights` are those of the member's etcd. Throws Failure if a
- * file cannot be replaced safely.
+ * Stages new keys and certificates that will replace those of an adopted member, with the same paths, owners
+ * and modes. Call it after `stageNext`. The files are checked with the privileges of `etcdProcess`. Throws
+ * Failure if a file cannot be replaced safely.
  */
-export const stagePairsInPlace = async (
+export const stageReplacementPairs = async (
   site: Site,
-  rights: EtcdProcess,
-  pairs: readonly PairInPlace[],
-  roots = ROOTS,
+  etcdProcess: EtcdProcess,
+  pairs: readonly ReplacementPair[],
+  roots = HOST_DIRS,
 ): Promise<void> => {
-  const state = rollStateDir(site.layout, roots)
+  const stateDir = memberStateDir(site.layout, roots)
   const file = (name: string, content: string) => ({
-    path: `${state}/next/${name}`,
+    path: `${stateDir}/next/${name}`,
     mode: '600',
     owner: 'root',
     group: 'root',
@@ -44,12 +44,12 @@ export const stagePairsInPlace = async (
   await runScript(site, {
     label: 'check the paths of its key and certificate',
     script: sh['check-pairs'],
-    args: [state, ...processArguments(rights)],
+    args: [stateDir, ...processArguments(etcdProcess)],
     timeoutMs: 90_000,
     what: 'cannot replace its key and certificate',
     state: 'the running member is untouched',
     failures: ({ stderr }) => ({
-      ...lockFailures(state),
+      ...lockFailures(stateDir),
       21: {
         why: stderr.trim().split('\n')[0] || 'one of them is not a regular file',
         next: 'correct that, or set layout to own',

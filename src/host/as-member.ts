@@ -26,16 +26,16 @@ export const processArguments = ({ pid, uid, gid, groups, container }: EtcdProce
 
 /**
  * Returns the start of a command line that runs a program with the permissions of a member's etcd. If the
- * program reads or writes a snapshot, `folder` is the snapshot's directory.
+ * program reads or writes a snapshot, `snapshotDir` is the snapshot's directory.
  */
-export const memberPrefix = ({ process, tls }: ClientTools, folder = ''): readonly string[] => {
+export const asMemberPrefix = ({ process, tls }: ClientTools, snapshotDir = ''): readonly string[] => {
   const { ca = '', certificate = '', key = '' } = tls ?? {}
-  return ['sh', '-c', sh['as-member'], 'sh', ...processArguments(process), ca, certificate, key, folder]
+  return ['sh', '-c', sh['as-member'], 'sh', ...processArguments(process), ca, certificate, key, snapshotDir]
 }
 
 /**
  * Returns the paths of the TLS files as seen by a program that runs with the member's permissions
- * (`memberPrefix`). The paths are empty without TLS.
+ * (`asMemberPrefix`). The paths are empty without TLS.
  */
 export const tlsPaths = ({ process, tls }: ClientTools): ClientFiles => {
   if (tls === undefined) return { ca: '', certificate: '', key: '' }
@@ -44,17 +44,17 @@ export const tlsPaths = ({ process, tls }: ClientTools): ClientFiles => {
     : tls
 }
 
-const FIRST_THAT_EXISTS = 'program=$0; [ -x "$program" ] || program=$1; shift; exec "$program" "$@"'
+const EXEC_OR_FALLBACK = 'program=$0; [ -x "$program" ] || program=$1; shift; exec "$program" "$@"'
 
 /**
- * If the toolkit has a directory of releases (`store`), the host picks the binary there, or else the
- * fallback, each time the command runs, because a roll or a rollback changes that directory.
+ * With a release directory (`store`), the host chooses between its binary and the fallback each time the
+ * command runs, because a rolling restart or a rollback changes that directory.
  */
-const programWords = ({ programs, store }: ClientTools, tool: Tool): readonly string[] =>
-  store ? ['sh', '-c', FIRST_THAT_EXISTS, `${store.folder}/${tool}`, store.fallback[tool]] : [programs[tool]]
+const binaryArgs = ({ programs, store }: ClientTools, tool: Tool): readonly string[] =>
+  store ? ['sh', '-c', EXEC_OR_FALLBACK, `${store.folder}/${tool}`, store.fallback[tool]] : [programs[tool]]
 
-/** Returns undefined if the host was not searched or has no usable toolkit. */
-export const toolkitOf = ({ discovery }: Site): ClientTools | undefined =>
+/** Returns undefined if the host was not searched or has no usable client tools. */
+export const clientToolsOf = ({ discovery }: Site): ClientTools | undefined =>
   typeof discovery?.toolkit === 'object' ? discovery.toolkit : undefined
 
 export const canQuery = ({ discovery }: Site): boolean => typeof discovery?.toolkit !== 'string'
@@ -64,9 +64,9 @@ export const canQuery = ({ discovery }: Site): boolean => typeof discovery?.tool
  * started by `toolCommand` sees them.
  */
 export const clientFiles = (site: Site): ClientFiles => {
-  const toolkit = toolkitOf(site)
+  const tools = clientToolsOf(site)
   const { ca, serverCertificate: certificate, serverKey: key } = tlsFilePaths(site.layout)
-  return toolkit ? tlsPaths(toolkit) : { ca, certificate, key }
+  return tools ? tlsPaths(tools) : { ca, certificate, key }
 }
 
 /**
@@ -87,43 +87,43 @@ export const withClientFiles = (
       )
     : argv
 
-/** Returns `--endpoints=…` with the addresses at which this host reaches them. Other words stay. */
-const withDetours = (detours: NonNullable<Site['detours']>, word: string): string =>
-  word.startsWith('--endpoints=')
-    ? detours.reduce((text, { to, via }) => text.replaceAll(`//${urlHost(to)}:`, `//${urlHost(via)}:`), word)
-    : word
+/** Rewrites an `--endpoints=…` argument to the addresses at which this host reaches those endpoints. */
+const withDetours = (detours: NonNullable<Site['detours']>, arg: string): string =>
+  arg.startsWith('--endpoints=')
+    ? detours.reduce((text, { to, via }) => text.replaceAll(`//${urlHost(to)}:`, `//${urlHost(via)}:`), arg)
+    : arg
 
-/** Returns etcdctl's JSON with the endpoint that `argv` asks for, in place of that of a detour. */
-export const withEndpointAsAsked = (
+/** Undoes `withDetours` in etcdctl's JSON output, so that it has the endpoint that the caller requested. */
+export const restoreRequestedEndpoint = (
   { detours }: Site,
-  [, word = '']: readonly string[],
+  [, arg = '']: readonly string[],
   json: string,
 ): string => {
   if (detours === undefined) return json
-  const [used, asked] = [withDetours(detours, word), word].map((one) => one.slice('--endpoints='.length))
+  const [used, requested] = [withDetours(detours, arg), arg].map((one) => one.slice('--endpoints='.length))
   // The key is `endpoint` or `Endpoint`.
-  return json.replaceAll(`ndpoint":"${used}"`, () => `ndpoint":"${asked}"`)
+  return json.replaceAll(`ndpoint":"${used}"`, () => `ndpoint":"${requested}"`)
 }
 
 /**
  * Rewrites an `etcdctl` or `etcdutl` command line to use a host's own binary. Adds no TLS flags. On a
  * searched host, the command has the member's permissions, and a snapshot must be named snapshot.db. If that
- * host has no toolkit, the command prints the reason and exits with 127.
+ * host has no client tools, the command prints the reason and exits with 127.
  */
 export const toolCommand = (
   { layout, discovery, detours }: Site,
   [name, ...given]: readonly string[],
 ): readonly string[] => {
-  const words = given.map((word, index) => (index === 0 && detours ? withDetours(detours, word) : word))
+  const args = given.map((arg, index) => (index === 0 && detours ? withDetours(detours, arg) : arg))
   const tool = name === 'etcdutl' ? name : 'etcdctl'
-  if (discovery === undefined) return [toolPath(layout, tool), ...words]
-  const { toolkit } = discovery
-  if (typeof toolkit === 'string') return ['sh', '-c', 'printf "Error: %s\\n" "$0" >&2; exit 127', toolkit]
-  const program = programWords(toolkit, tool)
-  const [command, action, file = ''] = words.slice(-3)
-  if (command !== 'snapshot') return [...memberPrefix(toolkit), ...program, ...words]
+  if (discovery === undefined) return [toolPath(layout, tool), ...args]
+  const { toolkit: tools } = discovery
+  if (typeof tools === 'string') return ['sh', '-c', 'printf "Error: %s\\n" "$0" >&2; exit 127', tools]
+  const program = binaryArgs(tools, tool)
+  const [command, action, file = ''] = args.slice(-3)
+  if (command !== 'snapshot') return [...asMemberPrefix(tools), ...program, ...args]
   const snapshot = action === 'save' ? 'snapshot.db' : '/proc/self/fd/6'
-  return [...memberPrefix(toolkit, parentOf(file)), ...program, ...words.slice(0, -1), snapshot]
+  return [...asMemberPrefix(tools, parentOf(file)), ...program, ...args.slice(0, -1), snapshot]
 }
 
 /**
@@ -131,9 +131,9 @@ export const toolCommand = (
  * command that connects to no member or names a user itself.
  */
 const loginPrefix = ({ login }: Site, argv: readonly string[], isVerified: boolean): readonly string[] => {
-  if (!login || !argv[1]?.startsWith('--endpoints=') || argv.some((word) => word.startsWith('--user=')))
+  if (!login || !argv[1]?.startsWith('--endpoints=') || argv.some((arg) => arg.startsWith('--user=')))
     return []
-  return loggedIn(
+  return withLoginScript(
     login,
     isVerified || argv.slice(-2).join(' ') === 'endpoint status' ? 'if-refused' : 'always',
   )
@@ -143,7 +143,7 @@ const loginPrefix = ({ login }: Site, argv: readonly string[], isVerified: boole
  * Returns the start of a command line that logs etcdctl in, with the password on stdin
  * (sh/etcdctl/logged-in.sh).
  */
-export const loggedIn = ({ user }: EtcdLogin, when: 'always' | 'if-refused'): readonly string[] => [
+export const withLoginScript = ({ user }: EtcdLogin, when: 'always' | 'if-refused'): readonly string[] => [
   'sh',
   '-c',
   sh['logged-in'],
@@ -152,7 +152,7 @@ export const loggedIn = ({ user }: EtcdLogin, when: 'always' | 'if-refused'): re
   when,
 ]
 
-/** Returns the start of stdin for a script that runs `commandAt`: the line with the password, if any. */
+/** Returns the start of stdin for a script that runs `commandOnHost`: the line with the password, if any. */
 export const passwordLine = ({ login }: Pick<Site, 'login'>): string => (login ? `${login.password()}\n` : '')
 
 /**
@@ -160,7 +160,7 @@ export const passwordLine = ({ login }: Pick<Site, 'login'>): string => (login ?
  * login. The command's stdin must begin with `passwordLine`. If an earlier command has verified the password,
  * this command logs in only if etcd requires it.
  */
-export const commandAt = (
+export const commandOnHost = (
   site: Site,
   argv: readonly string[],
   isPasswordVerified = false,

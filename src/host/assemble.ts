@@ -1,14 +1,14 @@
 /** A shell file without its comments: runs of whole lines, and the files that it includes between them. */
 export type ShellFile = readonly (string | { readonly include: string })[]
 
-/** Returns the text of a script. A file is included only where it is first named. */
-export const assembleScript = (script: ShellFile, partAt: (path: string) => ShellFile): string => {
+/** Resolves the includes of a script and returns its text. Each file is included only once. */
+export const assembleScript = (script: ShellFile, readInclude: (path: string) => ShellFile): string => {
   const included = new Set<string>()
-  const textOf = (piece: ShellFile[number]): string => {
+  const expand = (piece: ShellFile[number]): string => {
     if (typeof piece === 'string') return piece
     if (included.has(piece.include)) return ''
     included.add(piece.include)
-    return partAt(piece.include).map(textOf).join('')
+    return readInclude(piece.include).map(expand).join('')
   }
-  return script.map(textOf).join('')
+  return script.map(expand).join('')
 }

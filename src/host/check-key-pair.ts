@@ -13,22 +13,21 @@ export interface PairToCheck {
   readonly privateKeyPem?: () => string
 }
 
-/** The result of trying a pair. `said` is the output of etcd and etcdctl, and `why` is one clause. */
+/** The result of testing a pair. `output` is what etcd and etcdctl printed, and `why` is one clause. */
 export type PairCheck =
   | { readonly kind: 'accepted' }
-  | { readonly kind: 'refused'; readonly said: string }
+  | { readonly kind: 'refused'; readonly output: string }
   | { readonly kind: 'untried'; readonly why: string }
 
 /**
- * Returns whether etcd accepts a key and certificate, or why they could not be tried. Without
- * `privateKeyPem`, tries the installed key. A temporary etcd on 127.0.0.1, run as the service user, and its
- * etcdctl both use the pair. So Go checks name constraints (crypto/x509/verify.go) and the host's clock.
- * Leaves nothing behind. Throws Failure if the session is lost.
+ * Tests whether etcd accepts a key and certificate. A temporary etcd on 127.0.0.1, run as the service user,
+ * and its etcdctl both use the pair, so that Go checks the name constraints (crypto/x509/verify.go) and the
+ * validity by the host's clock. Leaves nothing behind. Throws Failure if the session is lost.
  */
 export const tryKeyAndCertificate = async (
   site: Site,
   { etcd, caPem, certificatePem, privateKeyPem }: PairToCheck,
-  scratch = `${SCRATCH_DIR_PREFIX}-${site.layout.serviceName}`,
+  tempDir = `${SCRATCH_DIR_PREFIX}-${site.layout.serviceName}`,
 ): Promise<PairCheck> => {
   const parts = [caPem, certificatePem, ...(privateKeyPem ? [privateKeyPem()] : [])].map((text) =>
     Buffer.from(text),
@@ -37,7 +36,7 @@ export const tryKeyAndCertificate = async (
     label: 'check the key and certificate with etcd',
     script: sh['check-key-pair'],
     args: [
-      scratch,
+      tempDir,
       etcd,
       etcd.replace(/etcd$/, 'etcdctl'),
       site.layout.serviceUser,
@@ -51,5 +50,5 @@ export const tryKeyAndCertificate = async (
     const why = stderr.trim().split('\n').at(-1) || `exit status ${code}`
     return { kind: 'untried', why }
   }
-  return stdout.trim() === 'accepted' ? { kind: 'accepted' } : { kind: 'refused', said: stderr }
+  return stdout.trim() === 'accepted' ? { kind: 'accepted' } : { kind: 'refused', output: stderr }
 }

@@ -1,16 +1,16 @@
 /** What a host sees of the connections to its member's ports. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Socket } from '../cluster/member.js'
-import type { HostSession } from '../ssh/port.js'
-import { linesIn } from './etcdctl.js'
-import { runScript } from './refusal.js'
+import type { HostSession } from '../ssh/host-session.js'
+import { nonEmptyLines } from './etcdctl.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 
-/** A connection whose TLS handshake is rejected has ended long before this time is over. */
-const LASTING_MS = 500
+/** A connection whose TLS handshake is rejected closes much sooner than this. */
+const MIN_OPEN_MS = 500
 
 /** Counts the addresses from which a connection to a port of the host stays open. Throws Failure. */
-export const countLastingSources = async (session: HostSession, port: number): Promise<number> => {
+export const countConnectedAddresses = async (session: HostSession, port: number): Promise<number> => {
   const read = async (): Promise<readonly string[]> => {
     const { stdout } = await runScript(session, {
       label: `list the connections to port ${port}`,
@@ -18,21 +18,21 @@ export const countLastingSources = async (session: HostSession, port: number): P
       args: [String(port)],
       timeoutMs: 5000,
     })
-    return linesIn(stdout)
+    return nonEmptyLines(stdout)
   }
   const before = new Set(await read())
-  await sleep(LASTING_MS)
-  const lasting = (await read()).filter((end) => before.has(end))
-  return new Set(lasting.map((end) => end.split(':')[0])).size
+  await sleep(MIN_OPEN_MS)
+  const stillOpen = (await read()).filter((remote) => before.has(remote))
+  return new Set(stillOpen.map((remote) => remote.split(':')[0])).size
 }
 
-export type PlainAnswer = 'answers' | 'closed' | 'unknown'
+export type PlainHttpResult = 'answers' | 'closed' | 'unknown'
 
-/** Tells for each socket whether it answers its own host without TLS. Throws Failure if the host does not. */
-export const askWithoutTls = async (
+/** Tests from the host whether each socket answers without TLS. Throws Failure if the host is unreachable. */
+export const probePlainHttp = async (
   session: HostSession,
   sockets: readonly Socket[],
-): Promise<readonly PlainAnswer[]> => {
+): Promise<readonly PlainHttpResult[]> => {
   const { stdout } = await session.run({
     label: 'ask without TLS',
     script: sh['probe-plain-http'],
@@ -41,6 +41,6 @@ export const askWithoutTls = async (
   })
   const lines = stdout.split('\n')
   return sockets.map(
-    (_, at) => (['answers', 'closed'] as const).find((one) => one === lines[at]) ?? 'unknown',
+    (_, index) => (['answers', 'closed'] as const).find((one) => one === lines[index]) ?? 'unknown',
   )
 }

@@ -1,22 +1,24 @@
+/** Work on a member's data directory: forcing a new cluster, reading excerpts, retiring and timing it. */
+
 import type { Layout } from '../cluster/desired.js'
 import { parentOf, logDirectory, hasForeignDirectories, walDirFlag } from '../cluster/paths.js'
 import { RETRY, retryAfter } from '../failure.js'
 import { formatDuration, fileTimestamp } from '../time/format.js'
-import { linesIn } from './etcdctl.js'
-import { explainStderr, runScript, commandFailure } from './refusal.js'
+import { nonEmptyLines } from './etcdctl.js'
+import { explainStderr, runScript, commandFailure } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 import { MARKER_DIR } from './temporary.js'
 
-export interface ForceRequest {
+export interface ForceNewClusterOptions {
   /** The member's ID, in hex. */
   readonly id: string
   readonly at: Date
   /** Time limit for each start of the member. */
   readonly timeoutMs: number
   /**
-   * Only for etcd 3.6: whether its newest raft snapshot has the right members or old ones. If set, the member
-   * keeps running as the forced start left it: it must save a new raft snapshot before any restart.
+   * Only for etcd 3.6: whether the newest raft snapshot has the correct or an outdated member list. If set,
+   * the member is not restarted after the forced start, because it must save a new raft snapshot first.
    */
   readonly members?: 'right' | 'old' | undefined
   /** Bytes to write into the unused space of its newest WAL file, once its data is copied. */
@@ -27,13 +29,13 @@ export interface ForceRequest {
 const COPY_MS = 900_000
 
 /**
- * Rebuilds a cluster from one member, which keeps its IDs and data. Stops it, copies its data, starts it with
- * `--force-new-cluster` and enables it. Restarts it unless `members` is set. No other member may come back
- * meanwhile. Returns the copies' paths. Throws Failure.
+ * Rebuilds a cluster from one member, which keeps its IDs and data. Stops the member, copies its data, starts
+ * it with `--force-new-cluster`, enables it, and restarts it unless `members` is set. The other members must
+ * stay down meanwhile. Returns the paths of the copies. Throws Failure.
  */
 export const forceNewCluster = async (
   site: Site,
-  { id, at, timeoutMs, members, mark }: ForceRequest,
+  { id, at, timeoutMs, members, mark }: ForceNewClusterOptions,
 ): Promise<readonly string[]> => {
   const { serviceName, serviceUser, dataDir, ...layout } = site.layout
   const afterStart = {
@@ -77,7 +79,7 @@ export const forceNewCluster = async (
       },
     }),
   })
-  return linesIn(stdout)
+  return nonEmptyLines(stdout)
 }
 
 /** Stops the member that a cluster is to be rebuilt from, so that its log is complete. Throws Failure. */
@@ -91,9 +93,7 @@ export const stopSurvivor = (site: Site): Promise<unknown> =>
 
 /** Raw excerpts of a member's WAL and database. */
 export interface DataExcerpts {
-  /**
-   * The first bytes of the newest WAL file; `end` has the last ones that were written. Empty without a WAL.
-   */
+  /** The first bytes of the newest WAL file, and in `end` the last bytes written. Empty without a WAL. */
   readonly head: Buffer
   readonly end: Buffer
   /** The offset of `end` in that file. */
@@ -111,15 +111,15 @@ export interface DataExcerpts {
  * the database keeps changing while it is read. With `quick`, reads only the smallest buckets, such as
  * `cluster`, but also from a busy database. Throws Failure.
  */
-export const readMemberRows = async (site: Site, ...how: readonly 'quick'[]): Promise<readonly string[]> => {
+export const readMemberRows = async (site: Site, ...mode: readonly 'quick'[]): Promise<readonly string[]> => {
   const { stdout } = await runScript(site, {
     label: 'read the members in its database',
     script: sh['member-list-pages'],
-    args: [databasePath(site.layout), ...how],
+    args: [databasePath(site.layout), ...mode],
     timeoutMs: 60_000,
-    mostBytes: 4 * 1024 * 1024,
+    maxBytes: 4 * 1024 * 1024,
   })
-  return linesIn(stdout)
+  return nonEmptyLines(stdout)
 }
 
 export const databasePath = ({ dataDir }: Pick<Layout, 'dataDir'>): string => `${dataDir}/member/snap/db`
@@ -134,7 +134,7 @@ export const readDataExcerpts = async (site: Site): Promise<DataExcerpts> => {
     script: sh['data-excerpts'],
     args: [logDirectory(site.layout), databasePath(site.layout)],
     timeoutMs: 120_000,
-    mostBytes: 4 * 1024 * 1024,
+    maxBytes: 4 * 1024 * 1024,
   })
   const [head = '', tail = '', published = '', moves = '', ...database] = stdout.split('\n')
   const [endOffset, end = ''] = tail.split(' ')
@@ -172,7 +172,7 @@ export const retireRemovedMember = async (
     timeoutMs: 120_000,
     what: 'cannot rename the data directory of the removed member',
   })
-  return linesIn(stdout)
+  return nonEmptyLines(stdout)
 }
 
 /** Enough samples for p99 to ignore one outlier. A disk that needs more than MAX_SECONDS for them is slow. */

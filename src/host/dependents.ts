@@ -1,7 +1,7 @@
-/** The units that depend on a member's service. sh/lib/dependents.sh records and starts them. */
+/** Handles the units that depend on a member's service. sh/lib/dependents.sh records and starts them. */
 import { STATE_DIR } from '../cluster/paths.js'
-import { linesIn } from './etcdctl.js'
-import { runScript } from './refusal.js'
+import { nonEmptyLines } from './etcdctl.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
@@ -32,7 +32,7 @@ export const resumeDependents = async (
     ],
     timeoutMs: timeoutMs + 30_000,
   })
-  return linesIn(stdout).map((line) => {
+  return nonEmptyLines(stdout).map((line) => {
     const [unit = '', state = ''] = line.split('\t')
     return { unit, state }
   })

@@ -6,11 +6,11 @@ import type { MemberPathsState, MemberPaths } from '../cluster/data/destroy.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
 import { STATE_DIR, UNIT_DIR } from '../cluster/paths.js'
 import { retryAfter } from '../failure.js'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { fileTimestamp } from '../time/format.js'
-import { fromBase64, linesIn } from './etcdctl.js'
-import { jsonStringField, clusterIdInNote } from './history.js'
-import { runScript } from './refusal.js'
+import { fromBase64, nonEmptyLines } from './etcdctl.js'
+import { jsonStringField, markerClusterId } from './history.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 
 /** Time limit for stopping a member or deleting a large database. */
@@ -24,7 +24,7 @@ const destroyScriptArguments = ({ serviceName, dataDir, logDir }: MemberPaths): 
   logDir,
 ]
 
-/** `systemctl enable` makes these want a service. */
+/** `systemctl enable` adds a service to these targets, so they do not count as dependents. */
 const BOOT_TARGETS = ['multi-user.target', 'graphical.target', 'default.target']
 
 /**
@@ -39,21 +39,21 @@ export const findDestroyed = async (session: HostSession): Promise<readonly Etcd
     args: [STATE_DIR],
     timeoutMs: 30_000,
   })
-  return linesIn(stdout).map((note) => ({
-    owner: `${jsonStringField(note, 'serviceName')}.service (destroyed)`,
-    serviceName: jsonStringField(note, 'serviceName'),
+  return nonEmptyLines(stdout).map((marker) => ({
+    owner: `${jsonStringField(marker, 'serviceName')}.service (destroyed)`,
+    serviceName: jsonStringField(marker, 'serviceName'),
     argv: [
       'etcd',
-      `--data-dir=${jsonStringField(note, 'dataDir')}`,
-      `--wal-dir=${jsonStringField(note, 'logDir')}`,
-      `--initial-advertise-peer-urls=${jsonStringField(note, 'peerUrls')}`,
-      `--advertise-client-urls=${jsonStringField(note, 'clientUrls')}`,
+      `--data-dir=${jsonStringField(marker, 'dataDir')}`,
+      `--wal-dir=${jsonStringField(marker, 'logDir')}`,
+      `--initial-advertise-peer-urls=${jsonStringField(marker, 'peerUrls')}`,
+      `--advertise-client-urls=${jsonStringField(marker, 'clientUrls')}`,
     ],
   }))
 }
 
-/** `MemberPathsState` with its unit, log and database still undecoded. */
-export interface HomeReply extends Omit<
+/** The state of a member's service and data, with its unit, log and database not yet decoded. */
+export interface ServiceAndDataReply extends Omit<
   MemberPathsState,
   'isOurUnit' | 'clusterId' | 'memberId' | 'members'
 > {
@@ -63,19 +63,22 @@ export interface HomeReply extends Omit<
 }
 
 /** Reads the state of a member's service and directories. Changes nothing. Throws Failure. */
-export const inspectServiceAndData = async (session: HostSession, home: MemberPaths): Promise<HomeReply> => {
-  const label = `inspect ${home.serviceName} and its data`
-  const limits = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 } as const
+export const inspectServiceAndData = async (
+  session: HostSession,
+  paths: MemberPaths,
+): Promise<ServiceAndDataReply> => {
+  const label = `inspect ${paths.serviceName} and its data`
+  const limits = { timeoutMs: 60_000, maxBytes: 4 * 1024 * 1024 } as const
   const { stdout } = await runScript(session, {
     label,
     script: sh['destroy-inspect'],
-    args: destroyScriptArguments(home),
+    args: destroyScriptArguments(paths),
     ...limits,
   })
-  const lines = linesIn(stdout)
-  const coded = (name: string) =>
+  const lines = nonEmptyLines(stdout)
+  const rawValues = (name: string) =>
     lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []))
-  const texts = (name: string) => coded(name).map(fromBase64)
+  const texts = (name: string) => rawValues(name).map(fromBase64)
   const units = (name: string) =>
     [...new Set(texts(name).flatMap((text) => text.trim().split(' ')))]
       .filter((unit) => unit !== '' && !BOOT_TARGETS.includes(unit))
@@ -83,36 +86,36 @@ export const inspectServiceAndData = async (session: HostSession, home: MemberPa
   return {
     unit: texts('unit')[0] ?? '',
     unitText: texts('unit-text')[0] ?? '',
-    isActive: coded('active').length > 0,
-    isMoving: coded('moving').length > 0,
-    isEnabled: coded('enabled').length > 0,
-    isStartBlocked: coded('fenced').length > 0,
-    keepsDropIn: coded('keeps-drop-in').length > 0,
+    isActive: rawValues('active').length > 0,
+    isMoving: rawValues('moving').length > 0,
+    isEnabled: rawValues('enabled').length > 0,
+    isStartBlocked: rawValues('fenced').length > 0,
+    keepsDropIn: rawValues('keeps-drop-in').length > 0,
     wantedBy: units('wanted'),
     dependents: texts('dependent'),
-    hasOurFiles: coded('ours').length > 0,
+    hasOurFiles: rawValues('ours').length > 0,
     data: texts('data'),
     oldData: texts('aside'),
     unrenamable: texts('fixed'),
     addresses: texts('address'),
-    recordedClusterId: texts('note').flatMap((note) => clusterIdInNote(note) || [])[0] ?? '',
-    logHead: Buffer.from(coded('log')[0] ?? '', 'base64'),
+    recordedClusterId: texts('note').flatMap((marker) => markerClusterId(marker) || [])[0] ?? '',
+    logHead: Buffer.from(rawValues('log')[0] ?? '', 'base64'),
     pages: lines.filter((line) => /^\d/.test(line)),
   }
 }
 
 /**
- * Records a member's home, cluster ID and revision on its host for a later restore. Then disables and stops
+ * Records a member's paths, cluster ID and revision on its host for a later restore. Then disables and stops
  * its service, and adds a drop-in that keeps it from starting. Throws Failure.
  */
 export const shutDownMember = async (
   session: HostSession,
-  home: MemberPaths,
+  paths: MemberPaths,
   clusterId: string,
   revision: string,
 ): Promise<void> => {
   const label = 'stop and disable the member'
-  const args = [...destroyScriptArguments(home), JSON.stringify({ ...home, clusterId, revision })]
+  const args = [...destroyScriptArguments(paths), JSON.stringify({ ...paths, clusterId, revision })]
   await runScript(session, { label, script: sh['destroy-stop'], args, timeoutMs: TIMEOUT_MS })
 }
 
@@ -125,15 +128,16 @@ export interface Disposal {
 }
 
 /**
- * Renames a stopped member's data to `member.removed-CLUSTER-TIME`. `delete` then deletes all of that
- * cluster. Moves our unit and drop-ins away, and deletes what unfinished runs left. Throws Failure.
+ * Renames a stopped member's data to `member.removed-CLUSTER-TIME`. With `delete`, it then deletes all old
+ * data of that cluster. Moves our unit and drop-ins away, and cleans up after unfinished runs. Throws
+ * Failure.
  */
 export const disposeOfData = async (
   session: HostSession,
-  { home, clusterId, act, isOurUnit, at }: Disposal,
+  { home: paths, clusterId, act, isOurUnit, at }: Disposal,
 ): Promise<void> => {
   const label = act === 'delete' ? 'delete the data' : 'rename the data directory'
-  const args = [...destroyScriptArguments(home), clusterId, fileTimestamp(at), act, isOurUnit ? 'ours' : '']
+  const args = [...destroyScriptArguments(paths), clusterId, fileTimestamp(at), act, isOurUnit ? 'ours' : '']
   await runScript(session, {
     label,
     script: sh['destroy-data'],
@@ -141,7 +145,7 @@ export const disposeOfData = async (
     timeoutMs: TIMEOUT_MS,
     failures: {
       21: {
-        why: `a process uses ${home.dataDir} again`,
+        why: `a process uses ${paths.dataDir} again`,
         ...retryAfter('stop whatever starts etcd there'),
       },
     },

@@ -2,41 +2,41 @@
 import { Writable } from 'node:stream'
 import { type Member, portOf } from '../cluster/member.js'
 import { timeForBytes } from '../cluster/sizes.js'
-import { clientFiles, memberPrefix, toolkitOf } from './as-member.js'
-import { commandFailure } from './refusal.js'
+import { clientFiles, asMemberPrefix, clientToolsOf } from './as-member.js'
+import { commandFailure } from './run-script.js'
 import { sh } from './scripts.js'
-import { dataDirAt, type Site, socketOnHost } from './site.js'
+import { siteDataDir, type Site, socketOnHost } from './site.js'
 
-/** The slowest reading allowed for, in bytes a second: a file of tiny keys, on a busy host. */
-const SLOWEST_READING = 512 * 1024
+/** The slowest read rate that the timeout allows for: a file of tiny keys on a busy host. */
+const MIN_BYTES_PER_SECOND = 512 * 1024
 
-/** No line of the script is longer. */
+/** The script prints no longer lines. */
 const MAX_LINE_LENGTH = 8192
 
 /**
- * Passes each line of sh/inspect/key-sizes.sh to `take`, as it arrives. `dbSize` sets the time limit. Throws
+ * Passes each line of sh/inspect/key-sizes.sh to `onLine` as it arrives. `dbSize` sets the time limit. Throws
  * Failure if the database cannot be read.
  */
 export const streamKeySizes = async (
   site: Site,
   dbSize: number,
-  take: (line: string) => void,
+  onLine: (line: string) => void,
 ): Promise<void> => {
   let rest = ''
   const stdout = new Writable({
     write: (chunk: Buffer, _, done) => {
       const lines = (rest + chunk.toString('latin1')).split('\n')
       rest = lines.pop()!.slice(0, MAX_LINE_LENGTH)
-      for (const line of lines) take(line)
+      for (const line of lines) onLine(line)
       done()
     },
   })
   const result = await site.run({
     label: 'measure the keys in the database',
     script: sh['key-sizes'],
-    args: [`${dataDirAt(site)}/member/snap/db`],
+    args: [`${siteDataDir(site)}/member/snap/db`],
     stdout,
-    timeoutMs: timeForBytes(dbSize, SLOWEST_READING),
+    timeoutMs: timeForBytes(dbSize, MIN_BYTES_PER_SECOND),
   })
   if (result.code === 0) return
   throw commandFailure(site, 'could not read the database', result, {
@@ -58,22 +58,22 @@ export const readPeerSockets = async (site: Site, { peerUrl }: Member): Promise<
 }
 
 /**
- * Has a member's host download the metrics at `url`, and returns the lines that match `pattern`. `complaint`
- * may say why there are none. Throws Failure if the host cannot be reached.
+ * Downloads the metrics at `url` on a member's host, and returns the lines that match `pattern`. `lastError`
+ * is the last line of stderr. Throws Failure if the host cannot be reached.
  */
 export const downloadMetrics = async (
   site: Site,
   url: string,
   pattern: string,
-): Promise<{ readonly text: string; readonly complaint: string }> => {
-  const toolkit = toolkitOf(site)
+): Promise<{ readonly text: string; readonly lastError: string }> => {
+  const tools = clientToolsOf(site)
   const { certificate, key } = clientFiles(site)
-  const tls = url.startsWith('https:') ? [certificate, key, ...(toolkit ? memberPrefix(toolkit) : [])] : []
+  const tls = url.startsWith('https:') ? [certificate, key, ...(tools ? asMemberPrefix(tools) : [])] : []
   const { stdout, stderr } = await site.run({
     label: 'read the metrics',
     script: sh['metrics'],
     args: [pattern, ...socketOnHost(site, url), ...tls],
     timeoutMs: READ_MS,
   })
-  return { text: stdout, complaint: stderr.trim().split('\n').at(-1) ?? '' }
+  return { text: stdout, lastError: stderr.trim().split('\n').at(-1) ?? '' }
 }

@@ -4,9 +4,9 @@
  */
 import type { PathFact, PathQuery } from '../cluster/facts/paths.js'
 import { RETRY } from '../failure.js'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { fromBase64 } from './etcdctl.js'
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 
 /**
@@ -15,17 +15,17 @@ import { sh } from './scripts.js'
  */
 export const describePaths = async (
   session: HostSession,
-  questions: readonly PathQuery[],
+  queries: readonly PathQuery[],
 ): Promise<readonly PathFact[]> => {
   const { stdout } = await runScript(session, {
     label: 'inspect the files of a member',
     script: sh['describe-paths'],
-    args: questions.flatMap(({ kind, path }) => [kind, path]),
+    args: queries.flatMap(({ kind, path }) => [kind, path]),
     timeoutMs: 60_000,
-    mostBytes: 4 * 1024 * 1024,
+    maxBytes: 4 * 1024 * 1024,
   })
   const lines = stdout.split('\n')
-  return questions.flatMap(({ path }, index) => {
+  return queries.flatMap(({ path }, index) => {
     const [mode = '', owner = '', group = '', content] = lines[index]?.split('\t') ?? []
     const isUnsafe = !/^[0-7]{1,4}$/.test(mode)
     return mode === 'missing' ? [] : { path, mode, owner, group, isUnsafe, content: fromBase64(content) }
@@ -41,9 +41,8 @@ export type EntryToPut = Pick<PathFact, 'path' | 'mode' | 'owner' | 'group'> &
   )
 
 /**
- * Creates the entries in order, each whole or not at all. An existing file is replaced, and kept as
- * PATH.replaced. Existing binaries and directories are kept, but `data` gets the owner and mode. Throws
- * Failure.
+ * Creates the entries in order, each atomically. An existing file is replaced, and kept as PATH.replaced.
+ * Existing binaries and directories are kept, but a `data` directory gets the owner and mode. Throws Failure.
  */
 export const putEntries = async (session: HostSession, entries: readonly EntryToPut[]): Promise<void> => {
   for (const entry of entries) {

@@ -1,17 +1,19 @@
+/** Runs etcdctl and etcdutl on a host, singly or in batches. */
+
 import { PassThrough, type Readable, type Writable } from 'node:stream'
 import type { NextStep, AdvisedRun } from '../failure.js'
-import type { CommandResult } from '../ssh/port.js'
+import type { CommandResult } from '../ssh/host-session.js'
 import { formatDuration } from '../time/format.js'
-import { commandAt, passwordLine, withEndpointAsAsked } from './as-member.js'
+import { commandOnHost, passwordLine, restoreRequestedEndpoint } from './as-member.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
-export const fromBase64 = (coded: string | undefined): string =>
-  Buffer.from(coded ?? '', 'base64').toString('utf8')
+export const fromBase64 = (encoded: string | undefined): string =>
+  Buffer.from(encoded ?? '', 'base64').toString('utf8')
 
 /** Decodes a base64 copy of `/proc/PID/cmdline` into its arguments. */
-export const decodeArgv = (coded: string | undefined): readonly string[] =>
-  fromBase64(coded).replace(/\0$/, '').split('\0')
+export const decodeArgv = (encoded: string | undefined): readonly string[] =>
+  fromBase64(encoded).replace(/\0$/, '').split('\0')
 
 /** Exit codes of timeout(1): the program ended on SIGTERM (125 with uutils 0.0.30), or it needed SIGKILL. */
 const EXITS_TIMED_OUT = [124, 125, 137]
@@ -35,7 +37,7 @@ export const etcdctlOn =
  * Runs etcdctl or etcdutl on the database of a stopped member. If a process has locked the database, nothing
  * runs and the exit code is 21.
  */
-export const etcdctlAtRest = (
+export const runEtcdctlOffline = (
   site: Site,
   database: string,
   { argv, timeoutMs }: TimedCommand,
@@ -61,20 +63,20 @@ export interface Streams {
   readonly stderr: Writable
 }
 
-/** A limit that is never reached. timeout(1) still passes a signal on, also into a container. */
+/** Effectively no limit. timeout(1) is still used because it forwards signals, even into a container. */
 const TEN_YEARS_MS = 10 * 365 * 86_400_000
 
-/** etcdctl 3.6 warns of ETCDCTL_API at every call, which a person would see. 3.4 and 3.5 do without it. */
+/** etcdctl 3.6 prints a warning about ETCDCTL_API at every call. 3.4 and 3.5 do not need the variable. */
 const WITHOUT_API_VARIABLE = ['sh', '-c', 'unset ETCDCTL_API; exec "$@"', 'sh']
 
 /**
- * Runs etcdctl on a host with a user's words and streams, until it ends or the session is closed, and returns
- * its exit status. Throws Failure if it is cut off.
+ * Runs etcdctl on a host with a user's arguments and streams, until it exits or the session is closed, and
+ * returns its exit status. Throws Failure if it is cut off.
  */
 export const attachEtcdctl = async (
   site: Site,
   endpoints: string,
-  words: readonly string[],
+  args: readonly string[],
   { stdin, stdout, stderr }: Streams,
 ): Promise<number> => {
   const input = new PassThrough()
@@ -82,12 +84,12 @@ export const attachEtcdctl = async (
   const { code } = await site.run({
     label: 'run etcdctl',
     script: sh.etcdctl,
-    // `commandAt` must not see the words, because it would rewrite those of a snapshot.
+    // The user's arguments bypass `commandOnHost`, which would rewrite the path of a snapshot.
     args: [
       formatSeconds(TEN_YEARS_MS),
       ...WITHOUT_API_VARIABLE,
-      ...commandAt(site, ['etcdctl', `--endpoints=${endpoints}`]),
-      ...words,
+      ...commandOnHost(site, ['etcdctl', `--endpoints=${endpoints}`]),
+      ...args,
     ],
     stdin: stdin.pipe(input),
     stdout,
@@ -97,7 +99,7 @@ export const attachEtcdctl = async (
   return code
 }
 
-/** Runs etcdctl or etcdutl as `commandAt` rewrites it, through a script that enforces the timeout. */
+/** Runs etcdctl or etcdutl as `commandOnHost` rewrites it, through a script that enforces the timeout. */
 const runWithTimeout = async (
   site: Site,
   script: string,
@@ -108,11 +110,11 @@ const runWithTimeout = async (
   const result = await site.run({
     label: commandLabel(argv),
     script,
-    args: [...scriptArgs, formatSeconds(timeoutMs), ...commandAt(site, argv)],
+    args: [...scriptArgs, formatSeconds(timeoutMs), ...commandOnHost(site, argv)],
     stdin: passwordLine(site),
     timeoutMs: timeoutMs + GRACE_MS,
   })
-  const stdout = withEndpointAsAsked(site, argv, result.stdout)
+  const stdout = restoreRequestedEndpoint(site, argv, result.stdout)
   return { ...result, stdout, stderr: result.stderr + timeoutMessage(result, timeoutMs) }
 }
 
@@ -160,8 +162,8 @@ export const batchArguments = (
   isPasswordVerified = false,
 ): readonly string[] =>
   commands.flatMap(({ argv, timeoutMs }) => {
-    const words = commandAt(site, argv, isPasswordVerified)
-    return [formatSeconds(timeoutMs), String(words.length), ...words]
+    const args = commandOnHost(site, argv, isPasswordVerified)
+    return [formatSeconds(timeoutMs), String(args.length), ...args]
   })
 
 /** Picks the rows that sh/lib/etcdctl-batch.sh printed out of a script's output. */
@@ -178,7 +180,7 @@ export const batchResults = (
   rows: readonly (readonly string[])[],
 ): readonly CommandResult[] =>
   rows.map(([code, stdout, stderr], index) => {
-    const json = withEndpointAsAsked(site, commands[index]?.argv ?? [], fromBase64(stdout))
+    const json = restoreRequestedEndpoint(site, commands[index]?.argv ?? [], fromBase64(stdout))
     const result = { code: Number(code), stdout: json, stderr: fromBase64(stderr) }
     return { ...result, stderr: result.stderr + timeoutMessage(result, commands[index]?.timeoutMs ?? 0) }
   })
@@ -241,4 +243,5 @@ const REASONS: readonly {
   },
 ]
 
-export const linesIn = (stdout: string): readonly string[] => stdout.split('\n').filter((line) => line !== '')
+export const nonEmptyLines = (stdout: string): readonly string[] =>
+  stdout.split('\n').filter((line) => line !== '')

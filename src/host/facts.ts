@@ -1,20 +1,20 @@
 import type { RecordedChanges } from '../cluster/facts/file-changes.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { bootstrapMarkerPath, UNIT_DIR } from '../cluster/paths.js'
-import type { CommandResult } from '../ssh/port.js'
+import type { CommandResult } from '../ssh/host-session.js'
 import { passwordLine } from './as-member.js'
 import { batchRows, type TimedCommand, batchResults, batchArguments } from './etcdctl.js'
-import { unsearchedFailure } from './find-etcds.js'
+import { incompleteSearchFailure } from './find-etcds.js'
 import { extractRecordedChanges, extractWalHead, parseFacts } from './parse-facts.js'
 import { extractRaftSnapshot } from './raft-members.js'
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 const TEMP_DIR = '/tmp'
 const TIMEOUT_MS = 30_000
 
-/** Limit of the output, which is a few files of at most 256 KiB in base64, and short lines. */
+/** The output consists of short lines and a few files of at most 256 KiB in base64. */
 const MAX_BYTES = 4 * 1024 * 1024
 
 /** Without these rows, a running member would seem to be absent, or its disks to be full. */
@@ -55,7 +55,7 @@ export const readFacts = async (
   site: Site,
   { ports, snapshotDir, commands = [], now = Date.now }: FactsRequest,
 ): Promise<FactsReply> => {
-  // Root does not read an adopted cluster's TLS files, which are often in a directory of etcd's user.
+  // Root must not read an adopted cluster's TLS files, which are often in a directory that etcd's user owns.
   const layout = site.layout.adopted ? { ...site.layout, caDir: site.layout.binDir } : site.layout
   const sentMs = now()
   // Never log this output: it contains whole units, in which users may keep secrets.
@@ -78,14 +78,14 @@ export const readFacts = async (
     ],
     stdin: passwordLine(site),
     timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
-    mostBytes: MAX_BYTES,
+    maxBytes: MAX_BYTES,
     what: 'cannot gather facts from the host',
     failures: ({ code }) => ({
       [code]: { next: 'the host needs a POSIX sh and coreutils; log in and try them by hand' },
     }),
     requiredRows: REQUIRED_ROWS,
   })
-  const trip = { sentMs, gotMs: now() }
+  const trip = { sentMs, receivedMs: now() }
   const host = parseFacts({
     member: site.member,
     layout,
@@ -94,8 +94,8 @@ export const readFacts = async (
     trip,
     text: stdout,
   })
-  // A host without data would pass for a blank one, and get a member beside an etcd that was not seen.
-  if (host.unsearched && !host.hasMemberData) throw unsearchedFailure(site, host.unsearched)
+  // Without a complete search, a host without data would look blank and might get a second etcd.
+  if (host.unsearched && !host.hasMemberData) throw incompleteSearchFailure(site, host.unsearched)
   return {
     host,
     results: batchResults(site, commands, batchRows(stdout)),

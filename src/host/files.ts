@@ -10,9 +10,9 @@ import {
   overridePaths,
 } from '../cluster/paths.js'
 import { Failure, RETRY, retryAfter } from '../failure.js'
-import type { Command, HostSession } from '../ssh/port.js'
-import { linesIn, fromBase64 } from './etcdctl.js'
-import { describeHost, commandFailure, runScript } from './refusal.js'
+import type { Command, HostSession } from '../ssh/host-session.js'
+import { nonEmptyLines, fromBase64 } from './etcdctl.js'
+import { describeHost, commandFailure, runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
@@ -27,12 +27,12 @@ export interface FileToPut {
   readonly content: string | Uint8Array
 }
 
-const OLD_KEPT = 'the old files are untouched'
+const OLD_FILES_KEPT = 'the old files are untouched'
 
 /**
- * Writes files on a host. Each goes to a private temporary file, gets its owner and mode, and is synced. Only
- * then are all renamed, so only a failure there leaves a mix of old and new. Throws a Failure that never has
- * the content.
+ * Writes files on a host. Each file is written to a private temporary file, gets its owner and mode, and is
+ * synced. Only then are all renamed, so only a failed rename can leave a mix of old and new files. Throws a
+ * Failure that never includes the content.
  */
 export const putFiles = async (session: HostSession, files: readonly FileToPut[]): Promise<void> => {
   if (files.length === 0) return
@@ -43,7 +43,7 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
       what: `cannot write ${JSON.stringify(invalid.path)}`,
       where: describeHost(session),
       why: 'not an absolute path of a file',
-      state: OLD_KEPT,
+      state: OLD_FILES_KEPT,
     })
   }
   const result = await session.run({
@@ -60,17 +60,17 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
   })
   if (result.code === 0) return
   const temporaryPrefix = (path: string): string => {
-    const name = path.lastIndexOf('/') + 1
-    return `${path.slice(0, name)}.${path.slice(name)}.etcd-deploy-`
+    const nameStart = path.lastIndexOf('/') + 1
+    return `${path.slice(0, nameStart)}.${path.slice(nameStart)}.etcd-deploy-`
   }
   const isNamedInError = ({ path }: FileToPut): boolean =>
     result.stderr.split('\n').includes(path) || result.stderr.includes(temporaryPrefix(path))
   const { path } = files.find(isNamedInError) ?? files[0]!
   throw commandFailure(session, `cannot write ${path}`, result, {
-    21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_KEPT },
-    22: { why: `its directory ${parentOf(path)} does not exist`, state: OLD_KEPT },
-    23: { state: OLD_KEPT },
-    24: { why: 'the transfer was cut off', state: OLD_KEPT, ...RETRY },
+    21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_FILES_KEPT },
+    22: { why: `its directory ${parentOf(path)} does not exist`, state: OLD_FILES_KEPT },
+    23: { state: OLD_FILES_KEPT },
+    24: { why: 'the transfer was cut off', state: OLD_FILES_KEPT, ...RETRY },
     25: { state: 'files named before it may already be the new ones', ...RETRY },
   })
 }
@@ -90,9 +90,9 @@ export const correctKeyAndEnableService = async (site: Site): Promise<void> => {
 }
 
 /**
- * Creates the layout's directories, and returns a line for each change. `bin-dir` and `ca-dir` get 0755 and
- * root if missing. `data-dir` and `wal-dir` get 0700 and the service user, who must exist and be able to
- * reach them. An adopted member gets only `bin-dir` and its drop-in directory. Throws Failure.
+ * Creates the layout's directories, and returns a line for each change. If missing, `bin-dir` and `ca-dir`
+ * get mode 0755 and owner root. `data-dir` and `wal-dir` get 0700 and the service user, who must exist and be
+ * able to reach them. An adopted member gets only `bin-dir` and its drop-in directory. Throws Failure.
  */
 export const ensureDirectories = async (site: Site): Promise<readonly string[]> => {
   const {
@@ -131,7 +131,7 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
       },
     }),
   })
-  return linesIn(stdout)
+  return nonEmptyLines(stdout)
 }
 
 /**
@@ -139,42 +139,40 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
  * run that the data there belongs to this unfinished bootstrap.
  */
 export const writeBootstrapMarker = (site: Site, text: string): Promise<void> =>
-  writeNote(site, bootstrapMarkerPath(site.layout.serviceName), text)
+  writeMarker(site, bootstrapMarkerPath(site.layout.serviceName), text)
 
 /**
  * Records on the host that this run is about to enable a downgrade of the cluster. If the run dies, the next
  * one knows that it may cancel the downgrade.
  */
-export const writeDowngradeNote = (site: Site): Promise<void> =>
-  writeNote(site, downgradeMarkerPath(site.layout.serviceName), 'to be cancelled\n')
+export const writeDowngradeMarker = (site: Site): Promise<void> =>
+  writeMarker(site, downgradeMarkerPath(site.layout.serviceName), 'to be cancelled\n')
 
 /** Call this once the downgrade is cancelled. */
-export const removeDowngradeNote = (site: Site): Promise<void> =>
-  removeNote(site, downgradeMarkerPath(site.layout.serviceName))
+export const removeDowngradeMarker = (site: Site): Promise<void> =>
+  removeMarker(site, downgradeMarkerPath(site.layout.serviceName))
 
-const usersNotePath = ({ layout }: Site): string => `${STATE_DIR}/${layout.serviceName}/users`
+const usersMarkerPath = ({ layout }: Site): string => `${STATE_DIR}/${layout.serviceName}/users`
 
-/**
- * Records on a host that users change while authentication is enabled, so that their logins must be tested.
- */
-export const writeUsersNote = (site: Site): Promise<void> =>
-  writeNote(site, usersNotePath(site), 'to be tried\n')
+/** Records on a host that users are changing with authentication enabled, so their logins must be tested. */
+export const writeUsersMarker = (site: Site): Promise<void> =>
+  writeMarker(site, usersMarkerPath(site), 'to be tried\n')
 
-export const removeUsersNote = (site: Site): Promise<void> => removeNote(site, usersNotePath(site))
+export const removeUsersMarker = (site: Site): Promise<void> => removeMarker(site, usersMarkerPath(site))
 
 /** Only root can read the marker file and its directory. */
-const writeNote = async (session: HostSession, path: string, text: string): Promise<void> => {
-  const folder = parentOf(path)
+const writeMarker = async (session: HostSession, path: string, text: string): Promise<void> => {
+  const directory = parentOf(path)
   await runScript(session, {
-    label: `create ${folder}`,
+    label: `create ${directory}`,
     script: sh['make-state-directory'],
-    args: [folder],
+    args: [directory],
     timeoutMs: 15_000,
   })
   await putFiles(session, [{ path, mode: '600', owner: 'root', group: 'root', content: text }])
 }
 
-const removeNote = async (session: HostSession, path: string): Promise<void> => {
+const removeMarker = async (session: HostSession, path: string): Promise<void> => {
   await runScript(session, {
     label: `remove ${path}`,
     script: sh['remove-marker'],
@@ -191,18 +189,15 @@ export interface MissingFiles {
 }
 
 /** Returns the command that finds out which of `paths` are missing, and reads the unit file `unit`. */
-export const filesQuery = (unit: string, paths: readonly string[]): Command => ({
+export const missingFilesCommand = (unit: string, paths: readonly string[]): Command => ({
   label: 'look for etcdctl and the certificate',
   script: sh['missing-files'],
   args: [unit, ...paths],
   timeoutMs: 5000,
 })
 
-/**
- * Runs the command from `filesQuery`, and returns the paths that are missing on the host and the text of the
- * unit. Changes nothing. Rejects if the host cannot be reached.
- */
-export const missingFiles = async (session: HostSession, query: Command): Promise<MissingFiles> => {
+/** Runs a `missingFilesCommand` and parses its output. Rejects if the host cannot be reached. */
+export const findMissingFiles = async (session: HostSession, query: Command): Promise<MissingFiles> => {
   const { stdout } = await runScript(session, query)
   const rows = stdout.split('\n').map((line) => line.split('\t'))
   return {
@@ -223,8 +218,8 @@ export const readPublicFile = async (session: HostSession, path: string): Promis
 }
 
 /**
- * Removes the unit file of a former member. If it hides another unit, keeps it and returns the path of that
- * one. Throws Failure.
+ * Removes the unit file of a former member. If that file overrides another unit of the same name, keeps it
+ * and returns the path of the other unit. Throws Failure.
  */
 export const removeRetiredUnit = async (site: Site, unit: string): Promise<string | undefined> => {
   const path = `${UNIT_DIR}/${unit}`

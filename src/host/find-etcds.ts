@@ -1,18 +1,21 @@
 import type { CheckedFile, EtcdCandidate, DiscoveredService, FileToCheck } from '../cluster/observed-host.js'
 import { type EtcdProcess, UNIT_DIR } from '../cluster/paths.js'
 import { Failure, retryAfter } from '../failure.js'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { processArguments } from './as-member.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { cgroupOwner, parseEtcds, parseEtcdVariables } from './parse-etcds.js'
 import { parseEnvironment } from './parse-facts.js'
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 
-const LIMITS = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 } as const
+const LIMITS = { timeoutMs: 60_000, maxBytes: 4 * 1024 * 1024 } as const
 
-/** Returns the failure for a host that seems to have no etcd, but was not searched to the end. */
-export const unsearchedFailure = ({ member, target }: HostSession, unsearched: readonly string[]): Failure =>
+/** Returns the failure for a host on which the search timed out before it found an etcd. */
+export const incompleteSearchFailure = (
+  { member, target }: HostSession,
+  unsearched: readonly string[],
+): Failure =>
   new Failure({
     what: 'cannot tell whether the host has an etcd',
     where: `${member} (${target})`,
@@ -35,8 +38,9 @@ export const findEtcds = async (session: HostSession): Promise<readonly EtcdCand
 
   const candidates = parseCandidates(stdout)
   const { unsearched } = parseEtcds(rowsByKey(stdout))
-  // Running etcds are found without a time limit, and one of them is enough to go on with.
-  if (unsearched && !candidates.some(({ running }) => running)) throw unsearchedFailure(session, unsearched)
+  // The search for running etcds has no time limit, and finding one is enough to continue.
+  if (unsearched && !candidates.some(({ running }) => running))
+    throw incompleteSearchFailure(session, unsearched)
   return candidates
 }
 
@@ -112,8 +116,8 @@ const parseRunning = (row: readonly string[], rootCgroup: string): readonly Etcd
 
 /**
  * Checks which of `files` are usable with the permissions of an etcd process, and reads the certificates
- * among them. With `serviceName`, also finds what would keep a key or certificate from being replaced.
- * Changes nothing. Throws Failure.
+ * among them. With `serviceName`, also detects obstacles to replacing a key or certificate. Changes nothing.
+ * Throws Failure.
  */
 export const checkMemberFiles = async (
   session: HostSession,
@@ -168,14 +172,14 @@ export const parseService = (serviceName: string, text: string): DiscoveredServi
   const all = rowsByKey(text)
   const [user, group = '', uid, gid, groups = ''] = all('rights')[0] ?? []
   if (user === undefined) return undefined
-  const born = Number(all('born')[0]?.[0])
+  const startedAt = Number(all('born')[0]?.[0])
   return {
     serviceName,
     units: all('unit').map(([path = '', text]) => ({ path, unitText: fromBase64(text) })),
     environment: parseEnvironment(all('env')),
     user,
     group,
-    // A user that does not exist keeps its name, with which nothing can be run.
+    // A user that does not exist has no ID. Its name is kept instead, so that running a command as it fails.
     privileges: {
       pid: 0,
       uid: uid ? Number(uid) : user,
@@ -183,6 +187,6 @@ export const parseService = (serviceName: string, text: string): DiscoveredServi
       groups,
       container: '',
     },
-    ...(born > 0 && { startedAt: born }),
+    ...(startedAt > 0 && { startedAt }),
   }
 }

@@ -1,7 +1,7 @@
-/** The marker file that lets a later run compare a member's health with that before its restart. */
+/** Stores a member's health before its restart in a marker file, so that a later run can compare with it. */
 import { STATE_DIR } from '../cluster/paths.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 

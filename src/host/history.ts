@@ -13,16 +13,16 @@ import {
 } from '../cluster/data/restore-record.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { STATE_DIR } from '../cluster/paths.js'
-import type { HostSession } from '../ssh/port.js'
-import { fromBase64, linesIn } from './etcdctl.js'
-import { runScript } from './refusal.js'
+import type { HostSession } from '../ssh/host-session.js'
+import { fromBase64, nonEmptyLines } from './etcdctl.js'
+import { runScript } from './run-script.js'
 import { tryParseRestoreRecord } from './restore.js'
 import { sh } from './scripts.js'
 
 /** Returns an empty string if the JSON is damaged or the field is not a string. */
-export const jsonStringField = (note: string, name: string): string => {
+export const jsonStringField = (json: string, name: string): string => {
   try {
-    const value = (JSON.parse(note) as Record<string, unknown>)[name]
+    const value = (JSON.parse(json) as Record<string, unknown>)[name]
     return typeof value === 'string' ? value : ''
   } catch {
     return ''
@@ -30,14 +30,14 @@ export const jsonStringField = (note: string, name: string): string => {
 }
 
 /** Returns the cluster ID in hex, or an empty string if the marker file has no valid ID. */
-export const clusterIdInNote = (note: string, name = 'clusterId'): string =>
-  /^[0-9a-f]{1,16}$/.exec(jsonStringField(note, name))?.[0] ?? ''
+export const markerClusterId = (json: string, name = 'clusterId'): string =>
+  /^[0-9a-f]{1,16}$/.exec(jsonStringField(json, name))?.[0] ?? ''
 
 /** Returns the revision in decimal, or an empty string if the marker file has no valid revision. */
-const revisionInNote = (note: string, name: string): string =>
-  /^\d{1,19}$/.exec(jsonStringField(note, name))?.[0] ?? ''
+const markerRevision = (json: string, name: string): string =>
+  /^\d{1,19}$/.exec(jsonStringField(json, name))?.[0] ?? ''
 
-/** A host's facts do not include the cluster token. */
+/** Omits the cluster token, which must not be part of a host's facts. */
 const toUnfinishedRestore = (record: RestoreRecord): UnfinishedRestore => {
   const { phase, clusterId, oldClusterId, members, suffix, wasRunning } = record
   return { phase, clusterId, oldClusterId, members, suffix, wasRunning }
@@ -47,14 +47,14 @@ type Rows = readonly (readonly string[])[]
 
 /**
  * Parses the rows of sh/facts/history.sh into what earlier runs have left on a host: destroyed members, a
- * finished or unfinished restore, data that was set aside, and logins that were not verified.
+ * finished or unfinished restore, old data directories, and logins that were not verified.
  */
 export const parseHostHistory = (serviceName: string, all: (key: string) => Rows): HostHistory => {
-  const members = all('destroyed').flatMap(([coded, unit]): readonly DestroyedFact[] => {
-    const note = fromBase64(coded)
-    const [serviceName, dataDir] = [jsonStringField(note, 'serviceName'), jsonStringField(note, 'dataDir')]
-    return clusterIdInNote(note)
-      ? [{ serviceName, clusterId: clusterIdInNote(note), dataDir, unitText: fromBase64(unit) }]
+  const members = all('destroyed').flatMap(([encoded, unit]): readonly DestroyedFact[] => {
+    const json = fromBase64(encoded)
+    const [serviceName, dataDir] = [jsonStringField(json, 'serviceName'), jsonStringField(json, 'dataDir')]
+    return markerClusterId(json)
+      ? [{ serviceName, clusterId: markerClusterId(json), dataDir, unitText: fromBase64(unit) }]
       : []
   })
   const destroyed = members.find((member) => member.serviceName === serviceName)
@@ -71,46 +71,47 @@ export const parseHostHistory = (serviceName: string, all: (key: string) => Rows
     ...(oldData.length > 0 && { oldData }),
     ...(destroyed && { destroyed }),
     ...(destroyedOthers.length > 0 && { destroyedOthers }),
-    ...(clusterIdInNote(record) && {
-      restored: { clusterId: clusterIdInNote(record), oldClusterId: clusterIdInNote(record, 'oldClusterId') },
+    ...(markerClusterId(record) && {
+      restored: { clusterId: markerClusterId(record), oldClusterId: markerClusterId(record, 'oldClusterId') },
     }),
   }
 }
 
 /**
- * Reads what shows the last revision of the former cluster `clusterId`: the highest revision that `destroy`
- * or `restore` has recorded for the service, and raw database pages of the old data. Throws Failure.
+ * Reads the evidence for the last revision of the former cluster `clusterId`: the highest revision that
+ * `destroy` or `restore` has recorded for the service, and raw database pages of the old data. Throws
+ * Failure.
  */
 export const readOldRevisionSources = async (
   session: HostSession,
   { serviceName, dataDir, clusterId }: Omit<DestroyedFact, 'unitText'>,
-): Promise<{ readonly noted: string; readonly pages: readonly string[] }> => {
+): Promise<{ readonly recorded: string; readonly pages: readonly string[] }> => {
   const label = 'read the revision of the old data'
   const { stdout } = await runScript(session, {
     label,
     script: sh['last-revision'],
     args: [`${STATE_DIR}/${serviceName}`, dataDir, clusterId],
     timeoutMs: 60_000,
-    mostBytes: 4 * 1024 * 1024,
+    maxBytes: 4 * 1024 * 1024,
   })
-  const [notes = '', ...pages] = linesIn(stdout)
-  const [, note = '', record = ''] = notes.split('\t').map(fromBase64)
+  const [markers = '', ...pages] = nonEmptyLines(stdout)
+  const [, json = '', record = ''] = markers.split('\t').map(fromBase64)
   const restored = {
-    revision: revisionInNote(record, 'revision'),
-    oldRevision: revisionInNote(record, 'oldRevision'),
+    revision: markerRevision(record, 'revision'),
+    oldRevision: markerRevision(record, 'oldRevision'),
   }
-  const noted = highestKnownRevision([
-    revisionInNote(note, 'revision'),
+  const recorded = highestKnownRevision([
+    markerRevision(json, 'revision'),
     restored.revision && revisionAfterRestore(restored),
   ])
-  return { noted, pages }
+  return { recorded, pages }
 }
 
 /**
  * Returns the milliseconds since a service's last restore (0 without a record), and whether the host has a
  * later snapshot of the cluster `clusterId`. Throws Failure.
  */
-export const sinceRestore = async (
+export const readTimeSinceRestore = async (
   session: HostSession,
   { serviceName, snapshotDir, clusterId }: Record<'serviceName' | 'snapshotDir' | 'clusterId', string>,
   stateDir = STATE_DIR,
@@ -118,14 +119,14 @@ export const sinceRestore = async (
   const label = 'read the time of the last restore'
   const args = [`${stateDir}/${serviceName}/restored`, snapshotDir, clusterId]
   const { stdout } = await runScript(session, { label, script: sh['since-restore'], args, timeoutMs: 30_000 })
-  const [seconds, later] = linesIn(stdout)
+  const [seconds, later] = nonEmptyLines(stdout)
   return { ms: (Number(seconds) || 0) * 1000, hasBackup: later !== undefined }
 }
 
 /**
- * Leaves out a package's unit that only shows because `destroy` has removed ours, as long as destroy's
- * drop-in keeps it from starting and it has no data. The cluster was not that package's any more, so the
- * host counts as one without the service, and the next unit of ours hides it again.
+ * Ignores a package's unit that became visible only because `destroy` removed ours, provided that it has no
+ * data and destroy's drop-in keeps it from starting. That package no longer managed the cluster, so the host
+ * counts as having no service, and our next unit overrides the package's unit again.
  */
 export const withoutUncoveredUnit = (host: HostObserved): HostObserved => {
   const { destroyed, service, process, dormantEtcd = [] } = host

@@ -6,11 +6,11 @@
 import { Readable } from 'node:stream'
 import { describeLockHolder, type LockHolder, type LockInfo } from '../cluster/lock-holder.js'
 import { Failure } from '../failure.js'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { visibleLine } from '../text.js'
 import { fromBase64 } from './etcdctl.js'
 import { jsonStringField } from './history.js'
-import { describeHost } from './refusal.js'
+import { describeHost } from './run-script.js'
 import { sh } from './scripts.js'
 
 export interface HeldLock {
@@ -24,9 +24,9 @@ export interface RunLock {
   /** The `target` of the session to its host. */
   readonly target: string
   readonly serviceName: string
-  /** Tells that the lock is about to end with its host, which must not end the run. */
+  /** Announces that the host is about to reboot, so that losing the lock does not end the run. */
   expectLoss(): void
-  /** Takes the lock, also after such a loss, unless it is held. Throws Failure. */
+  /** Takes the lock unless it is already held. Also works after an expected loss. Throws Failure. */
   take(): Promise<void>
 }
 
@@ -36,10 +36,10 @@ export class LockedByOther extends Failure {}
 /** Interval of the heartbeat. The host releases the lock after four missed beats. */
 const HEARTBEAT_MS = 15_000
 
-const LOCK_FOLDER = '/run'
+const LOCK_DIR = '/run'
 
-export const lockFilePath = (serviceName: string, folder = LOCK_FOLDER): string =>
-  `${folder}/etcd-deploy/${serviceName}.lock`
+export const lockFilePath = (serviceName: string, directory = LOCK_DIR): string =>
+  `${directory}/etcd-deploy/${serviceName}.lock`
 
 export interface LockRequest {
   readonly serviceName: string
@@ -47,7 +47,7 @@ export interface LockRequest {
   /** Milliseconds between two heartbeats; 15 s by default. */
   readonly heartbeatMs?: number
   /** A directory that a reboot empties and only root can write to; `/run` by default. */
-  readonly folder?: string
+  readonly directory?: string
 }
 
 /**
@@ -57,7 +57,7 @@ export interface LockRequest {
  */
 export const holdLock = async (
   session: HostSession,
-  { serviceName, info, heartbeatMs = HEARTBEAT_MS, folder = LOCK_FOLDER }: LockRequest,
+  { serviceName, info, heartbeatMs = HEARTBEAT_MS, directory = LOCK_DIR }: LockRequest,
 ): Promise<HeldLock> => {
   const heartbeats = new Readable({ read: () => {} })
   const timer = setInterval(() => heartbeats.push('.'), heartbeatMs)
@@ -71,7 +71,7 @@ export const holdLock = async (
     const held = await session.hold({
       label: `lock ${serviceName}`,
       script: sh.lock,
-      args: [folder, serviceName, encodeHolder(info), String(Math.ceil((4 * heartbeatMs) / 1000))],
+      args: [directory, serviceName, encodeHolder(info), String(Math.ceil((4 * heartbeatMs) / 1000))],
       stdin: heartbeats,
       timeoutMs: 15_000,
     })
@@ -110,10 +110,10 @@ const explainLockError = (session: HostSession, serviceName: string, error: unkn
 }
 
 /** Parses the text of a lock file. */
-export const parseLockHolder = (coded: string): LockHolder =>
+export const parseLockHolder = (encoded: string): LockHolder =>
   Object.fromEntries(
     ['run', 'actor', 'since', 'operation'].flatMap((key) => {
-      const value = visibleLine(jsonStringField(fromBase64(coded), key))
+      const value = visibleLine(jsonStringField(fromBase64(encoded), key))
       return value === '' ? [] : [[key, value]]
     }),
   )

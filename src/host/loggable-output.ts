@@ -1,17 +1,17 @@
-/** Says whose output the debug log may show. Everybody who can read a repository can read its job logs. */
-import type { Command } from '../ssh/port.js'
+/** Lists the scripts whose output may be logged. Anyone who can read a repository can read its job logs. */
+import type { Command } from '../ssh/host-session.js'
 import { sh } from './scripts.js'
 
 /**
  * The scripts that print only states, sizes, paths and the errors of system tools. A script must not be
  * listed if it reads a database, a log, a key, a journal, a unit, or the environment of a process.
  */
-const HARMLESS: ReadonlySet<string> = new Set([
+const SAFE_SCRIPTS: ReadonlySet<string> = new Set([
   sh['activate-release'],
   sh['check-snapshot'],
   sh['fix-key-and-enable'],
   sh.directories,
-  // It asks etcd about members, health and alarms. Keys are read by other scripts.
+  // This script only queries members, health and alarms. Other scripts read keys.
   sh.etcdctl,
   sh['free-space'],
   sh['keep-snapshot'],
@@ -28,4 +28,4 @@ const HARMLESS: ReadonlySet<string> = new Set([
   sh['upload-part'],
 ])
 
-export const isOutputSafeToLog = ({ script }: Command): boolean => HARMLESS.has(script)
+export const isOutputSafeToLog = ({ script }: Command): boolean => SAFE_SCRIPTS.has(script)

@@ -1,18 +1,20 @@
+/** Reads a host's connections, addresses and routes, and the facts of its running member. */
+
 import type { HostNetwork } from '../cluster/addresses.js'
 import type { EtcdFlag } from '../cluster/desired.js'
 import type { ProcessFact } from '../cluster/facts/service.js'
 import { canonicalAddress, isIpAddress, type Socket } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { STATE_DIR, tlsFilePaths, unitPath } from '../cluster/paths.js'
-import type { Command, HostSession, HeldCommand } from '../ssh/port.js'
+import type { Command, HostSession, HeldCommand } from '../ssh/host-session.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEnvironment } from './parse-facts.js'
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 /** The open connections to etcd's client port that one host can see. */
-export interface ClientsSeen {
+export interface ConnectedClients {
   /** Addresses of clients connected to the member on this host. */
   readonly addresses: readonly string[]
   /** Programs on this host that are connected to any member. */
@@ -26,7 +28,7 @@ export interface ClientsSeen {
 export const readConnectedClients = async (
   session: HostSession,
   port: number,
-): Promise<ClientsSeen | undefined> => {
+): Promise<ConnectedClients | undefined> => {
   const { code, stdout } = await session.run({
     label: 'see who is connected',
     script: sh.clients,
@@ -41,15 +43,15 @@ export const readConnectedClients = async (
 }
 
 /**
- * Opens a test listener on `address:port` of a host, which sends `word` to every client, until released or
- * for at most 20 s. The port is free when `release` resolves. `address` is an IP address, or empty for all.
- * Throws Failure if the host lacks systemd-socket-activate or that address.
+ * Opens a test listener on `address:port` of a host, which sends `greeting` to every client, until released
+ * or for at most 20 s. The port is free when `release` resolves. `address` is an IP address, or empty for
+ * all. Throws Failure if the host lacks systemd-socket-activate or that address.
  */
 export const holdProbeListener = (
   session: HostSession,
   address: string,
   port: number,
-  word: string,
+  greeting: string,
 ): Promise<HeldCommand> =>
   session.hold({
     label: `listen on port ${port} for a moment`,
@@ -57,7 +59,7 @@ export const holdProbeListener = (
     args: [
       address === '' ? String(port) : `${address.includes(':') ? `[${address}]` : address}:${port}`,
       String(port),
-      word,
+      greeting,
     ],
     timeoutMs: 10_000,
   })
@@ -66,7 +68,7 @@ export const holdProbeListener = (
  * Resolves a name on a host, and returns those of its addresses that are the host's own, the preferred one
  * first. Throws Failure.
  */
-export const addressesOfName = async (session: HostSession, name: string): Promise<readonly string[]> => {
+export const resolveOwnAddresses = async (session: HostSession, name: string): Promise<readonly string[]> => {
   const label = `look up ${name}`
   const { stdout } = await runScript(session, {
     label,
@@ -78,10 +80,10 @@ export const addressesOfName = async (session: HostSession, name: string): Promi
 }
 
 /**
- * Returns from which address a host would connect to each of these IP addresses; nothing on a host without
- * `ip`. Throws Failure.
+ * Returns the source address that a host would use for each of these IP addresses. Returns no routes on a
+ * host without `ip`. Throws Failure.
  */
-export const askForRoutes = async (session: HostSession, peers: readonly string[]): Promise<HostNetwork> => {
+export const readRoutes = async (session: HostSession, peers: readonly string[]): Promise<HostNetwork> => {
   const command = {
     label: 'read its routes',
     script: sh.routes,
@@ -91,15 +93,15 @@ export const askForRoutes = async (session: HostSession, peers: readonly string[
   const rows = (await runScript(session, command)).stdout.split('\n').map((line) => line.split(' '))
   return {
     member: session.member,
-    routes: rows.flatMap(([word, to = '', from = '']) =>
-      word === 'route' && isIpAddress(from) ? { to, from: canonicalAddress(from) } : [],
+    routes: rows.flatMap(([key, to = '', from = '']) =>
+      key === 'route' && isIpAddress(from) ? { to, from: canonicalAddress(from) } : [],
     ),
   }
 }
 
-/** The result of a connection attempt from a host. `word` is the first line received, if any. */
-export type Reach =
-  | { readonly kind: 'connected'; readonly word: string }
+/** The result of a connection attempt from a host. `greeting` is the first line received, if any. */
+export type ConnectResult =
+  | { readonly kind: 'connected'; readonly greeting: string }
   | { readonly kind: 'refused' }
   | { readonly kind: 'timeout' | 'failed' | 'no-tool'; readonly reason: string }
 
@@ -107,19 +109,19 @@ export type Reach =
  * Tests with bash whether a host can connect to `address:port`, and returns what the listener sent or why the
  * connection failed. This is the fallback if SSH port forwarding is disabled.
  */
-export const reachFromHost = async (
+export const connectFromHost = async (
   session: HostSession,
   address: string,
   port: number,
   { timeoutSeconds, readSeconds }: { readonly timeoutSeconds: number; readonly readSeconds: number },
-): Promise<Reach> => {
+): Promise<ConnectResult> => {
   const { code, stdout, stderr } = await session.run({
     label: `connect to ${address} port ${port}`,
     script: sh['try-connect'],
     args: [address, port, timeoutSeconds, readSeconds].map(String),
     timeoutMs: 2500 * timeoutSeconds,
   })
-  if (code === 0) return { kind: 'connected', word: stdout.trim() }
+  if (code === 0) return { kind: 'connected', greeting: stdout.trim() }
   if (code === 21)
     return { kind: 'no-tool', reason: 'its SSH server does not allow port forwarding, and it has no bash' }
   if (code === 124) return { kind: 'timeout', reason: `no answer within ${timeoutSeconds} s` }
@@ -138,17 +140,17 @@ export type RunningFacts = Pick<HostObserved, 'member' | 'environment'> & {
   readonly startedAt?: Date
   /** The TCP sockets at which it listens; absent if none is known, as for a script that starts etcd. */
   readonly sockets?: readonly Socket[]
-  /** True if it is seen to have no sandbox. */
+  /** True if the process is known to have no sandbox. */
   readonly isUnconfined: boolean
   /** True if the host has the record of an unfinished restore, of any service. */
   readonly isRestoring: boolean
   /**
-   * Whether the rollback timer still runs. Set only if a run has enabled authentication and has not verified
-   * the logins.
+   * Whether the timer that disables authentication again is still running. Set only if a run has enabled
+   * authentication and has not verified the logins.
    */
-  readonly switchTimer?: 'runs' | 'gone'
+  readonly authTimer?: 'runs' | 'gone'
   /** The first line of the member's unit in the administrator's unit directory; empty if there is no unit. */
-  readonly heading: string
+  readonly unitHeading: string
   /** PEM texts; empty for a missing file. */
   readonly pems: { readonly certificate: string; readonly ca: string }
 }
@@ -172,11 +174,11 @@ export const decodeSocket = (text: string, machine = ''): Socket | undefined => 
  * certificate and CA. Throws Failure if the host cannot be reached.
  */
 export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
-  const { stdout } = await runScript(site, runningCommand(site, sh.running))
-  return runningFactsIn(site, stdout)
+  const { stdout } = await runScript(site, runningFactsCommand(site, sh.running))
+  return parseRunningFacts(site, stdout)
 }
 
-/** The paths of the files that show what other runs do on a host. One that is absent is not read. */
+/** The paths of the files that show other runs on a host. A file whose path is absent is not read. */
 export interface RunFiles {
   readonly lock?: string
   readonly turn?: string
@@ -192,44 +194,44 @@ export const queryHostSignals = async (
   paths: readonly EtcdFlag[],
   { lock = '', turn = '' }: RunFiles,
 ): Promise<{ readonly facts: RunningFacts; readonly stdout: string }> => {
-  const found = site.discovery?.process
+  const etcd = site.discovery?.process
   const { stdout } = await runScript(
     site,
-    runningCommand(site, sh['host-signals'], [
+    runningFactsCommand(site, sh['host-signals'], [
       String(recentSeconds),
-      String(found?.pid ?? 0),
-      found?.container ? 'container' : '',
+      String(etcd?.pid ?? 0),
+      etcd?.container ? 'container' : '',
       lock,
       turn,
       ...paths.map(({ name, value }) => `--${name}=${value}`),
     ]),
   )
-  return { facts: runningFactsIn(site, stdout), stdout }
+  return { facts: parseRunningFacts(site, stdout), stdout }
 }
 
-const runningCommand = ({ layout }: Site, script: string, more: readonly string[] = []): Command => {
+const runningFactsCommand = ({ layout }: Site, script: string, more: readonly string[] = []): Command => {
   const { serverCertificate, ca } = tlsFilePaths(layout)
   const args = [layout.serviceName, serverCertificate, ca, unitPath(layout), STATE_DIR, ...more]
   return { label: 'read what runs', script, args, timeoutMs: 15_000 }
 }
 
-const runningFactsIn = (site: Site, stdout: string): RunningFacts => {
+const parseRunningFacts = (site: Site, stdout: string): RunningFacts => {
   const rows = stdout.split('\n').map((line) => line.split('\t'))
-  const first = (key: string): string | undefined => rows.find(([word]) => word === key)?.[1]
-  const [argv, timer, born] = [first('process'), first('switched'), Number(first('born'))]
+  const first = (key: string): string | undefined => rows.find(([name]) => name === key)?.[1]
+  const [argv, timer, startTime] = [first('process'), first('switched'), Number(first('born'))]
   const sockets = rows.flatMap(
-    ([word, hex = '']) => (word === 'socket' && decodeSocket(hex, first('machine'))) || [],
+    ([key, hex = '']) => (key === 'socket' && decodeSocket(hex, first('machine'))) || [],
   )
   return {
     member: site.member,
     ...(argv ? { process: { argv: decodeArgv(argv) } } : {}),
-    environment: parseEnvironment(rows.filter(([word]) => word === 'env').map((row) => row.slice(1))),
-    ...(born > 0 && { startedAt: new Date(born * 1000) }),
+    environment: parseEnvironment(rows.filter(([key]) => key === 'env').map((row) => row.slice(1))),
+    ...(startTime > 0 && { startedAt: new Date(startTime * 1000) }),
     ...(sockets.length > 0 && { sockets }),
-    isUnconfined: rows.some(([word]) => word === 'unconfined'),
-    isRestoring: rows.some(([word]) => word === 'restoring'),
-    ...((timer === 'runs' || timer === 'gone') && { switchTimer: timer }),
-    heading: first('heading') ?? '',
+    isUnconfined: rows.some(([key]) => key === 'unconfined'),
+    isRestoring: rows.some(([key]) => key === 'restoring'),
+    ...((timer === 'runs' || timer === 'gone') && { authTimer: timer }),
+    unitHeading: first('heading') ?? '',
     pems: { certificate: fromBase64(first('certificate')), ca: fromBase64(first('ca')) },
   }
 }

@@ -1,13 +1,13 @@
-/** Lists and deletes the data that was set aside on a host. */
+/** Lists and deletes the old data directories that earlier runs moved aside on a host. */
 import { STATE_DIR } from '../cluster/paths.js'
 import { retryAfter } from '../failure.js'
-import type { HostSession } from '../ssh/port.js'
-import { fromBase64, linesIn } from './etcdctl.js'
-import { runScript } from './refusal.js'
+import type { HostSession } from '../ssh/host-session.js'
+import { fromBase64, nonEmptyLines } from './etcdctl.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 
 /** A directory whose WAL and database are still undecoded. */
-export interface OldFolder {
+export interface OldDirectory {
   readonly path: string
   readonly size: number
   readonly isShared: boolean
@@ -17,12 +17,12 @@ export interface OldFolder {
   readonly lastKeys: readonly Buffer[]
 }
 
-export const parseOldFolders = (stdout: string): readonly OldFolder[] =>
+export const parseOldDirectories = (stdout: string): readonly OldDirectory[] =>
   `\n${stdout}`
     .split('\nfolder\t')
     .slice(1)
     .map((part) => {
-      const [first = '', ...lines] = linesIn(part)
+      const [first = '', ...lines] = nonEmptyLines(part)
       const [path, kibibytes, mark] = first.split('\t')
       const rows = (name: string) =>
         lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []))
@@ -37,26 +37,29 @@ export const parseOldFolders = (stdout: string): readonly OldFolder[] =>
     })
 
 /**
- * Lists the data directories that were set aside next to `folders`, and next to the directories of the
- * service's earlier data moves. Throws Failure.
+ * Lists the old data directories next to the given directories, and next to those of the service's earlier
+ * data moves. Throws Failure.
  */
-export const listOldFolders = async (
+export const listOldDirectories = async (
   session: HostSession,
-  { serviceName, folders }: { readonly serviceName: string; readonly folders: readonly string[] },
+  {
+    serviceName,
+    folders: directories,
+  }: { readonly serviceName: string; readonly folders: readonly string[] },
   stateDir = STATE_DIR,
-): Promise<readonly OldFolder[]> => {
+): Promise<readonly OldDirectory[]> => {
   const label = 'list the old data directories'
   const { stdout } = await runScript(session, {
     label,
     script: sh['list-old-data'],
-    args: [`${stateDir}/${serviceName}`, ...folders],
+    args: [`${stateDir}/${serviceName}`, ...directories],
     timeoutMs: 300_000,
-    mostBytes: 64 * 1024 * 1024,
+    maxBytes: 64 * 1024 * 1024,
   })
-  return parseOldFolders(stdout)
+  return parseOldDirectories(stdout)
 }
 
-export const removeOldFolder = async (
+export const removeOldDirectory = async (
   session: HostSession,
   { serviceName, path }: Readonly<Record<'serviceName' | 'path', string>>,
   stateDir = STATE_DIR,

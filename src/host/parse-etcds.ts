@@ -1,3 +1,5 @@
+/** Parses the results of searching a host for other etcds: processes, units, static pods and containers. */
+
 import { parseEnvironmentFile } from '../cluster/facts/environment-file.js'
 import {
   type DormantEtcdFact,
@@ -34,8 +36,8 @@ export const cgroupOwner = (cgroup: string, root = ''): CgroupOwner => {
   const parts = (path.startsWith(`${base}/`) ? path.slice(base.length) : path)
     .split('/')
     .filter((part) => part !== '')
-  const at = parts.findIndex((part) => CONTAINER.test(part))
-  if (at >= 0) return { unit: '', container: containerName(parts.slice(at)) }
+  const containerIndex = parts.findIndex((part) => CONTAINER.test(part))
+  if (containerIndex >= 0) return { unit: '', container: containerName(parts.slice(containerIndex)) }
   return { unit: parts.findLast((part) => /\.(?:service|scope)$/.test(part)) ?? '' }
 }
 
@@ -98,8 +100,8 @@ export const parseEtcds = (all: RowsByKey): EtcdsFound => {
 }
 
 /**
- * Returns a host's etcd processes other than the member's and this action's temporary ones, each with its
- * unit or container.
+ * Returns a host's etcd processes, each with its unit or container. Excludes the member itself and
+ * etcd-deploy's temporary processes.
  */
 const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
   const states = parseUnitStates(all('unit-show'))
@@ -131,7 +133,7 @@ const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
  * certificate, or `etcd --version`.
  */
 const isOurTemporaryEtcd = (argv: readonly string[]): boolean =>
-  argv.some((word) => word.startsWith(`--data-dir=${SCRATCH_DIR_PREFIX}-`) || word === '--version')
+  argv.some((text) => text.startsWith(`--data-dir=${SCRATCH_DIR_PREFIX}-`) || text === '--version')
 
 /** Returns the stopped units, static pod manifests and stopped containers that could start an etcd. */
 const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): readonly DormantEtcdFact[] => {
@@ -139,7 +141,7 @@ const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): r
   const startDetails = startDetailsLookup(all)
   const units = all('dormant').map(([name = '', , text]) => ({ name, unitText: fromBase64(text) }))
   const holds = all('holds')
-  const dataIn = (key: string) => holds.filter(([owner]) => owner === key).map(([, dir = '']) => dir)
+  const dataDirsOf = (key: string) => holds.filter(([owner]) => owner === key).map(([, dir = '']) => dir)
   const stopped = units
     .filter(({ name }) => !runningUnits.has(name))
     .map(({ name, unitText }): DormantEtcdFact => {
@@ -149,7 +151,7 @@ const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): r
         name,
         state: active,
         enabled: /^(?:enabled|generated|transient)/.test(enabled),
-        dataIn: dataIn(name),
+        dataIn: dataDirsOf(name),
         argv: [],
         unitText,
         ...startDetails(name),
@@ -160,11 +162,11 @@ const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): r
     name: path,
     state: '',
     enabled: true,
-    dataIn: dataIn(path),
+    dataIn: dataDirsOf(path),
     argv: ['etcd', ...decodeLines(flags)],
   }))
   const containers = all('container').map(([id = '', name = '', flags]): DormantEtcdFact => {
-    const dataDirs = dataIn(id)
+    const dataDirs = dataDirsOf(id)
     return {
       kind: 'container',
       name,
@@ -246,4 +248,4 @@ export const parseEtcdVariables = (text: string): Readonly<Record<string, string
   )
 
 /** The quotes do not have to be paired. */
-const trimQuotes = (word: string): string => trimMatching(word, /["']/)
+const trimQuotes = (text: string): string => trimMatching(text, /["']/)

@@ -1,3 +1,5 @@
+/** Parses the output of sh/inspect/facts.sh, which consists of tab-separated rows that begin with a key. */
+
 import type { Layout } from '../cluster/desired.js'
 import type { ExposedFact, FileFact, FileAtPath, DirectoryFact } from '../cluster/facts/files.js'
 import { changedByTimes, type FileTimes, type RecordedChanges } from '../cluster/facts/file-changes.js'
@@ -25,8 +27,8 @@ export const parseAccount = (row: readonly string[] | undefined): AccountFact | 
     : { uid, nameOfUid, groupExists: group !== 'no' }
 }
 
-const KINDS = ['manager', 'passed', 'unit', 'file', 'process'] as const
-const NOTES = ['reset', 'unset', 'start', 'missing', 'specifier'] as const
+const VARIABLE_SOURCES = ['manager', 'passed', 'unit', 'file', 'process'] as const
+const ANNOTATION_KINDS = ['reset', 'unset', 'start', 'missing', 'specifier'] as const
 
 /**
  * Parses the rows of sh/facts/environment.sh into the variables that a service is given, and those of its
@@ -34,12 +36,14 @@ const NOTES = ['reset', 'unset', 'start', 'missing', 'specifier'] as const
  * may contain tabs. Skips unknown kinds.
  */
 export const parseEnvironment = (rows: readonly (readonly string[])[]): EnvironmentFact => {
-  const known = rows.flatMap(([word = '', file = '', line = '', by = '', ...text]): EnvironmentRow[] => {
-    const hidden = word.endsWith('-hidden')
-    const kind = [...KINDS, ...NOTES].find((one) => one === word.replace(/-hidden$/, ''))
+  const known = rows.flatMap(([label = '', file = '', line = '', by = '', ...text]): EnvironmentRow[] => {
+    const hidden = label.endsWith('-hidden')
+    const kind = [...VARIABLE_SOURCES, ...ANNOTATION_KINDS].find(
+      (one) => one === label.replace(/-hidden$/, ''),
+    )
     if (kind === undefined) return []
-    const place = file === '' ? {} : { file, line: Number(line) || 0 }
-    return [{ kind, ...place, ...(by === '' ? {} : { by }), text: text.join('\t'), hidden }]
+    const location = file === '' ? {} : { file, line: Number(line) || 0 }
+    return [{ kind, ...location, ...(by === '' ? {} : { by }), text: text.join('\t'), hidden }]
   })
   const process = known.filter(({ kind }) => kind === 'process')
   return {
@@ -49,12 +53,20 @@ export const parseEnvironment = (rows: readonly (readonly string[])[]): Environm
   }
 }
 
-const LABELS: readonly ExposedFact['of'][] = ['bin', 'ca', 'data', 'wal', 'unit', 'state', 'snapshot']
+const DIRECTORY_LABELS: readonly ExposedFact['of'][] = [
+  'bin',
+  'ca',
+  'data',
+  'wal',
+  'unit',
+  'state',
+  'snapshot',
+]
 
 type Rows = readonly (readonly string[])[]
 
 /**
- * Parses the `exposed` and `nested` rows of sh/inspect/facts.sh: directories on the way to the member's files
+ * Parses the `exposed` and `nested` rows of sh/inspect/facts.sh: parent directories of the member's files
  * that users other than root can write to.
  */
 export const parseExposed = (exposed: Rows, nested: Rows): { readonly exposed?: readonly ExposedFact[] } => {
@@ -70,7 +82,7 @@ const parseExposedRow = (
   [label, how = '', path = '']: readonly string[],
   isEtcds: boolean,
 ): readonly ExposedFact[] => {
-  const of = LABELS.find((known) => known === label)
+  const of = DIRECTORY_LABELS.find((known) => known === label)
   return of === undefined ? [] : [{ of, path, how, isEtcds }]
 }
 
@@ -91,23 +103,23 @@ export const filesByRole = (
   fileAt: (label: FileLabel, path: string) => FileFact | undefined,
 ): HostObserved['files'] => {
   const paths = tlsFilePaths(layout)
-  const placed = (role: FileRole): FileAtPath | undefined => {
+  const fileFor = (role: FileRole): FileAtPath | undefined => {
     const file = fileAt(FILE_LABELS[role], paths[role])
     return file && { path: paths[role], ...file }
   }
   return {
-    ca: placed('ca'),
-    serverCertificate: placed('serverCertificate'),
-    serverKey: placed('serverKey'),
-    peerCertificate: placed('peerCertificate'),
-    peerKey: placed('peerKey'),
+    ca: fileFor('ca'),
+    serverCertificate: fileFor('serverCertificate'),
+    serverKey: fileFor('serverKey'),
+    peerCertificate: fileFor('peerCertificate'),
+    peerKey: fileFor('peerKey'),
   }
 }
 
 /** The runner's clock before a command was sent and after it was answered, milliseconds since the epoch. */
 export interface RoundTrip {
   readonly sentMs: number
-  readonly gotMs: number
+  readonly receivedMs: number
 }
 
 export interface FactsText {
@@ -194,7 +206,7 @@ const indexOutput = (text: string): FactsOutput => {
     all,
     first: (key) => all(key)[0],
     values: (key) => all(key).map(([value = '']) => value),
-    texts: new Map(all('text').map(([label, coded]) => [label, fromBase64(coded)])),
+    texts: new Map(all('text').map(([label, encoded]) => [label, fromBase64(encoded)])),
     stats: new Map(
       all('stat').map(([mode = '', owner = '', type = '', path, changed, , modified, created]) => [
         path,
@@ -231,7 +243,7 @@ const parseDirectories = (
     const stat = stats.get(path)
     const row = rows.get(label)
     const exists = stat?.type === 'directory'
-    const entries = all('entry').flatMap(([of, name = '']) => (of === label ? [name] : []))
+    const entries = all('entry').flatMap(([owner, name = '']) => (owner === label ? [name] : []))
     return {
       exists,
       empty: row?.empty !== 'no',
@@ -287,9 +299,7 @@ const parseProcess = (
   }
 }
 
-/**
- * Extracts the first bytes of the WAL, which hold member and cluster ID, from the facts. Empty without a WAL.
- */
+/** Extracts the first bytes of the WAL, which hold the member and cluster IDs. Empty without a WAL. */
 export const extractWalHead = (text: string): Buffer =>
   Buffer.from(/^log\t(.*)$/m.exec(text)?.[1] ?? '', 'base64')
 
@@ -340,12 +350,12 @@ export const extractRecordedChanges = (text: string): RecordedChanges =>
  */
 export const estimateClockSkew = (
   nanoseconds: readonly string[],
-  { sentMs, gotMs }: RoundTrip,
+  { sentMs, receivedMs }: RoundTrip,
 ): Pick<HostObserved, 'clockSkewMs' | 'clockErrorMs'> => {
   const [began = Number.NaN, done = Number.NaN] = nanoseconds.map(parseEpochMs)
-  const networkMs = Math.max(0, gotMs - sentMs - (done - began))
+  const networkMs = Math.max(0, receivedMs - sentMs - (done - began))
   return {
-    clockSkewMs: Math.round((began - sentMs + (done - gotMs)) / 2),
+    clockSkewMs: Math.round((began - sentMs + (done - receivedMs)) / 2),
     clockErrorMs: Math.ceil(networkMs / 2),
   }
 }
@@ -369,7 +379,7 @@ const parseListeners = (rows: Rows): readonly ListenerFact[] => {
 
 /** Parses the rows of sh/facts/prerequisites.sh, each a kind and its values. Skips unknown kinds. */
 export const parseOffers = (rows: readonly (readonly string[])[]): HostCapabilities => {
-  const all = (kind: string) => rows.filter(([of]) => of === kind).map((row) => row.slice(1))
+  const all = (kind: string) => rows.filter(([rowKind]) => rowKind === kind).map((row) => row.slice(1))
   const values = (kind: string) => all(kind).flatMap(([value]) => value || [])
   const closed = (of: InaccessibleDirectory['of']) =>
     all(`closed-${of}`).map(([path = '', how = '']) => ({ of, path, how }))

@@ -34,11 +34,11 @@ export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): S
     }),
   )
   const mountIds = new Map(mounts.map(([label, id]) => [label, id]))
-  const counted = storage.length === labels.length
+  const hasAllRows = storage.length === labels.length
   return new Map(
     labels.map((label, index) => {
       const mount = known.get(mountIds.get(label) ?? '')
-      const free = counted ? parseFreeSpace(storage[index]?.[0] ?? '') : {}
+      const free = hasAllRows ? parseFreeSpace(storage[index]?.[0] ?? '') : {}
       return [label, { ...free, ...(mount === undefined ? {} : { mount }) }]
     }),
   )

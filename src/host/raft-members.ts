@@ -1,9 +1,9 @@
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
-/** Evidence of which members the raft of a running etcd works with. */
-export type RaftNow =
+/** Evidence of the membership that a running etcd's raft currently uses. */
+export type RaftConfigEvidence =
   /** The journal line in which raft last logged its configuration. */
   | { readonly line: string }
   /** The newest raft snapshot still applies: the process started from it, or wrote it while it served. */
@@ -12,11 +12,10 @@ export type RaftNow =
   | 'unknown'
 
 /**
- * Searches the journal of the running etcd for the members that its raft works with, which may take seconds.
- * Returns the journal line, `snapshot` if the newest raft snapshot still applies, or `unknown`. Changes
+ * Searches a running etcd's journal for the membership that its raft uses, which may take seconds. Changes
  * nothing. Throws Failure if the host cannot be reached.
  */
-export const readRaftNow = async (site: Site): Promise<RaftNow> => {
+export const readRaftConfig = async (site: Site): Promise<RaftConfigEvidence> => {
   const { serviceName, dataDir } = site.layout
   const { stdout } = await site.run({
     label: 'read its raft membership',
@@ -44,10 +43,8 @@ export const readRaftSnapshot = async (site: Site): Promise<Buffer | undefined> 
   return extractRaftSnapshot(stdout)
 }
 
-/**
- * Extracts the raft snapshot, at most its first 256 KiB, from a script's output; undefined without a member.
- */
+/** Extracts up to 256 KiB of the raft snapshot from a script's output. Undefined if there is no member. */
 export const extractRaftSnapshot = (text: string): Buffer | undefined => {
-  const coded = /^raft\t(.*)$/m.exec(text)?.[1]
-  return coded === undefined ? undefined : Buffer.from(coded, 'base64')
+  const encoded = /^raft\t(.*)$/m.exec(text)?.[1]
+  return encoded === undefined ? undefined : Buffer.from(encoded, 'base64')
 }

@@ -9,15 +9,15 @@ import { createReadStream, type ReadStream } from 'node:fs'
 import { Readable } from 'node:stream'
 import { releaseName, RELEASE_STORE, STATE_DIR, parentOf } from '../cluster/paths.js'
 import { Failure, RETRY } from '../failure.js'
-import type { HostSession } from '../ssh/port.js'
-import { explainExecError, linesIn } from './etcdctl.js'
-import { describeHost, runScript, type FailuresByExitCode } from './refusal.js'
+import type { HostSession } from '../ssh/host-session.js'
+import { explainExecError, nonEmptyLines } from './etcdctl.js'
+import { describeHost, runScript, type FailuresByExitCode } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 import { type HasArrived, mainStream, partOffsets, sendPart } from './upload-parts.js'
 
 /** The values that determine the directory of a release on a host. */
-export interface ReleasePlace {
+export interface ReleaseLocation {
   readonly binDir: string
   /** X.Y.Z without `v`. */
   readonly version: string
@@ -25,7 +25,7 @@ export interface ReleasePlace {
   readonly sha256: string
 }
 
-export interface ReleaseArchive extends ReleasePlace {
+export interface ReleaseArchive extends ReleaseLocation {
   /** Path of the archive on the runner. */
   readonly archive: string
   /** The archive's size in bytes. */
@@ -55,15 +55,18 @@ const ELF_MACHINES: Readonly<Record<string, string>> = {
   f300: 'riscv64',
 }
 
-export const releasePath = ({ binDir, version, sha256 }: ReleasePlace): string =>
+export const releasePath = ({ binDir, version, sha256 }: ReleaseLocation): string =>
   `${binDir}/${RELEASE_STORE}/${releaseName(version, sha256)}`
 
 /** Checks that a release is unpacked on the host and unchanged since it was verified. Hashes nothing. */
-export const releaseInstalled = async (session: HostSession, place: ReleasePlace): Promise<boolean> => {
+export const isReleaseInstalled = async (
+  session: HostSession,
+  release: ReleaseLocation,
+): Promise<boolean> => {
   const result = await session.run({
-    label: `look for etcd ${place.version}`,
+    label: `look for etcd ${release.version}`,
     script: sh['release-installed'],
-    args: [releasePath(place)],
+    args: [releasePath(release)],
     timeoutMs: 15_000,
   })
   return result.code === 0
@@ -77,7 +80,7 @@ export const releaseInstalled = async (session: HostSession, place: ReleasePlace
 export const uploadArchive = async (session: HostSession, release: ReleaseArchive): Promise<void> => {
   const { version, sha256, size, timeoutMs } = release
   const store = `${release.binDir}/${RELEASE_STORE}`
-  const work = `${store}/.upload-${randomBytes(6).toString('hex')}`
+  const uploadDir = `${store}/.upload-${randomBytes(6).toString('hex')}`
   const starts = partOffsets(size)
   // A part that is sent again replaces its earlier stream, so that it counts once.
   const files: ReadStream[] = []
@@ -100,7 +103,7 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
       String(size),
       version,
       release.recordsDigest ? 'yes' : 'no',
-      work,
+      uploadDir,
       release.markerDir ?? '',
     ],
     stdin: Readable.from(mainStream(readPart, others), { objectMode: false }),
@@ -109,9 +112,9 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
     state: 'the release that was there is untouched',
     failures: ({ stderr }) => uploadFailures(release, stderr.trim().split('\n').at(-1) ?? ''),
   })
-  // These ask for their sessions last, because the host may allow only one.
+  // The other parts request their sessions last, because the host may allow only one session.
   for (const [index, start] of starts.entries())
-    if (index > 0) others.push(sendPart(session, release, { work, start, read: () => readPart(index) }))
+    if (index > 0) others.push(sendPart(session, release, { uploadDir, start, read: () => readPart(index) }))
   await sending.finally(() => clearInterval(timer))
 }
 
@@ -139,15 +142,15 @@ const uploadFailures = ({ binDir, arch }: ReleaseArchive, errorLine: string): Fa
  * link to etcdutl if the release has none. A regular file in a link's place is kept as `.etcd/replaced/NAME`.
  * Running processes keep their binary. Returns true if anything changed.
  */
-export const activateRelease = async (session: HostSession, place: ReleasePlace): Promise<boolean> => {
+export const activateRelease = async (session: HostSession, release: ReleaseLocation): Promise<boolean> => {
   const { stdout } = await runScript(session, {
-    label: `switch to etcd ${place.version}`,
+    label: `switch to etcd ${release.version}`,
     script: sh['activate-release'],
-    args: [place.binDir, RELEASE_STORE, releaseName(place.version, place.sha256)],
+    args: [release.binDir, RELEASE_STORE, releaseName(release.version, release.sha256)],
     timeoutMs: 30_000,
     failures: ({ stderr }) => ({
       21: {
-        why: `${releasePath(place)} is not there`,
+        why: `${releasePath(release)} is not there`,
         next: 'run again: that uploads the archive again',
         nextRun: {},
       },
@@ -176,7 +179,7 @@ export const pruneReleases = async (
     args: [site.layout.binDir, RELEASE_STORE, stateDir, ...keep.map((version) => `v${version}`)],
     timeoutMs: 60_000,
   })
-  return linesIn(stdout)
+  return nonEmptyLines(stdout)
 }
 
 export interface FlagsToTry {
@@ -189,8 +192,8 @@ export interface FlagsToTry {
 }
 
 /**
- * Has etcd parse `flags` without starting a server, and throws Failure if etcd rejects them or cannot run.
- * etcd exits with 2 and names the first unknown flag or invalid value (server/etcdmain/config.go parse, in
+ * Makes etcd parse `flags` without starting a server, and throws Failure if etcd rejects them or cannot run.
+ * etcd exits with 2 and prints the first unknown flag or invalid value (server/etcdmain/config.go parse, in
  * 3.4 to 3.7). Errors that only a start reveals, such as a missing file, are not found. Changes nothing.
  */
 export const tryFlags = async (

@@ -1,6 +1,6 @@
 import type { UnresolvedName } from '../cluster/addresses.js'
-import type { HostSession } from '../ssh/port.js'
-import { runScript } from './refusal.js'
+import type { HostSession } from '../ssh/host-session.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 
 /**
@@ -11,7 +11,7 @@ const NOT_FOUND = 2
 const TIMED_OUT = 124
 
 /** Returns the names that a host cannot resolve. Throws Failure if the host cannot be reached. */
-export const unresolvedNamesOn = async (
+export const findUnresolvedNames = async (
   session: HostSession,
   names: readonly string[],
 ): Promise<readonly UnresolvedName[]> => {

@@ -8,8 +8,8 @@ import type { BootFacts, NonPersistentPath, RunningService } from '../cluster/ro
 import { visibleLine } from '../text.js'
 import { databasePath } from './data.js'
 import type { UnitState } from './dependents.js'
-import { linesIn } from './etcdctl.js'
-import { commandFailure, runScript } from './refusal.js'
+import { nonEmptyLines } from './etcdctl.js'
+import { commandFailure, runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import { type AuditEntry, auditLine } from './service.js'
 import type { Site } from './site.js'
@@ -23,13 +23,13 @@ const bootArguments = ({ layout: { serviceName }, root = '' }: BootSite, operati
   operation,
 ]
 
-/** Splits a script's output into rows of fields that are fit for messages. */
-const harmlessRows = (stdout: string): readonly (readonly string[])[] =>
-  linesIn(stdout).map((line) => line.split('\t').map((field) => visibleLine(field)))
+/** Splits a script's output into rows of fields, with control characters escaped for use in messages. */
+const sanitizedRows = (stdout: string): readonly (readonly string[])[] =>
+  nonEmptyLines(stdout).map((line) => line.split('\t').map((field) => visibleLine(field)))
 
-const NEEDS = ['yes', 'no'] as const
-const STARTS: readonly RunningService['start'][] = ['manual', 'transient']
-const FLEETING: readonly NonPersistentPath['kind'][] = [
+const NEED_ANSWERS = ['yes', 'no'] as const
+const START_MODES: readonly RunningService['start'][] = ['manual', 'transient']
+const NON_PERSISTENT_KINDS: readonly NonPersistentPath['kind'][] = [
   'memory',
   'temporary',
   'unlisted',
@@ -38,7 +38,7 @@ const FLEETING: readonly NonPersistentPath['kind'][] = [
   'passphrase',
 ]
 
-/** Reads what decides whether a member would come back. It needs `paths` to start. Throws Failure. */
+/** Reads whether a member would start again. `paths` are the files that etcd needs. Throws Failure. */
 export const readBootFacts = async (
   site: BootSite,
   operation: RestartOperation,
@@ -56,7 +56,7 @@ export const readBootFacts = async (
     ],
     timeoutMs: 120_000,
   })
-  const rows = harmlessRows(stdout)
+  const rows = sanitizedRows(stdout)
   const all = (key: string) => rows.flatMap(([first, ...fields]) => (first === key ? [fields] : []))
   const [[bootId = '', system] = []] = all('boot')
   const [[note], [need], [route]] = [all('note'), all('need'), all('route')]
@@ -74,24 +74,24 @@ export const readBootFacts = async (
     ...(all('holds').length > 0 && { holdsData: true }),
     ...(all('writing').length > 0 && { isWritingDatabase: true }),
     ...(need && {
-      need: { answer: NEEDS.find((one) => one === need[0]) ?? 'unknown', reason: need[1] ?? '' },
+      need: { answer: NEED_ANSWERS.find((one) => one === need[0]) ?? 'unknown', reason: need[1] ?? '' },
     }),
     fleeting: all('fleeting').map(([kind, path = '', place = '']) => ({
-      kind: FLEETING.find((one) => one === kind) ?? 'unknown',
+      kind: NON_PERSISTENT_KINDS.find((one) => one === kind) ?? 'unknown',
       path,
       place,
     })),
     services: all('service').map(([unit = '', start]) => ({
       unit,
-      start: STARTS.find((one) => one === start) ?? 'boot',
+      start: START_MODES.find((one) => one === start) ?? 'boot',
     })),
     ...(route && { route: { from: route[0] ?? '', to: route[1] ?? '' } }),
   }
 }
 
 /**
- * Has systemd read an edited unit, records the start of the member's turn, and returns the boot ID. Throws
- * Failure.
+ * Makes systemd reload an edited unit, records the start of the member's turn, and returns the boot ID.
+ * Throws Failure.
  */
 export const openTurn = async (site: BootSite, operation: RestartOperation): Promise<string> => {
   const { stdout } = await runScript(site, {
@@ -107,8 +107,8 @@ export const openTurn = async (site: BootSite, operation: RestartOperation): Pro
 const NOT_REBOOTING = 24
 
 /**
- * Asks the host to end the boot `bootId`. Throws Failure only if it refuses. The connection may end before
- * the answer, or fall silent, so only the boot ID can tell the outcome.
+ * Reboots the host if its boot ID is still `bootId`. Throws Failure only if the host refuses. The connection
+ * may close or hang before the answer, so only a later boot ID shows the outcome.
  */
 export const requestReboot = async (site: BootSite, bootId: string, entry: AuditEntry): Promise<void> => {
   const args = [...bootArguments(site, 'reboot'), bootId, auditLine(site, entry)]
@@ -120,7 +120,7 @@ export const requestReboot = async (site: BootSite, bootId: string, entry: Audit
 
 export interface BootState {
   readonly bootId: string
-  /** True until the boot has started etcd, or has ended without that. */
+  /** True until etcd has started, or the boot has finished without starting it. */
   readonly isBooting: boolean
 }
 
@@ -151,11 +151,11 @@ export const closeTurn = async (
     args: [...bootArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
     timeoutMs: timeoutMs + 60_000,
   })
-  return harmlessRows(stdout).map(([unit = '', state = '']) => ({ unit, state }))
+  return sanitizedRows(stdout).map(([unit = '', state = '']) => ({ unit, state }))
 }
 
 /** Deletes the marker file of the member's turn, so that the next run starts over. Throws Failure. */
-export const forgetTurn = async (site: BootSite, operation: RestartOperation): Promise<void> => {
+export const deleteRestartMarker = async (site: BootSite, operation: RestartOperation): Promise<void> => {
   await runScript(site, {
     label: `delete the marker file of the ${operation}`,
     script: sh['remove-restart-progress'],

@@ -1,22 +1,22 @@
 /*
- * Revokes many leases in a closed member over one forwarded connection. etcdctl needs a process for each
- * lease, which for thousands takes minutes in which no client is served.
+ * Revokes many leases in a restored member over one forwarded connection. etcdctl needs a process for each
+ * lease, so thousands of leases would take minutes, during which no client is served.
  */
 import { type ClientHttp2Session, connect } from 'node:http2'
 import { connect as tlsConnect } from 'node:tls'
 import { STATE_DIR } from '../cluster/paths.js'
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
-const SILENCE_MS = 30_000
+const IDLE_TIMEOUT_MS = 30_000
 /** Requests that arrive together share a write to the disk. */
 const PARALLEL_REQUESTS = 128
 
 /** Returns a LeaseRevokeRequest (api/etcdserverpb/rpc.proto) in gRPC's frame. `id` is in signed hex. */
 const revokeRequest = (id: string): Buffer => {
   let rest = BigInt.asUintN(64, id.startsWith('-') ? -BigInt(`0x${id.slice(1)}`) : BigInt(`0x${id}`))
-  // Its only field has the number 1, and is written in groups of seven bits, the lowest first.
+  // A protobuf message whose only field has the number 1, and is encoded as a varint.
   const message = [0x08]
   for (; rest > 0x7fn; rest >>= 7n) message.push(Number(rest & 0x7fn) | 0x80)
   message.push(Number(rest))
@@ -36,9 +36,9 @@ const sendLeaseRevoke = (client: ClientHttp2Session, id: string): Promise<void> 
   })
 
 /**
- * Revokes leases in a restored member that is still closed to clients (`whileClosed`), over one forwarded
- * connection with the member's temporary TLS files. Ignores etcd's answers, as a lease may expire meanwhile:
- * the caller must check which leases remain. Rejects if sshd forbids forwarding, or the connection fails.
+ * Revokes leases in a restored member that clients cannot reach yet (`withIsolatedMember`), using the
+ * member's temporary TLS files. Ignores etcd's answers, because a lease may expire meanwhile, so the caller
+ * must check which leases remain. Rejects if sshd forbids forwarding, or the connection fails.
  */
 export const revokeOverConnection = async (
   site: Site,
@@ -48,24 +48,29 @@ export const revokeOverConnection = async (
 ): Promise<void> => {
   const label = 'read the port of the new member'
   const args = [`${STATE_DIR}/${site.layout.serviceName}/restore-port`]
-  const { stdout } = await runScript(site, { label, script: sh['print-file'], args, timeoutMs: SILENCE_MS })
+  const { stdout } = await runScript(site, {
+    label,
+    script: sh['print-file'],
+    args,
+    timeoutMs: IDLE_TIMEOUT_MS,
+  })
   const [host, port] = ['127.0.0.1', Number(stdout)]
-  const socket = await site.openTcp(host, port, SILENCE_MS)
+  const socket = await site.openTcp(host, port, IDLE_TIMEOUT_MS)
   const client = connect(`https://${host}:${port}`, {
     createConnection: () => tlsConnect({ socket, host, ca, cert, key, ALPNProtocols: ['h2'] }),
   })
   // The requests fail with the error of their connection.
   client.on('error', () => undefined)
-  client.setTimeout(SILENCE_MS, () => client.destroy(new Error('the member stopped answering')))
-  const left = ids.values()
-  const revokeInTurn = async (): Promise<void> => {
-    for (const id of left) {
+  client.setTimeout(IDLE_TIMEOUT_MS, () => client.destroy(new Error('the member stopped answering')))
+  const remaining = ids.values()
+  const revokeRemaining = async (): Promise<void> => {
+    for (const id of remaining) {
       signal.throwIfAborted()
       await sendLeaseRevoke(client, id)
     }
   }
   try {
-    await Promise.all(Array.from({ length: PARALLEL_REQUESTS }, revokeInTurn))
+    await Promise.all(Array.from({ length: PARALLEL_REQUESTS }, revokeRemaining))
   } finally {
     client.destroy()
     socket.destroy()

@@ -1,11 +1,11 @@
-/** The work of a restore on one host. Each function may run twice, and throws Failure. */
+/** The work of a restore on one host. Each function is idempotent, and throws Failure. */
 import { RESTORE_PHASES, type RestoreRecord, type RestoreHostFacts } from '../cluster/data/restore-record.js'
 import type { Layout } from '../cluster/desired.js'
 import { STATE_DIR, walDirFlag } from '../cluster/paths.js'
 import { Failure } from '../failure.js'
-import type { Command, CommandResult, HostSession } from '../ssh/port.js'
-import { linesIn } from './etcdctl.js'
-import { type FailuresByExitCode, runScript } from './refusal.js'
+import type { Command, CommandResult, HostSession } from '../ssh/host-session.js'
+import { nonEmptyLines } from './etcdctl.js'
+import { type FailuresByExitCode, runScript } from './run-script.js'
 import { MAX_ANSWER_BYTES, whileScriptRuns } from './scratch-member.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
@@ -26,7 +26,7 @@ const restoreScriptArguments = (layout: Layout): readonly string[] => {
   ]
 }
 
-/** systemd waits 90 s for a stop, and a script may first wait a minute for one of a dead run. */
+/** systemd waits 90 s for a stop, and a script may first wait a minute for the script of a dead run. */
 const STEP_MS = 180_000
 
 /** Returns the script's stdout. `workMs` is extra time for work that grows with the database. */
@@ -46,8 +46,8 @@ const runRestoreScript = async (
 
 const wholeSecondsArgument = (ms: number): string => String(Math.ceil(ms / 1000))
 
-/** The fields of a record that become parts of paths, units and numbers on other hosts. */
-const RECORD_FORMS = {
+/** The record's fields that become parts of paths, units and numbers on other hosts, and so are validated. */
+const RECORD_PATTERNS = {
   token: /^[0-9a-f]{32}$/,
   clusterId: /^[0-9a-f]{1,16}$/,
   oldClusterId: /^[0-9a-f]{0,16}$/,
@@ -67,20 +67,21 @@ export const tryParseRestoreRecord = (text: string): RestoreRecord | undefined =
       record.snapshot.sha256,
       ...Object.values(record.members),
     ]
-    const hasForm = ([field, form]: [string, RegExp]) => form.test(record[field as keyof typeof RECORD_FORMS])
+    const matches = ([field, pattern]: [string, RegExp]) =>
+      pattern.test(record[field as keyof typeof RECORD_PATTERNS])
     if (
       RESTORE_PHASES.includes(record.phase) &&
-      Object.entries(RECORD_FORMS).every(hasForm) &&
+      Object.entries(RECORD_PATTERNS).every(matches) &&
       texts.every((one) => typeof one === 'string')
     )
       return record
   } catch {
-    // It is as damaged as a record with a wrong field.
+    // Invalid JSON is treated like a malformed field.
   }
   return undefined
 }
 
-/** Throws Failure if the record is damaged, because a guess could start half a restore. */
+/** Throws Failure if the record is damaged, because a guess could start a half-restored member. */
 const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
   const record = tryParseRestoreRecord(text)
   if (record) return record
@@ -96,7 +97,7 @@ const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
  * could hinder a new one. Throws Failure if the record is damaged.
  */
 export const parseRestoreTraces = (member: string, stdout: string): RestoreHostFacts => {
-  const rows = linesIn(stdout).map((line) => line.split('\t'))
+  const rows = nonEmptyLines(stdout).map((line) => line.split('\t'))
   const values = (name: string) => rows.flatMap(([key, value = '']) => (key === name ? [value] : []))
   const [record] = values('record')
   return {
@@ -121,7 +122,7 @@ export const readRestoreTraces = async (site: Site): Promise<RestoreHostFacts> =
 export const readUnfinishedRestores = async (session: HostSession): Promise<readonly RestoreRecord[]> => {
   const command = { script: sh['restore-records'], args: [STATE_DIR], timeoutMs: 3000 }
   const { stdout } = await runScript(session, { label: 'look for an unfinished restore', ...command })
-  return linesIn(stdout).map((line) => parseRestoreRecord(session.member, line))
+  return nonEmptyLines(stdout).map((line) => parseRestoreRecord(session.member, line))
 }
 
 export interface DataToBuild {
@@ -130,14 +131,14 @@ export interface DataToBuild {
   readonly token: string
   /** The tool for `snapshot restore`, and its flags except the directories and the token. */
   readonly command: readonly string[]
-  /** Returns the CA, the certificate and the key for `whileClosed`, as PEM. */
+  /** Returns the CA, the certificate and the key for `withIsolatedMember`, as PEM. */
   readonly pems: () => readonly string[]
   readonly workMs: number
 }
 
 /**
- * Restores a snapshot into new data beside the member's old data, which it does not touch. Also sends the
- * host the CA, certificate and key for `whileClosed`. Throws Failure.
+ * Restores a snapshot into a new directory beside the member's old data, which it does not touch. Also sends
+ * the host the CA, certificate and key for `withIsolatedMember`. Throws Failure.
  */
 export const buildRestoredData = (
   site: Site,
@@ -155,7 +156,7 @@ export const buildRestoredData = (
 
 /**
  * Records on a host that a restore has begun, and keeps the service from starting, also after a reboot, until
- * `openRestored` or `putOldDataBack`. A running member goes on serving. Throws Failure.
+ * `activateRestoredData` or `rollBackRestore`. A running member continues to serve. Throws Failure.
  */
 export const fenceForRestore = (site: Site, record: RestoreRecord): Promise<unknown> =>
   runRestoreScript(site, {
@@ -175,7 +176,7 @@ export const stopForRestore = (site: Site, ifSlow: 'kill' | 'wait'): Promise<unk
  * Renames a member's old data by appending the record's `suffix`. Returns what `tool snapshot status` prints
  * for the old database; empty if the database is unreadable. Throws Failure.
  */
-export const setOldDataAside = (
+export const moveOldDataAside = (
   site: Site,
   { suffix }: RestoreRecord,
   tool: string,
@@ -189,10 +190,14 @@ export const setOldDataAside = (
   })
 
 /**
- * Runs etcd on a member's restored data, closed to clients, for the duration of `work`, and returns the
- * result of `work`. The host ends that etcd if the run dies. Throws Failure.
+ * Runs etcd on a member's restored data, unreachable for clients, for the duration of `work`. The host stops
+ * that etcd if the run dies. Throws Failure.
  */
-export const whileClosed = <T>(site: Site, argv: readonly string[], work: () => Promise<T>): Promise<T> => {
+export const withIsolatedMember = <T>(
+  site: Site,
+  argv: readonly string[],
+  work: () => Promise<T>,
+): Promise<T> => {
   const command = {
     script: sh['restore-temporary-etcd'],
     args: [...restoreScriptArguments(site.layout), ...argv],
@@ -201,14 +206,14 @@ export const whileClosed = <T>(site: Site, argv: readonly string[], work: () => 
   return whileScriptRuns(site, { label: 'start the new member without clients', ...command }, work)
 }
 
-/** The exit code of `askClosedMember` if etcd has exited. stderr then has the end of its log. */
-export const CLOSED_EXITED = 22
+/** The exit code of `queryIsolatedMember` if etcd has exited. stderr then has the end of its log. */
+export const EXIT_ETCD_STOPPED = 22
 
 /**
- * Runs etcdctl against a restored member that is still closed to clients (`whileClosed`), and returns the
- * result whatever its exit code. `argv` has no flags for the connection.
+ * Runs etcdctl against the etcd of `withIsolatedMember`, and returns the result whatever its exit code.
+ * `argv` has no connection flags.
  */
-export const askClosedMember = (
+export const queryIsolatedMember = (
   site: Site,
   argv: readonly string[],
   timeoutMs: number,
@@ -216,18 +221,15 @@ export const askClosedMember = (
   site.run({
     label: `ask the new member: ${argv
       .slice(1, 3)
-      .filter((word) => /^[a-z]+$/.test(word))
+      .filter((arg) => /^[a-z]+$/.test(arg))
       .join(' ')}`,
     script: sh['restore-query'],
     args: [...restoreScriptArguments(site.layout), wholeSecondsArgument(timeoutMs), ...argv],
     timeoutMs: timeoutMs + 15_000,
-    mostBytes: MAX_ANSWER_BYTES,
+    maxBytes: MAX_ANSWER_BYTES,
   })
 
-/**
- * Tries to revoke leases in a restored member that is still closed to clients (`whileClosed`). Returns what
- * etcdctl said of those that failed. Throws Failure.
- */
+/** Tries to revoke leases in the etcd of `withIsolatedMember`. Returns etcdctl's errors. Throws Failure. */
 export const revokeLeasesWithEtcdctl = async (
   site: Site,
   etcdctl: string,
@@ -251,20 +253,21 @@ export const writeRestoreRecord = (site: Site, record: RestoreRecord): Promise<u
   })
 
 /**
- * Moves a member's restored data into place and starts the service, without waiting; `enable` also enables it
- * at boot. `disable` is for a host that leaves: its service is disabled instead. Throws Failure.
+ * Moves a member's restored data into place and starts the service, without waiting. `enable` also enables it
+ * at boot. `disable` is for a host that leaves the cluster, whose service is disabled instead. Throws
+ * Failure.
  */
-export const openRestored = (
+export const activateRestoredData = (
   site: Site,
   record: RestoreRecord,
-  how: 'start' | 'enable' | 'disable',
+  mode: 'start' | 'enable' | 'disable',
 ): Promise<unknown> =>
   runRestoreScript(
     site,
     {
       label: 'start the restored member',
       script: sh['restore-activate'],
-      args: [JSON.stringify(record), how, record.token],
+      args: [JSON.stringify(record), mode, record.token],
     },
     {
       21: {
@@ -286,10 +289,10 @@ export const discardUnrecordedData = (site: Site): Promise<unknown> =>
   })
 
 /**
- * Undoes a restore that is not committed: deletes the new data, puts the old data back, and starts the member
+ * Undoes a restore that is not committed: deletes the new data, restores the old data, and starts the member
  * if it was running. With `keepsRecord`, the host's record of the restore stays. Throws Failure.
  */
-export const putOldDataBack = (
+export const rollBackRestore = (
   site: Site,
   { suffix, wasRunning }: Pick<RestoreRecord, 'suffix' | 'wasRunning'>,
   { keepsRecord = false } = {},

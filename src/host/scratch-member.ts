@@ -8,11 +8,11 @@ import type { EtcdLogin } from '../cluster/auth/access.js'
 import { isDamagedSnapshotError, withoutQuotedRecord } from '../cluster/data/snapshots.js'
 import { type EtcdProcess, parentOf, type ClientTools } from '../cluster/paths.js'
 import { Failure, type NextStep, retryAfter } from '../failure.js'
-import type { Command, CommandResult, HostSession } from '../ssh/port.js'
+import type { Command, CommandResult, HostSession } from '../ssh/host-session.js'
 import { visibleLine } from '../text.js'
-import { loggedIn, memberPrefix, passwordLine, toolkitOf } from './as-member.js'
-import { linesIn } from './etcdctl.js'
-import { explainStderr, runScript } from './refusal.js'
+import { withLoginScript, asMemberPrefix, passwordLine, clientToolsOf } from './as-member.js'
+import { nonEmptyLines } from './etcdctl.js'
+import { explainStderr, runScript } from './run-script.js'
 import { type ReleaseArchive, releasePath, uploadArchive } from './release.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
@@ -20,10 +20,10 @@ import { MARKER_DIR } from './temporary.js'
 
 const HEARTBEAT_MS = 15_000
 /** The host cleans up after four missed heartbeats. */
-const SILENCE_S = String((4 * HEARTBEAT_MS) / 1000)
+const HEARTBEAT_TIMEOUT_S = String((4 * HEARTBEAT_MS) / 1000)
 
 /** This directory is owned by root and on disk, also on a blank host. */
-const PARENT = '/var/lib'
+const SCRATCH_PARENT = '/var/lib'
 
 const newScratchPath = (parent: string): string =>
   `${parent}/.etcd-deploy-scratch-${randomBytes(8).toString('hex')}`
@@ -44,11 +44,11 @@ export const whileScriptRuns = async <T>(
   const timer = setInterval(() => stdin.push('.'), HEARTBEAT_MS).unref()
   try {
     const held = await session
-      .hold({ ...command, args: [SILENCE_S, ...args], stdin })
+      .hold({ ...command, args: [HEARTBEAT_TIMEOUT_S, ...args], stdin })
       .catch((error: unknown) => {
-        // A lost connection has its advice already.
+        // The Failure for a lost connection already has advice.
         if (!(error instanceof Failure) || error.facts.next !== undefined) throw error
-        throw explain(refusalIn(error), error)
+        throw explain(toStartError(error), error)
       })
     try {
       return await work()
@@ -60,30 +60,30 @@ export const whileScriptRuns = async <T>(
   }
 }
 
-/** Why a script did not get ready. */
-export interface ScratchRefusal {
-  /** One clause, without any record of the database. */
+/** Why a script did not become ready. */
+export interface ScratchStartError {
+  /** One clause, without any content of the database. */
   readonly why: string
-  /** True if etcd does not accept the snapshot, and the host is not to blame. */
+  /** True if etcd rejects the snapshot itself, so that the host is not the cause. */
   readonly isRejected: boolean
   /** The advice, if the cause is a known one on the host. */
   readonly step: NextStep | undefined
 }
 
-const refusalIn = ({ facts }: Failure): ScratchRefusal => {
-  const said = visibleLine(facts.why ?? '', 500)
-  const step = said.includes('MiB are needed')
+const toStartError = ({ facts }: Failure): ScratchStartError => {
+  const message = visibleLine(facts.why ?? '', 500)
+  const step = message.includes('MiB are needed')
     ? retryAfter('free some space there')
-    : explainStderr(said)?.step
-  const [, rejection] = said.split('rejected: ')
+    : explainStderr(message)?.step
+  const [, rejection] = message.split('rejected: ')
   return {
-    why: withoutQuotedRecord(rejection ?? said),
+    why: withoutQuotedRecord(rejection ?? message),
     isRejected: rejection !== undefined && step === undefined,
     step,
   }
 }
 
-const explainForRestore = ({ why, isRejected, step }: ScratchRefusal, failure: Failure): Failure =>
+const explainForRestore = ({ why, isRejected, step }: ScratchStartError, failure: Failure): Failure =>
   isRejected
     ? failure.withFacts({
         why: `etcd rejects it (${why})`,
@@ -94,26 +94,26 @@ const explainForRestore = ({ why, isRejected, step }: ScratchRefusal, failure: F
     : failure.withFacts({ why, ...step })
 
 /** The host deletes the temporary directory after `work`, even if the run dies. */
-const withFolder = <T>(
+const withTempDir = <T>(
   session: HostSession,
   {
     parent,
     mode,
     markerDir = '',
   }: { readonly parent: string; readonly mode: string; readonly markerDir?: string },
-  work: (folder: string) => Promise<T>,
+  work: (dir: string) => Promise<T>,
 ): Promise<T> => {
-  const folder = newScratchPath(parent)
-  const command = { script: sh['scratch-directory'], args: [folder, mode, markerDir], timeoutMs: 60_000 }
-  return whileScriptRuns(session, { label: 'create a temporary directory', ...command }, () => work(folder))
+  const dir = newScratchPath(parent)
+  const command = { script: sh['scratch-directory'], args: [dir, mode, markerDir], timeoutMs: 60_000 }
+  return whileScriptRuns(session, { label: 'create a temporary directory', ...command }, () => work(dir))
 }
 
 /** Runs `work` with an empty directory in `parent` that only root can enter. Throws Failure. */
-export const withScratchFolder = <T>(
+export const withScratchDir = <T>(
   session: HostSession,
-  work: (folder: string) => Promise<T>,
-  parent = PARENT,
-): Promise<T> => withFolder(session, { parent, mode: '0700' }, work)
+  work: (dir: string) => Promise<T>,
+  parent = SCRATCH_PARENT,
+): Promise<T> => withTempDir(session, { parent, mode: '0700' }, work)
 
 /**
  * Uploads a release into a temporary directory on a host, and runs `work` with the directory of its binaries.
@@ -123,12 +123,12 @@ export const withScratchFolder = <T>(
 export const withScratchRelease = async <T>(
   session: HostSession,
   { markerDir = MARKER_DIR, ...release }: ReleaseArchive,
-  work: (folder: string) => Promise<T>,
+  work: (dir: string) => Promise<T>,
 ): Promise<T> => {
   const label = `look for ${release.binDir}`
   const command = { label, script: sh['nearest-directory'], args: [release.binDir], timeoutMs: 15_000 }
-  const [parent = ''] = linesIn((await runScript(session, command)).stdout)
-  return withFolder(session, { parent, mode: '0711', markerDir }, async (binDir) => {
+  const [parent = ''] = nonEmptyLines((await runScript(session, command)).stdout)
+  return withTempDir(session, { parent, mode: '0711', markerDir }, async (binDir) => {
     await uploadArchive(session, { ...release, binDir })
     return work(releasePath({ ...release, binDir }))
   })
@@ -136,43 +136,40 @@ export const withScratchRelease = async <T>(
 
 /** The limit for one answer with keys and values. A longer one is cut off at this length. */
 export const MAX_ANSWER_BYTES = 16 * 1024 * 1024
-const ANSWER_S = 120
+const ANSWER_TIMEOUT_S = 120
 
-/** Runs a command of etcdctl, given without the program and the flags for the connection. */
-export type DataEtcdctl = (words: readonly string[], stdin?: string) => Promise<CommandResult>
+/** Runs an etcdctl command, which is given without the binary and the connection flags. */
+export type DataEtcdctl = (args: readonly string[], stdin?: string) => Promise<CommandResult>
 
 /**
  * Returns a function that runs etcdctl on a host to read or write the users' keys. Its output is never
- * logged, and is cut off at `MAX_ANSWER_BYTES`. `start` is the program with its connection flags.
+ * logged, and is cut off at `MAX_ANSWER_BYTES`. `prefix` is the binary with its connection flags.
  */
 export const dataEtcdctl =
-  (session: HostSession, start: readonly string[], seconds = ANSWER_S): DataEtcdctl =>
-  (words, stdin = '') =>
+  (session: HostSession, prefix: readonly string[], seconds = ANSWER_TIMEOUT_S): DataEtcdctl =>
+  (args, stdin = '') =>
     session.run({
-      label: `run etcdctl ${words[0]}`,
+      label: `run etcdctl ${args[0]}`,
       script: sh['etcdctl-data'],
-      args: [MAX_ANSWER_BYTES, seconds, ...start, `--command-timeout=${seconds}s`, ...words].map(String),
+      args: [MAX_ANSWER_BYTES, seconds, ...prefix, `--command-timeout=${seconds}s`, ...args].map(String),
       stdin,
       timeoutMs: 3 * seconds * 1000,
-      mostBytes: MAX_ANSWER_BYTES,
+      maxBytes: MAX_ANSWER_BYTES,
     })
 
 /** A reserved ID without an account, so no other process has it. A blank host has no service user. */
 const NO_ACCOUNT: EtcdProcess = { pid: 0, uid: 65533, gid: 65533, groups: '', container: '' }
 
-/**
- * Returns a toolkit that runs the etcd binaries in `folder` under a user ID without an account, and has no
- * TLS files.
- */
-export const toolkitIn = (folder: string): ClientTools => ({
+/** Returns client tools that run the binaries in `dir` without TLS files, as a user ID without an account. */
+export const unprivilegedTools = (dir: string): ClientTools => ({
   process: NO_ACCOUNT,
-  programs: { etcd: `${folder}/etcd`, etcdctl: `${folder}/etcdctl`, etcdutl: `${folder}/etcdutl` },
+  programs: { etcd: `${dir}/etcd`, etcdctl: `${dir}/etcdctl`, etcdutl: `${dir}/etcdutl` },
 })
 
 export interface ScratchRequest {
   /** The snapshot's path on the host. It is only read. */
   readonly path: string
-  readonly toolkit: ClientTools
+  readonly clientTools: ClientTools
   /** A self-signed certificate and its key as PEM, for both etcd and its client. */
   readonly pair: () => string
   /** Raises the revision by this decimal number, and marks all before it as compacted. */
@@ -183,7 +180,7 @@ export interface ScratchRequest {
 
 export interface ScratchEtcd {
   readonly etcdctl: DataEtcdctl
-  /** Makes a call that needs the role root, with a login in place of the certificate's user. */
+  /** Makes a call that requires the root role, using a login instead of the certificate's user. */
   readonly tryLogin: (login: EtcdLogin) => Promise<CommandResult>
   /** The output of `snapshot status`. */
   readonly status: string
@@ -194,9 +191,9 @@ export interface ScratchEtcd {
 }
 
 /** Time limit for each of the steps: copy, restore, check and start. */
-const STEP_S = 1800
+const STEP_TIMEOUT_S = 1800
 
-const CONNECTION = [
+const CONNECTION_FLAGS = [
   '--endpoints=unixs://client:0',
   '--cert=/proc/self/cwd/pair.pem',
   '--key=/proc/self/cwd/pair.pem',
@@ -211,9 +208,9 @@ const CONNECTION = [
  * certificate on stdin. Also returns the start of an etcdctl command line for that etcd.
  */
 const scratchCommands = (
-  { path, toolkit: { process, programs }, pair, bump = '0', skipHash }: ScratchRequest,
+  { path, clientTools: { process, programs }, pair, bump = '0', skipHash }: ScratchRequest,
   {
-    folder,
+    folder: dir,
     kind,
     stepS,
   }: { readonly folder: string; readonly kind: 'stored' | 'new'; readonly stepS: number },
@@ -222,16 +219,16 @@ const scratchCommands = (
     ...(bump === '0' ? [] : [`--bump-revision=${BigInt(bump)}`, '--mark-compacted']),
     ...(skipHash ? ['--skip-hash-check'] : []),
   ].join(' ')
-  const prefix = memberPrefix({ process, programs }, folder)
+  const prefix = asMemberPrefix({ process, programs }, dir)
   const { etcd, etcdctl, etcdutl } = programs
   const command = {
     label: 'open the snapshot in a temporary etcd',
     script: sh['scratch-member'],
-    args: [folder, path, etcd, etcdctl, etcdutl, String(stepS), flags, kind, ...prefix],
+    args: [dir, path, etcd, etcdctl, etcdutl, String(stepS), flags, kind, ...prefix],
     stdin: Buffer.from(pair()).toString('base64'),
     timeoutMs: 4 * stepS * 1000,
   }
-  return { command, client: [...prefix, etcdctl, ...CONNECTION] }
+  return { command, client: [...prefix, etcdctl, ...CONNECTION_FLAGS] }
 }
 
 /**
@@ -243,21 +240,21 @@ export const withScratchEtcd = <T>(
   request: ScratchRequest,
   work: (scratch: ScratchEtcd) => Promise<T>,
 ): Promise<T> => {
-  const folder = newScratchPath(PARENT)
-  const { command, client } = scratchCommands(request, { folder, kind: 'stored', stepS: STEP_S })
+  const dir = newScratchPath(SCRATCH_PARENT)
+  const { command, client } = scratchCommands(request, { folder: dir, kind: 'stored', stepS: STEP_TIMEOUT_S })
   return whileScriptRuns(session, command, async () => {
     const { stdout } = await runScript(session, {
       label: 'read the snapshot',
       script: sh['print-file'],
-      args: [`${folder}/facts`],
+      args: [`${dir}/facts`],
       timeoutMs: 30_000,
-      mostBytes: MAX_ANSWER_BYTES,
+      maxBytes: MAX_ANSWER_BYTES,
     })
-    const [status = '', ...pages] = linesIn(stdout)
+    const [status = '', ...pages] = nonEmptyLines(stdout)
     return work({
       etcdctl: dataEtcdctl(session, client),
       tryLogin: (login) =>
-        dataEtcdctl(session, [...loggedIn(login, 'always'), ...client])(
+        dataEtcdctl(session, [...withLoginScript(login, 'always'), ...client])(
           ['role', 'list'],
           passwordLine({ login }),
         ),
@@ -273,7 +270,7 @@ export interface NewSnapshot extends Pick<ScratchRequest, 'pair'> {
   readonly path: string
   /** Time limit for each step that reads the whole snapshot. */
   readonly stepMs: number
-  readonly explain: (refusal: ScratchRefusal) => Failure
+  readonly explain: (error: ScratchStartError) => Failure
 }
 
 /**
@@ -285,8 +282,8 @@ export const withNewSnapshotRestored = <T>(
   { stepMs, explain, ...snapshot }: NewSnapshot,
   work: (etcdctl: DataEtcdctl) => Promise<T>,
 ): Promise<T> => {
-  const [folder, stepS] = [newScratchPath(parentOf(snapshot.path)), Math.ceil(stepMs / 1000)]
-  const request = { ...snapshot, toolkit: toolkitOf(site) ?? toolkitIn(site.layout.binDir) }
-  const { command, client } = scratchCommands(request, { folder, kind: 'new', stepS })
+  const [dir, stepS] = [newScratchPath(parentOf(snapshot.path)), Math.ceil(stepMs / 1000)]
+  const request = { ...snapshot, clientTools: clientToolsOf(site) ?? unprivilegedTools(site.layout.binDir) }
+  const { command, client } = scratchCommands(request, { folder: dir, kind: 'new', stepS })
   return whileScriptRuns(site, command, () => work(dataEtcdctl(site, client, stepS)), explain)
 }

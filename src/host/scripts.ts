@@ -6,8 +6,8 @@ type ScriptName = keyof typeof stored.scripts
 const parts: Readonly<Record<string, ShellFile>> = stored.parts
 
 /**
- * The scripts of sh/, by file name. sh.json has each included file only once, because every run loads it, so
- * a script is assembled when it is first read.
+ * The scripts of sh/, by file name. Every run loads sh.json, so it stores each included file only once, and a
+ * script is assembled when it is first used.
  */
 export const sh = {} as Readonly<Record<ScriptName, string>>
 

@@ -1,8 +1,8 @@
 import type { ServiceFact } from '../cluster/facts/service.js'
 import { STATE_DIR } from '../cluster/paths.js'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { splitOnce } from '../text.js'
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import { type Site, socketOnHost } from './site.js'
 
@@ -52,10 +52,10 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
 }
 
 /**
- * Reads the current state of the service from systemd. With `awaitsStart`, the host holds its answer back for
- * about a second while the service is starting, so that the end is known at once. Throws Failure.
+ * Reads the current state of the service from systemd. With `awaitsStart`, the host delays its answer for up
+ * to a second while the service is starting, so that a finished start is noticed at once. Throws Failure.
  */
-export const serviceState = async (site: Site, { awaitsStart = false } = {}): Promise<ServiceState> => {
+export const readServiceState = async (site: Site, { awaitsStart = false } = {}): Promise<ServiceState> => {
   const { serviceName } = site.layout
   const { stdout } = await runScript(site, {
     label: `inspect ${serviceName}`,
@@ -68,8 +68,8 @@ export const serviceState = async (site: Site, { awaitsStart = false } = {}): Pr
 }
 
 /**
- * Waits up to `timeoutMs` until a just-started etcd logs that it is past its initial check for corruption, or
- * exits. Waits five seconds if the journal has no info lines of etcd. A timeout is no error.
+ * Waits up to `timeoutMs` until a newly started etcd logs that it has passed its initial corruption check, or
+ * exits. Waits five seconds if the journal has no info lines from etcd. A timeout is not an error.
  */
 export const awaitInitialCheck = (site: Site, timeoutMs: number): Promise<unknown> =>
   site.run({
@@ -96,7 +96,7 @@ export const serviceJournal = async (site: Site, lines: number): Promise<string>
 export const lastStartJournal = async (site: Site): Promise<string> =>
   readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['last-start'], [site.layout.serviceName])
 
-/** Returns the same for the service's last process that failed since the boot; empty if none is known. */
+/** Like `lastStartJournal`, for the last process that failed since the boot. Empty if none is known. */
 export const lastCrashJournal = async (site: Site): Promise<string> =>
   readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['last-crash'], [site.layout.serviceName])
 
@@ -107,8 +107,8 @@ export const rejectedConnections = async (site: Site): Promise<string> =>
   ])
 
 /**
- * Returns the members among `ids` to which this etcd has connected, and from which it still reads a raft
- * stream, according to its journal. Never rejects.
+ * Returns the members among `ids` from which this etcd has an open raft stream, according to its journal.
+ * Never rejects.
  */
 export const peersWithOpenStream = async (site: Site, ids: readonly string[]): Promise<readonly string[]> => {
   const args = [site.layout.serviceName, ...ids]
@@ -146,13 +146,13 @@ export const auditLine = (
   { member, layout }: Pick<Site, 'member' | 'layout'>,
   { what, run, actor }: AuditEntry,
 ): string => {
-  const words = [
+  const parts = [
     `${member}: ${what} service=${layout.serviceName}`,
     run === '' ? '' : `run=${run}`,
     actor === '' ? '' : `actor=${actor}`,
   ]
-  return words
-    .filter((word) => word !== '')
+  return parts
+    .filter((part) => part !== '')
     .join(' ')
     .replace(/\p{Cc}+/gu, ' ')
 }
@@ -166,9 +166,7 @@ export const parseAuditLine = (
   return member === undefined ? undefined : { member, what, service }
 }
 
-/**
- * Writes an entry to the host's journal (`journalctl -t etcd-deploy`), for later debugging. Throws Failure.
- */
+/** Writes an entry to the host's journal (`journalctl -t etcd-deploy`) for debugging. Throws Failure. */
 export const writeAuditEntry = async (site: Site, entry: AuditEntry): Promise<void> => {
   await runScript(site, {
     label: 'write a line into the journal',

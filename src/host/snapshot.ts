@@ -1,3 +1,5 @@
+/** Prepares, verifies and stores a snapshot on a host, and downloads it to the runner. */
+
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { type FileHandle, open, rename, rm, statfs } from 'node:fs/promises'
@@ -10,36 +12,36 @@ import { inMebibytes } from '../cluster/sizes.js'
 import { syncDirectories } from '../durable.js'
 import { errorChain, errorClause, Failure, RETRY, retryAfter } from '../failure.js'
 import { ignoreInGit } from '../git.js'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { formatByteProgress } from '../time/format.js'
-import { linesIn } from './etcdctl.js'
-import { explainStderr, describeHost, runScript } from './refusal.js'
+import { nonEmptyLines } from './etcdctl.js'
+import { explainStderr, describeHost, runScript } from './run-script.js'
 import { sh } from './scripts.js'
 
 /** Time limit for reading or syncing a large file on a slow disk. */
-const LONG_MS = 900_000
+const LARGE_FILE_TIMEOUT_MS = 900_000
 
 /**
- * Creates a private directory in `dir` for a snapshot of `need` bytes, and returns the path to save the
+ * Creates a private directory in `dir` for a snapshot of `neededBytes`, and returns the path to save the
  * snapshot at. A missing `dir` is created with mode 0700 and owner root. Removes leftovers of failed
  * attempts. Throws Failure, also if there is not enough space.
  */
 export const prepareSnapshot = async (
   session: HostSession,
   dir: string,
-  need: number,
+  neededBytes: number,
   markerDir: string,
 ): Promise<string> => {
   const { stdout } = await runScript(session, {
     label: 'prepare a snapshot',
     script: sh['prepare-snapshot'],
-    args: [dir, String(need), markerDir],
+    args: [dir, String(neededBytes), markerDir],
     timeoutMs: 30_000,
     what: 'cannot take a snapshot',
     state: 'no member was touched',
     failures: ({ stderr }) => ({
       21: {
-        why: `${dir} has ${inMebibytes(Number(stderr.trim()))} free, the snapshot needs ${inMebibytes(need)}`,
+        why: `${dir} has ${inMebibytes(Number(stderr.trim()))} free, the snapshot needs ${inMebibytes(neededBytes)}`,
         next: 'free some space there, or choose another snapshot-dir',
       },
     }),
@@ -60,7 +62,7 @@ export interface CheckedSnapshot {
  * file's SHA-256 and size, from one read. Throws Failure if the file is truncated or altered, which etcd's
  * own `snapshot status` does not notice.
  */
-export const checkSnapshot = async (session: HostSession, saved: string): Promise<CheckedSnapshot> => {
+export const checkSnapshot = async (session: HostSession, path: string): Promise<CheckedSnapshot> => {
   const broken = {
     why: 'the file does not match the checksum that etcd sent with it: it was damaged during or after the write to disk',
     ...retryAfter('check that disk (dmesg)'),
@@ -68,8 +70,8 @@ export const checkSnapshot = async (session: HostSession, saved: string): Promis
   const { stdout } = await runScript(session, {
     label: 'check the snapshot',
     script: sh['check-snapshot'],
-    args: [saved],
-    timeoutMs: LONG_MS,
+    args: [path],
+    timeoutMs: LARGE_FILE_TIMEOUT_MS,
     what: 'cannot keep the snapshot',
     state: 'no member was touched',
     failures: { 22: broken },
@@ -93,7 +95,7 @@ export interface SnapshotToKeep {
   >
 }
 
-/** Earlier releases of this action skip the `name=value` fields that they do not know. */
+/** Earlier releases of etcd-deploy skip the `name=value` fields that they do not know. */
 const recordLine = ({
   release,
   proven,
@@ -136,10 +138,10 @@ export const keepSnapshot = async (
       markerDir,
       ...deletes.map((path) => path.slice(path.lastIndexOf('/') + 1)),
     ],
-    timeoutMs: LONG_MS,
+    timeoutMs: LARGE_FILE_TIMEOUT_MS,
     state: 'no member was touched',
   })
-  const [kept = name, ...deleted] = linesIn(stdout)
+  const [kept = name, ...deleted] = nonEmptyLines(stdout)
   return { path: `${dir}/${kept}`, deleted }
 }
 
@@ -149,10 +151,10 @@ export const keepSnapshot = async (
  */
 export const discardSnapshot = async (
   session: HostSession,
-  saved: string,
+  path: string,
   markerDir: string,
 ): Promise<boolean> => {
-  const command = { script: sh['discard-snapshot'], args: [parentOf(saved), markerDir], timeoutMs: 15_000 }
+  const command = { script: sh['discard-snapshot'], args: [parentOf(path), markerDir], timeoutMs: 15_000 }
   const removal = session.run({ label: 'remove an unfinished snapshot', ...command })
   return removal.then(
     ({ code }) => code === 0,
@@ -172,7 +174,7 @@ const MIN_MS = 300_000
 export const timeForTransfer = (size: number): number => MIN_MS + size / MIN_BYTES_PER_MS
 
 /** Encrypts a file's bytes as they stream to the runner's disk. */
-export type Seal = (plain: ReadableStream<Uint8Array>) => Promise<ReadableStream<Uint8Array>>
+export type Encrypt = (plain: ReadableStream<Uint8Array>) => Promise<ReadableStream<Uint8Array>>
 
 export interface FileToFetch {
   /** The source, on the host. */
@@ -184,19 +186,19 @@ export interface FileToFetch {
   /** Bytes. */
   readonly size: number
   /** Absent if the file is stored unencrypted. */
-  readonly seal?: Seal | undefined
+  readonly encrypt?: Encrypt | undefined
   /** Called with the number of bytes received so far. */
   readonly onProgress?: (bytes: number) => void
   readonly warn?: (message: string) => void
 }
 
 /**
- * Writes a file to `to` on the runner, encrypted if `seal` is given, and readable only by its owner. `fill`
- * pipes the content into a stream and ends it, or destroys it. The copy gets its name only when it is synced
- * and the digest is right. Returns its path. Rejects with the cause; no partial copy is left then.
+ * Writes a file to `to` on the runner, readable only by its owner and optionally encrypted. `fill` must pipe
+ * the content into the stream and then end or destroy it. The file gets its name only once it is synced and
+ * its digest matches. Returns its path. If it rejects, no partial file is left.
  */
 export const storeOnRunner = async (
-  { to, sha256, size, seal, onProgress, warn }: Omit<FileToFetch, 'path'>,
+  { to, sha256, size, encrypt, onProgress, warn }: Omit<FileToFetch, 'path'>,
   fill: (content: Transform) => Promise<void>,
 ): Promise<string> => {
   await requireRunnerSpace(dirname(to), size)
@@ -206,9 +208,9 @@ export const storeOnRunner = async (
   const content = tapStream((chunk) => hash.update(chunk), onProgress)
   try {
     void fill(content)
-    await writeAndClose(file, seal ? Readable.fromWeb(await seal(Readable.toWeb(content))) : content)
-    const found = hash.digest('hex')
-    if (found !== sha256) throw new Error(`SHA-256 of what arrived is ${found}, expected ${sha256}`)
+    await writeAndClose(file, encrypt ? Readable.fromWeb(await encrypt(Readable.toWeb(content))) : content)
+    const digest = hash.digest('hex')
+    if (digest !== sha256) throw new Error(`SHA-256 of what arrived is ${digest}, expected ${sha256}`)
     await rename(partial, path)
     syncDirectories(dirname(path))
     return path
@@ -254,12 +256,12 @@ const isRunnerError = (error: unknown): boolean =>
   )
 
 /** Throws unless a directory on the runner has space for `size` bytes, plus a margin for encryption. */
-export const requireRunnerSpace = async (folder: string, size: number): Promise<void> => {
-  const { bavail, bsize } = await statfs(folder)
-  const need = Math.ceil(size * 1.001) + MIB
-  if (bavail * bsize >= need) return
+export const requireRunnerSpace = async (directory: string, size: number): Promise<void> => {
+  const { bavail, bsize } = await statfs(directory)
+  const neededBytes = Math.ceil(size * 1.001) + MIB
+  if (bavail * bsize >= neededBytes) return
   throw new NoRunnerSpace(
-    `this machine has ${formatByteProgress(bavail * bsize, undefined)} free in ${folder}, and ${formatByteProgress(need, undefined)} are needed`,
+    `this machine has ${formatByteProgress(bavail * bsize, undefined)} free in ${directory}, and ${formatByteProgress(neededBytes, undefined)} are needed`,
   )
 }
 
@@ -314,9 +316,7 @@ const tapStream = (onChunk: (chunk: Buffer) => void, onProgress?: (bytes: number
   return content.on('error', () => undefined)
 }
 
-/**
- * Pipes a file of the host into `content`, and ends that stream. Never rejects: an error destroys the stream.
- */
+/** Pipes a file on the host into `content`, and ends it. Never rejects: an error destroys the stream. */
 export const streamFromHost = async (
   session: HostSession,
   { path, size }: Pick<FileToFetch, 'path' | 'size'>,

@@ -1,4 +1,4 @@
-/** Reads from a host's journal whether its member has crashed since it got its version and its settings. */
+/** Reads from a host's journal whether its member has crashed since its version or settings last changed. */
 import {
   type CrashWindow,
   lastRestart,
@@ -8,7 +8,7 @@ import {
 } from '../cluster/roll/crash-window.js'
 import type { MemberHistory, SettingsHistory } from '../cluster/roll/history.js'
 import { Failure, RETRY } from '../failure.js'
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import { parseAuditLine } from './service.js'
 import type { Site } from './site.js'
@@ -60,11 +60,11 @@ export const parseMemberHistory = (
     Math.max(0, nowMs - Number(entries[index]?.get('__REALTIME_TIMESTAMP')) / 1000) || 0
   const exits = unexpectedExits(entries)
   const counter = /^\d+$/.test(header?.get('NRestarts') ?? '') ? Number(header?.get('NRestarts')) : undefined
-  const counted = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : []
+  const countedBySystemd = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : []
   const isCrash = ({ isFailedStart }: Exit): boolean => !isFailedStart
   const crashesAfter = (start: number): number =>
     Math.max(
-      (counter ?? 0) - counted.filter((exit) => !isCrash(exit)).length,
+      (counter ?? 0) - countedBySystemd.filter((exit) => !isCrash(exit)).length,
       exits.filter((exit) => exit.index > start && isCrash(exit)).length,
     )
   const historyOf = ({ changedAt, start, isPartial }: CrashWindow): MemberHistory => {
@@ -97,8 +97,8 @@ const parseFields = (text: string): Fields =>
   )
 
 /**
- * Members of two clusters on one host can have the same name. An entry from before 1.3.0 names no service, so
- * it counts only until the first entry that names this one.
+ * Returns the audit entries of this member. Members of two clusters on one host can have the same name.
+ * Entries from before 1.3.0 have no service name, so they count only until the first entry for this service.
  */
 const ownEntries = (entries: readonly Fields[], member: string, service: string): readonly AuditEntry[] => {
   const named = entries.flatMap((fields, index) => {
@@ -111,7 +111,7 @@ const ownEntries = (entries: readonly Fields[], member: string, service: string)
   )
 }
 
-/** The end of a process that nobody had asked to stop. */
+/** The exit of a process that was not asked to stop. */
 interface Exit {
   /** The position of its first entry. */
   readonly index: number

@@ -4,8 +4,8 @@ import type { ChosenSnapshot, SnapshotFileFacts, SnapshotListed } from '../clust
 import { parentOf } from '../cluster/paths.js'
 import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
 import { Failure, retryAfter } from '../failure.js'
-import type { HostSession } from '../ssh/port.js'
-import { describeHost, runScript } from './refusal.js'
+import type { HostSession } from '../ssh/host-session.js'
+import { describeHost, runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import { streamFromHost, timeForTransfer } from './snapshot.js'
 
@@ -19,7 +19,7 @@ export const parseListedSnapshots = (stdout: string): readonly SnapshotListed[] 
   stdout.split('\n').flatMap((line) => {
     const [size = '', name = '', ...record] = line.split(' ')
     if (!/^\d{1,15}$/.test(size) || !/^[\w.:+@=-]{1,255}$/.test(name)) return []
-    const field = (pattern: RegExp): string => record.find((word) => pattern.test(word))?.split('=')[1] ?? ''
+    const field = (pattern: RegExp): string => record.find((pair) => pattern.test(pair))?.split('=')[1] ?? ''
     const [compared, takenBy] = [field(/^compared=(?:true|false)$/), field(/^by=[a-z-]{1,30}$/)]
     const keep = {
       count: Number(field(/^keep=[1-9]\d{0,3}$/)),
@@ -52,7 +52,7 @@ export const listSnapshots = async (
     script: sh['list-snapshots'],
     args: [dir],
     timeoutMs: 60_000,
-    mostBytes: 8 * MIB,
+    maxBytes: 8 * MIB,
     what: `cannot list the snapshots in ${dir}`,
   })
   return parseListedSnapshots(stdout)
@@ -96,15 +96,17 @@ export const inspectSnapshot = async (
     script: sh['inspect-snapshot'],
     args: [path],
     timeoutMs: 2 * timeForDatabase(listedSize),
-    mostBytes: 8 * MIB,
+    maxBytes: 8 * MIB,
     what: `cannot read ${path}`,
   })
-  const [size, head = '', end, ofPages = '', ofFile = '', ...pages] = stdout.trimEnd().split('\n')
+  const [size, head = '', appendedDigest, pagesDigest = '', fileDigest = '', ...pages] = stdout
+    .trimEnd()
+    .split('\n')
   return {
     size: Number(size),
     head: Buffer.from(head, 'base64'),
-    sha256: /^[0-9a-f]{64}/.exec(ofFile)?.[0] ?? '',
-    digestMatches: ofPages.slice(0, 64) === end,
+    sha256: /^[0-9a-f]{64}/.exec(fileDigest)?.[0] ?? '',
+    digestMatches: pagesDigest.slice(0, 64) === appendedDigest,
     pages,
   }
 }
@@ -142,7 +144,7 @@ export interface Destination {
   readonly path: string
 }
 
-/** The snapshot of a restore, wherever it is. */
+/** The snapshot that a restore uses, on the runner or on a host. */
 export interface SnapshotSource {
   readonly snapshot: ChosenSnapshot
   /** Copies it to hosts, with owner root and mode 0600, and compares the digest on each. Throws Failure. */

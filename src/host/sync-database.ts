@@ -1,4 +1,4 @@
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { sh } from './scripts.js'
 
 /**

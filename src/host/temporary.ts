@@ -1,6 +1,6 @@
 /** Deletes the temporary files, directories and units that a power loss or a dead run has left. */
-import { runScript } from './refusal.js'
-import { rollStateDir, ROOTS } from './roll.js'
+import { runScript } from './run-script.js'
+import { memberStateDir, HOST_DIRS } from './staged-files.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
@@ -8,19 +8,19 @@ import type { Site } from './site.js'
 export const MARKER_DIR = '/var/lib'
 
 /**
- * Keeps the files and directories that are in use (sh/lib/temporary.sh lists them). The caller must hold the
+ * Spares the files and directories that are in use (sh/lib/temporary.sh lists them). The caller must hold the
  * service's lock. Throws Failure.
  */
-export const removeTemporary = async (
+export const removeTemporaryFiles = async (
   site: Site,
   snapshotDir: string,
-  { roots = ROOTS, locks = '/run/etcd-deploy' } = {},
+  { roots = HOST_DIRS, locks = '/run/etcd-deploy' } = {},
 ): Promise<void> => {
   const { layout } = site
   const label = 'delete the temporary files of an earlier run'
   const { binDir, caDir, dataDir, walDir } = layout
   const args = [
-    rollStateDir(layout, roots),
+    memberStateDir(layout, roots),
     binDir,
     caDir,
     snapshotDir,

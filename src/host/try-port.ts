@@ -1,6 +1,6 @@
 import { errorClause } from '../failure.js'
-import { type HostSession, OpenFailure } from '../ssh/port.js'
-import { reachFromHost } from './network.js'
+import { type HostSession, OpenFailure } from '../ssh/host-session.js'
+import { connectFromHost } from './network.js'
 
 /** The result of a TCP connection attempt. `unknown` means that the host could not make the attempt. */
 export interface PortAttempt {
@@ -47,13 +47,13 @@ export const tryPortWithBash = async (
   port: number,
 ): Promise<PortAttempt> => {
   try {
-    const reach = await reachFromHost(session, address, port, {
+    const result = await connectFromHost(session, address, port, {
       timeoutSeconds: CONNECT_SECONDS,
       readSeconds: 0,
     })
-    if (reach.kind === 'connected') return OPEN
-    if (reach.kind === 'timeout') return TIMED_OUT
-    return failedAttempt(reach.kind === 'refused' ? 'connection refused' : reach.reason)
+    if (result.kind === 'connected') return OPEN
+    if (result.kind === 'timeout') return TIMED_OUT
+    return failedAttempt(result.kind === 'refused' ? 'connection refused' : result.reason)
   } catch (error) {
     return { outcome: 'unknown', reason: errorClause(error) }
   }

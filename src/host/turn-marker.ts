@@ -1,11 +1,11 @@
-/** The marker file that tells a later run what is left of a member's turn. */
+/** Reads and writes the marker file from which a later run learns which steps of a member's turn remain. */
 import { STATE_DIR } from '../cluster/paths.js'
 import { TURN_ACTIONS, type TurnMarker } from '../cluster/roll/turn.js'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { visibleLine } from '../text.js'
 import { fromBase64 } from './etcdctl.js'
 import { jsonStringField } from './history.js'
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 
 export const turnMarkerPath = (serviceName: string, { removal }: Pick<TurnMarker, 'removal'>): string =>
@@ -22,16 +22,16 @@ export const turnMarkerText = (marker: TurnMarker): string =>
 
 /**
  * Parses the `turn` rows of sh/facts/history.sh on the host of `member`. A row has the name of a marker file
- * and its text. A damaged file counts as a turn of which everything is left.
+ * and its text. If a file is damaged, all steps of the turn are assumed to remain.
  */
 export const parseTurnMarkers = (
   member: string,
   rows: readonly (readonly string[])[],
 ): readonly TurnMarker[] =>
-  rows.flatMap(([file = '', coded]): readonly TurnMarker[] => {
+  rows.flatMap(([file = '', encoded]): readonly TurnMarker[] => {
     const [name, id] = /^turn(?:-([0-9a-f]{1,16}))?$/.exec(file) ?? []
     if (name === undefined) return []
-    const field = (key: string): string => visibleLine(jsonStringField(fromBase64(coded), key))
+    const field = (key: string): string => visibleLine(jsonStringField(fromBase64(encoded), key))
     const turn = {
       act: TURN_ACTIONS.find((act) => act === field('act')) ?? (id ? 'remove' : 'roll'),
       needsSoak: field('soak') !== 'passed',

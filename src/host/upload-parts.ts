@@ -1,11 +1,11 @@
 /** Sends an archive through several SSH sessions at once. sh/install/upload-release.sh joins the parts. */
 import { Readable } from 'node:stream'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { sh } from './scripts.js'
 
 /**
- * OpenSSH accepts 2 MiB for each session and round trip (channels.h, CHAN_SES_WINDOW_DEFAULT). So only an
- * archive of more than twice that is split.
+ * OpenSSH accepts 2 MiB for each session and round trip (channels.h, CHAN_SES_WINDOW_DEFAULT), so an archive
+ * is split only if it is more than twice that size.
  */
 const MAX_BYTES_IN_ONE_PART = 4 << 20
 
@@ -18,14 +18,14 @@ export const partOffsets = (size: number): readonly number[] =>
     : [0]
 
 /**
- * Waits for the session of a part, and returns whether the part has arrived. If that session has not begun,
- * it returns false at once, and the session sends nothing.
+ * Waits for a part's upload, and returns whether the part has arrived. If the upload has not started yet, it
+ * is canceled and the function returns false at once.
  */
 export type HasArrived = () => Promise<boolean>
 
 /**
- * Yields the first part. The host appends only parts that follow the end of this stream, so it then yields
- * all others up to the last one that has not arrived.
+ * Yields the first part, and then resends the later parts up to the last one that did not arrive. The host
+ * appends only the parts that follow the end of this stream, so the stream must have no gaps.
  */
 export async function* mainStream(
   readPart: (index: number) => Readable,
@@ -38,7 +38,7 @@ export async function* mainStream(
 
 interface Part {
   /** The directory that upload-release.sh works in. */
-  readonly work: string
+  readonly uploadDir: string
   /** The offset of the part in the archive. */
   readonly start: number
   readonly read: () => Readable
@@ -48,7 +48,7 @@ interface Part {
 export const sendPart = (
   session: HostSession,
   { version, timeoutMs }: { readonly version: string; readonly timeoutMs: number },
-  { work, start, read }: Part,
+  { uploadDir, start, read }: Part,
 ): HasArrived => {
   let state: 'begun' | 'cancelled' | undefined
   async function* bytes(): AsyncGenerator<Buffer> {
@@ -58,7 +58,7 @@ export const sendPart = (
     .run({
       label: `send a part of etcd ${version}`,
       script: sh['upload-part'],
-      args: [work, String(start)],
+      args: [uploadDir, String(start)],
       stdin: Readable.from(bytes(), { objectMode: false }),
       timeoutMs,
     })

@@ -1,31 +1,31 @@
-/** Calls of etcdctl that concern users, and the timer that disables authentication again. */
+/** Runs the etcdctl calls that manage users, and the timer that disables authentication again. */
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Credential } from '../cluster/auth/users.js'
 import { STATE_DIR } from '../cluster/paths.js'
-import type { CommandResult } from '../ssh/port.js'
-import { clientFiles, commandAt, passwordLine, toolCommand, withClientFiles } from './as-member.js'
+import type { CommandResult } from '../ssh/host-session.js'
+import { clientFiles, commandOnHost, passwordLine, toolCommand, withClientFiles } from './as-member.js'
 import { batchResults, batchRows } from './etcdctl.js'
-import { commandFailure, runScript } from './refusal.js'
-import { lockFailures } from './roll.js'
+import { commandFailure, runScript } from './run-script.js'
+import { lockFailures } from './staged-files.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
-/** One call of etcdctl. By default it has the site's login and certificate. */
-export interface Call {
-  readonly words: readonly string[]
+/** One etcdctl call. By default it uses the site's login and certificate. */
+export interface EtcdctlCall {
+  readonly args: readonly string[]
   /** Its stdin, which may hold a password. */
   readonly input?: string
   readonly login?: EtcdLogin
-  /** The certificate that alone names its user. */
+  /** A certificate and key that identify the user without a login. */
   readonly pair?: Credential['pair']
-  /** A part of an error after which the later calls still run; empty: any error. Absent: none. */
-  readonly harmless?: string
+  /** Later calls still run after an error that contains this text. An empty string matches any error. */
+  readonly toleratedError?: string
 }
 
 /** The limit for one call. A login takes a bcrypt comparison and a raft entry, and so may the call itself. */
 const CALL_SECONDS = 20
 
-const etcdctlAt = (endpoint: string): readonly string[] => [
+const etcdctlPrefix = (endpoint: string): readonly string[] => [
   'etcdctl',
   `--endpoints=${endpoint}`,
   '--dial-timeout=8000ms',
@@ -33,12 +33,15 @@ const etcdctlAt = (endpoint: string): readonly string[] => [
   '--write-out=json',
 ]
 
-/** etcdctl skips the other text in a file of PEM, and reads its own input only to that input's end. */
+/**
+ * A certificate and key follow the call's input on stdin. This works because etcdctl ignores other text in a
+ * PEM file, and stops reading its own input where that input ends.
+ */
 const STDIN = '/proc/self/fd/0'
 
 /** Encodes a call as a line for sh/etcdctl/etcdctl-calls.sh. */
-const lineOfCall = (site: Site, endpoint: string, call: Call): string => {
-  const { words, input = '', pair, harmless = '\u0001' } = call
+const encodeCall = (site: Site, endpoint: string, call: EtcdctlCall): string => {
+  const { args, input = '', pair, toleratedError = '\u0001' } = call
   const login = pair ? undefined : (call.login ?? site.login)
   const files = { ...clientFiles(site), ...(pair && { certificate: STDIN, key: STDIN }) }
   const stdin = [
@@ -47,19 +50,19 @@ const lineOfCall = (site: Site, endpoint: string, call: Call): string => {
     pair ? `${pair.certificatePem}${pair.privateKeyPem()}` : '',
   ]
   // The program and its endpoint are the script's arguments.
-  const flags = withClientFiles(etcdctlAt(endpoint), files).slice(2)
-  const fields = [login?.user ?? '', pair ? 'file' : '', harmless, stdin.join(''), ...flags, ...words]
+  const flags = withClientFiles(etcdctlPrefix(endpoint), files).slice(2)
+  const fields = [login?.user ?? '', pair ? 'file' : '', toleratedError, stdin.join(''), ...flags, ...args]
   return fields.map((field) => `=${Buffer.from(field).toString('base64')}`).join(' ')
 }
 
 /**
- * Runs calls of etcdctl at one endpoint in turn, in one round trip. Returns a result for each call up to the
- * first that fails with an error that is not harmless. Throws Failure if the host cannot run them.
+ * Runs etcdctl calls at one endpoint in order, in one round trip. Returns a result for each call, up to the
+ * first whose error is not tolerated. Throws Failure if the host cannot run them.
  */
 export const runEtcdctlCalls = async (
   site: Site,
   { label, endpoint }: { readonly label: string; readonly endpoint: string },
-  calls: readonly Call[],
+  calls: readonly EtcdctlCall[],
 ): Promise<readonly CommandResult[]> => {
   if (calls.length === 0) return []
   const timeoutMs = CALL_SECONDS * 1000
@@ -70,28 +73,28 @@ export const runEtcdctlCalls = async (
       String(CALL_SECONDS),
       sh['logged-in'],
       sh['stdin-as-file'],
-      ...toolCommand(site, etcdctlAt(endpoint).slice(0, 2)),
+      ...toolCommand(site, etcdctlPrefix(endpoint).slice(0, 2)),
     ],
-    stdin: ['', ...calls.map((call) => lineOfCall(site, endpoint, call)), ''].join('\n'),
+    stdin: ['', ...calls.map((call) => encodeCall(site, endpoint, call)), ''].join('\n'),
     timeoutMs: 2 * timeoutMs + calls.length * 2000,
-    mostBytes: 16 * 1024 * 1024,
+    maxBytes: 16 * 1024 * 1024,
   })
   return batchResults(
     site,
-    calls.map(({ words: argv }) => ({ argv, timeoutMs })),
+    calls.map(({ args: argv }) => ({ argv, timeoutMs })),
     batchRows(stdout),
   )
 }
 
-const stateOfService = ({ layout }: Site): string => `${STATE_DIR}/${layout.serviceName}`
+const serviceStateDir = ({ layout }: Site): string => `${STATE_DIR}/${layout.serviceName}`
 
 /** Covers the wait for the lock of the state directory, which a timer holds while it works. */
-const SWITCH_MS = 120_000
+const AUTH_TIMEOUT_MS = 120_000
 
-export interface Switch {
+export interface EnableAuthOptions {
   readonly endpoint: string
   readonly clusterId: string
-  /** The time after which the host disables authentication again, unless `endSwitch` confirms the change. */
+  /** The time after which the host disables authentication again, unless `endAuthTimer` confirms it. */
   readonly seconds: number
 }
 
@@ -99,27 +102,33 @@ export interface Switch {
  * Starts a timer on the host that will disable authentication, and then enables authentication. Throws
  * Failure.
  */
-export const switchOnWithTimer = async (
+export const enableAuthWithTimer = async (
   site: Site,
-  { endpoint, clusterId, seconds }: Switch,
+  { endpoint, clusterId, seconds }: EnableAuthOptions,
 ): Promise<void> => {
-  const state = stateOfService(site)
+  const stateDir = serviceStateDir(site)
   await runScript(site, {
     label: 'set the timer and enable authentication',
     what: 'cannot enable authentication',
     script: sh['enable-auth'],
-    args: [state, clusterId, String(seconds), sh['auth-timer'], ...commandAt(site, etcdctlAt(endpoint))],
+    args: [
+      stateDir,
+      clusterId,
+      String(seconds),
+      sh['auth-timer'],
+      ...commandOnHost(site, etcdctlPrefix(endpoint)),
+    ],
     stdin: passwordLine(site) || '\n',
-    timeoutMs: SWITCH_MS,
+    timeoutMs: AUTH_TIMEOUT_MS,
     failures: {
-      ...lockFailures(state),
+      ...lockFailures(stateDir),
       22: { what: 'cannot start the timer that would disable authentication again' },
       23: { why: 'the host has no systemd-run, which starts the timer that would disable it again' },
     },
   })
 }
 
-const LABELS_OF_ENDS = {
+const ACTION_LABELS = {
   confirm: 'confirm the change of authentication',
   undo: 'have the timer disable authentication',
   forget: 'remove the authentication rollback timer',
@@ -129,17 +138,17 @@ const LABELS_OF_ENDS = {
 const NOT_DONE = 21
 
 /**
- * Ends what `switchOnWithTimer` began. `confirm` returns false if the timer has fired. `undo` makes it fire,
- * and returns false if authentication may still be on. `forget` only removes it. Throws Failure.
+ * Ends the timer of `enableAuthWithTimer`. `confirm` returns false if the timer has fired. `undo` makes it
+ * fire, and returns false if authentication may still be enabled. `forget` only removes it. Throws Failure.
  */
-export const endSwitch = async (site: Site, how: keyof typeof LABELS_OF_ENDS): Promise<boolean> => {
-  const [label, state] = [LABELS_OF_ENDS[how], stateOfService(site)]
+export const endAuthTimer = async (site: Site, action: keyof typeof ACTION_LABELS): Promise<boolean> => {
+  const [label, stateDir] = [ACTION_LABELS[action], serviceStateDir(site)]
   const result = await site.run({
     label,
     script: sh['end-auth-timer'],
-    args: [state, how],
-    timeoutMs: SWITCH_MS,
+    args: [stateDir, action],
+    timeoutMs: AUTH_TIMEOUT_MS,
   })
   if (result.code === 0 || result.code === NOT_DONE) return result.code === 0
-  throw commandFailure(site, `cannot ${label}`, result, lockFailures(state))
+  throw commandFailure(site, `cannot ${label}`, result, lockFailures(stateDir))
 }

@@ -2,7 +2,7 @@ import { MAX_V2_NAMES, type V2Tally } from '../cluster/keys/v2-keys.js'
 import type { Answer } from '../cluster/status/answers.js'
 import { visibleLine } from '../text.js'
 import { clientFiles, toolCommand } from './as-member.js'
-import { linesIn } from './etcdctl.js'
+import { nonEmptyLines } from './etcdctl.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
@@ -36,12 +36,12 @@ export const listV2Keys = async (site: Site, endpoint: string): Promise<Answer<V
     args: [String(LIST_SECONDS + 5), String(MAX_V2_NAMES), ...toolCommand(site, argv)],
     timeoutMs: (LIST_SECONDS + 10) * 1000,
   })
-  const lines = linesIn(stdout)
-  const [word, atTop, keys] = lines.at(-1)?.split(' ') ?? []
+  const lines = nonEmptyLines(stdout)
+  const [word, topLevelCount, keys] = lines.at(-1)?.split(' ') ?? []
   if (code !== 0 || word !== 'total') {
-    const [said = `etcdctl ended with exit status ${code}`] = linesIn(stderr)
-    return { ok: false, reason: visibleLine(said.replace('Error:', '').trim()) }
+    const [message = `etcdctl ended with exit status ${code}`] = nonEmptyLines(stderr)
+    return { ok: false, reason: visibleLine(message.replace('Error:', '').trim()) }
   }
   const names = lines.slice(0, -1).map((line) => visibleLine(line.slice('name '.length), 100))
-  return { ok: true, value: { keys: Number(keys), names, moreNames: Number(atTop) - names.length } }
+  return { ok: true, value: { keys: Number(keys), names, moreNames: Number(topLevelCount) - names.length } }
 }

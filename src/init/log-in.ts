@@ -6,11 +6,11 @@ import { startLocalCommand, environmentWithCredentials } from '../runner/shell.j
 import { lacksEd25519 } from '../ssh/connect-failure.js'
 import { checkHostKey, knownHostsLine, knownHostsName, parseKnownHosts } from '../ssh/known-hosts.js'
 import type { NewKeyType } from '../ssh/new-key.js'
-import type { HostSession } from '../ssh/port.js'
-import { openAll } from '../ssh/session.js'
+import type { HostSession } from '../ssh/host-session.js'
+import { openAllSessions } from '../ssh/session.js'
 import { isSudoPasswordRequired } from '../ssh/sudo-failure.js'
 import { createSudoLogins } from '../ssh/sudo-password.js'
-import { type ConnectTrouble, troublesIn } from '../ssh/failure-kinds.js'
+import { type ConnectProblem, connectProblems } from '../ssh/failure-kinds.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import type { InitEnvironment } from './request.js'
 
@@ -25,7 +25,7 @@ export interface LoggedIn {
   readonly sudoPassword: string
 }
 
-type UnknownKey = Extract<ConnectTrouble, { kind: 'host-key' }>
+type UnknownKey = Extract<ConnectProblem, { kind: 'host-key' }>
 
 /**
  * Logs in to every host, and returns the sessions and their known_hosts lines. At an unknown host key it
@@ -53,7 +53,7 @@ export const logInConfirmingHostKeys = async (
   let keyType: NewKeyType = 'ed25519'
   for (;;) {
     try {
-      const sessions = await openAll(members, {
+      const sessions = await openAllSessions(members, {
         auth,
         sudoLogins,
         proxy,
@@ -96,7 +96,7 @@ const askSudoPassword = (dialog: Dialog): Promise<string> =>
   })
 
 const unknownKeysIn = (error: unknown): readonly UnknownKey[] =>
-  troublesIn(error).flatMap((trouble) =>
+  connectProblems(error).flatMap((trouble) =>
     trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : [],
   )
 

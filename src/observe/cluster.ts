@@ -7,11 +7,11 @@ import { mostCompleteList } from '../cluster/status/raft-members.js'
 import { electionTimeoutMs, memberList, type EtcdctlCommand } from '../etcd/api/etcdctl.js'
 import { toAnswer, parseMemberList } from '../etcd/api/replies.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
-import type { CommandResult } from '../ssh/port.js'
+import type { CommandResult } from '../ssh/host-session.js'
 import { pollUntil } from '../time/poll.js'
-import { askEndpoint, type EndpointRoute, hashAt, probeRootAccess, type Question, STATUS } from './ask.js'
+import { queryEndpoint, type EndpointRoute, hashAt, probeRootAccess, type Query, STATUS } from './query.js'
 import { compareData, type DataMember } from './data.js'
-import { isHostOf, type SeenHost } from './links.js'
+import { isHostOf, type ObservedMember } from './links.js'
 
 /** A short limit: a live member answers in milliseconds, and a dead one must not hold up the others. */
 const COMMAND_TIMEOUT_MS = 3000
@@ -21,7 +21,7 @@ const isUnexplainedTimeout = (reason: string): boolean =>
   reason.includes('deadline exceeded') && !/x509|tls:|refused|unreachable|no route/.test(reason)
 
 /** A host with the results of the commands of `memberCommands`. */
-export interface HostWithResults extends SeenHost {
+export interface HostWithResults extends ObservedMember {
   readonly results: readonly CommandResult[]
 }
 
@@ -35,35 +35,36 @@ export const memberCommands = ({ clientUrl }: Pick<Member, 'clientUrl'>): readon
 }
 
 /**
- * Returns the results of `memberCommands`, asked again while the member has no leader and an election may
- * still bring one. The first try has outlasted an election already, unless its timeout is a long one.
+ * Returns the results of `memberCommands`, and retries while the member has no leader and an election may be
+ * in progress. The first attempt has already outlasted an election, unless the election timeout is long.
  */
 export const resultsAfterElection = async (seen: HostWithResults): Promise<readonly CommandResult[]> => {
   const timeoutMs = 2 * electionTimeoutMs(seen.host) - COMMAND_TIMEOUT_MS
   if (timeoutMs <= 0 || !isWithoutLeader(seen.results)) return seen.results
-  const ask = () => Promise.all(memberCommands(seen.member).map((command) => runEtcdctl(seen.site, command)))
-  const last = await pollUntil(ask, (results) => !isWithoutLeader(results), { timeoutMs, everyMs: 200 })
-  // A status that was taken while the list waited names the leader that is gone.
-  return isWithoutLeader(last) ? last : ask()
+  const query = () =>
+    Promise.all(memberCommands(seen.member).map((command) => runEtcdctl(seen.site, command)))
+  const last = await pollUntil(query, (results) => !isWithoutLeader(results), { timeoutMs, everyMs: 200 })
+  // Query once more, because a status taken while the list request was waiting still has the old leader.
+  return isWithoutLeader(last) ? last : query()
 }
 
 const isWithoutLeader = ([list, status]: readonly CommandResult[]): boolean =>
   status?.code === 0 && list?.code !== 0 && /deadline exceeded|no leader|leader changed/.test(list!.stderr)
 
-export interface ClusterSeen {
+export interface ClusterObservation {
   /** Undefined if no member runs or none answers. */
   readonly cluster: ClusterObserved | undefined
   readonly silent: readonly SilentMember[]
   /** The members that returned a member list, each with its status. */
-  readonly serving: readonly Serving[]
+  readonly serving: readonly ServingMember[]
 }
 
-export interface Serving {
-  readonly seen: SeenHost
+export interface ServingMember {
+  readonly seen: ObservedMember
   readonly status: StatusEntry
 }
 
-export interface DataSeen {
+export interface DataObservation {
   /** The result of the comparison, as fields of the observed cluster. */
   readonly data: Pick<ClusterObserved, 'divergence' | 'dataUnknown' | 'dataCompared'>
   /**
@@ -74,15 +75,17 @@ export interface DataSeen {
 }
 
 /**
- * Combines the members' answers into one view of the cluster, and lists who is `silent` and who is `serving`.
- * The cluster ID that most report wins; members of other clusters go into `elsewhere`.
+ * Combines the members' answers into one view of the cluster. The most frequent cluster ID wins, and members
+ * of other clusters are listed in `elsewhere`.
  */
-export const observeCluster = (hosts: readonly HostWithResults[]): ClusterSeen => {
+export const observeCluster = (hosts: readonly HostWithResults[]): ClusterObservation => {
   const replies = hosts.flatMap((seen) => {
     const [list, status] = seen.results
     if (!list || !status) return []
     const { name: member, clientUrl } = seen.member
-    return [{ seen, member, answer: toAnswer(list, parseMemberList), status: STATUS.read(status, clientUrl) }]
+    return [
+      { seen, member, answer: toAnswer(list, parseMemberList), status: STATUS.parse(status, clientUrl) },
+    ]
   })
   const silent = replies.flatMap(({ member, answer, status }) => {
     const failed = [answer, status].find(({ ok }) => !ok)
@@ -124,8 +127,8 @@ export const observeCluster = (hosts: readonly HostWithResults[]): ClusterSeen =
  * from the host of a serving member.
  */
 export const observeMembersOutsideHosts = async (
-  hosts: readonly SeenHost[],
-  { cluster, serving }: Pick<ClusterSeen, 'cluster' | 'serving'>,
+  hosts: readonly ObservedMember[],
+  { cluster, serving }: Pick<ClusterObservation, 'cluster' | 'serving'>,
 ): Promise<readonly string[]> => {
   const responds = async ({ clientUrls: [clientUrl = ''] }: MemberListed): Promise<boolean> => {
     const command = STATUS.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS })
@@ -133,7 +136,7 @@ export const observeMembersOutsideHosts = async (
     const results = await Promise.all(
       serving.map(({ seen }) => runEtcdctl(seen.site, command).catch(() => undefined)),
     )
-    return results.some((result) => result !== undefined && STATUS.read(result, clientUrl).ok)
+    return results.some((result) => result !== undefined && STATUS.parse(result, clientUrl).ok)
   }
   const others = (cluster?.members ?? []).filter(
     (row) => row.clientUrls.length > 0 && !hosts.some((seen) => isHostOf(seen, row)),
@@ -148,17 +151,17 @@ export const observeMembersOutsideHosts = async (
  * the list is linearizable since 3.5, and older releases serve no client before they have applied their log
  * (server/embed/serve.go).
  */
-export const observeData = async (members: readonly Serving[]): Promise<DataSeen> => {
+export const observeData = async (members: readonly ServingMember[]): Promise<DataObservation> => {
   const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]))
   const granted = new Set<string>()
-  const askAll = <T>(group: readonly DataMember[], question: Question<T>): Promise<readonly Answer<T>[]> =>
-    Promise.all(group.map(({ name }) => askEndpoint(routeFromOwnHost(hostsByName.get(name)!), question)))
+  const queryAll = <T>(group: readonly DataMember[], query: Query<T>): Promise<readonly Answer<T>[]> =>
+    Promise.all(group.map(({ name }) => queryEndpoint(routeFromOwnHost(hostsByName.get(name)!), query)))
   const dataCompared = await compareData(
     members.map(({ seen, status }) => ({ name: seen.member.name, status })),
     {
-      statuses: (group) => askAll(group, STATUS),
+      statuses: (group) => queryAll(group, STATUS),
       hashes: async (group, revision) => {
-        const answers = await askAll(group, hashAt(revision))
+        const answers = await queryAll(group, hashAt(revision))
         for (const [index, { name }] of group.entries()) if (answers[index]!.ok) granted.add(name)
         return answers
       },
@@ -187,26 +190,25 @@ const toMemberStatus = (member: string, entry: StatusEntry): MemberStatus => ({
   ...(entry.leader === '' ? {} : { raft: { term: entry.raftTerm, index: entry.raftIndex } }),
 })
 
-const routeFromOwnHost = ({ member, site }: SeenHost): EndpointRoute => ({
+const routeFromOwnHost = ({ member, site }: ObservedMember): EndpointRoute => ({
   run: etcdctlOn(site),
   access: { endpoint: member.clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS },
 })
 
 /**
- * Finds the active members on which the action lacks the role root in etcd's authentication. Tests one member
- * for each user name, unless a member with that name is in `granted`, and so known to have the role. A
- * member that does not answer is not reported.
+ * Finds the active members on which etcd-deploy lacks etcd's root role. Tests one member for each user name,
+ * unless `granted` shows that the user has the role. A member that does not answer is not reported.
  */
 export const observeAccess = async (
-  hosts: readonly SeenHost[],
+  hosts: readonly ObservedMember[],
   granted: readonly string[] = [],
 ): Promise<readonly AccessRefused[]> => {
-  const byName = new Map<string, SeenHost[]>()
+  const byName = new Map<string, ObservedMember[]>()
   for (const seen of hosts.filter(({ host }) => host.service.activeState === 'active')) {
     const user = seen.site.login?.user ?? commonNameOf(seen.host.files.serverCertificate?.text ?? '')
     byName.set(user, [...(byName.get(user) ?? []), seen])
   }
-  const asked = await Promise.all(
+  const refusals = await Promise.all(
     [...byName].map(async ([user, group]): Promise<readonly AccessRefused[]> => {
       if (group.some(({ member }) => granted.includes(member.name))) return []
       const { member: first, site } = group[0]!
@@ -214,5 +216,5 @@ export const observeAccess = async (
       return reason === undefined ? [] : [{ members: group.map(({ member }) => member.name), user, reason }]
     }),
   )
-  return asked.flat()
+  return refusals.flat()
 }

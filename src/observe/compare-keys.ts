@@ -25,13 +25,13 @@ import {
   clusterKeys,
   countKeys,
   FIRST_PAGE_KEYS,
-  keysIn,
+  scanKeys,
   type KeyStore,
-  leasesIn,
+  listLeases,
   MAX_PAGE_KEYS,
   readPages,
-  type ScratchMember,
-  statusOf,
+  type SnapshotServer,
+  readStoreStatus,
   valueTooLargeFailure,
 } from './keys.js'
 
@@ -65,24 +65,20 @@ export async function* pairKeys(
   }
 }
 
-/**
- * Values are compared in databases up to this size. In larger ones a key counts as older if it was written.
- */
+/** Values are compared only in databases up to this size. In larger databases, revisions are compared. */
 const MAX_COMPARED_BYTES = 32 * 1024 * 1024
-/**
- * etcd loads the values of a page even if it returns only the keys. A page should cost it about this much.
- */
+/** The bytes that etcd should load for one page. It loads the values even if it returns only the keys. */
 const LOADED_BYTES = 32 * 1024 * 1024
 
-const keysPerPage = (number: number, bytes: number): number =>
-  Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((number * LOADED_BYTES) / (bytes + 1))))
+const keysPerPage = (keyCount: number, bytes: number): number =>
+  Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((keyCount * LOADED_BYTES) / (bytes + 1))))
 
 /**
  * Passes each key of a snapshot, and whether it has a lease, to `counter`, which infers the programs that use
  * the cluster. `version` is that of the temporary etcd that serves the snapshot. Throws Failure.
  */
 export const countSnapshotClients = async (
-  { contents, keys }: ScratchMember,
+  { contents, keys }: SnapshotServer,
   version: string,
   counter: ClientCounter,
 ): Promise<void> => {
@@ -101,29 +97,29 @@ export const countSnapshotClients = async (
   const countPage = async (): Promise<void> => {
     for (const { key, lease } of await withLeases(page.splice(0))) counter.add(key, lease !== '')
   }
-  for await (const key of keysIn(keys, { ranges: [ALL_KEYS], withValues: false, maxKeys }))
+  for await (const key of scanKeys(keys, { ranges: [ALL_KEYS], withValues: false, maxKeys }))
     if (page.push(key) === maxKeys) await countPage()
   await countPage()
 }
 
 /**
- * Counts the keys that restoring a snapshot would delete, bring back or set to an older value. Compares with
- * one member, which needs no quorum; in large databases by each key's revisions instead of its value.
- * `onGone` gets each key that only the cluster has. Never rejects.
+ * Counts the keys that restoring a snapshot would delete, bring back or set to an older value. Reads from a
+ * single member, so it needs no quorum. `onGone` is called with each key that only the cluster has. Never
+ * rejects.
  */
 export const countRestoreLoss = async (
-  { contents, keys }: ScratchMember,
+  { contents, keys }: SnapshotServer,
   site: Site,
   access: EtcdctlAccess,
   onGone?: (key: Bytes) => void,
 ): Promise<Answer<Loss>> => {
   try {
     const cluster = { ...clusterKeys(site, access), isLocal: true }
-    const [status, total] = await Promise.all([statusOf(cluster), countKeys(cluster)])
+    const [status, total] = await Promise.all([readStoreStatus(cluster), countKeys(cluster)])
     const liveBytes = status.dbSizeInUse || status.dbSize
     const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES
-    const read = (store: KeyStore, number: number, bytes: number) =>
-      keysIn(store, { ranges: [ALL_KEYS], withValues, maxKeys: keysPerPage(number, bytes) })
+    const read = (store: KeyStore, keyCount: number, bytes: number) =>
+      scanKeys(store, { ranges: [ALL_KEYS], withValues, maxKeys: keysPerPage(keyCount, bytes) })
     const isSame = (a: StoredKey, b: StoredKey): boolean =>
       withValues
         ? a.value === b.value
@@ -146,13 +142,13 @@ export const countRestoreLoss = async (
   }
 }
 
-/** The two ends of `restore-keys`. */
+/** The source and destination of `restore-keys`. */
 export interface KeyStores {
   readonly snapshot: KeyStore
   readonly cluster: KeyStore
 }
 
-/** The survey of a prefix while its keys are read. */
+/** The running totals for one prefix while its keys are read. */
 interface Tally extends Record<KeyState, KeySample> {
   added: number
   bytes: number
@@ -177,29 +173,32 @@ const newTally = (prefix: string): Tally => ({
 })
 
 /**
- * Compares snapshot and cluster below prefixes that do not overlap. Returns for each prefix, in the order of
- * etcd's keys, how its keys differ and which ones `restore-keys` must write, but no values. Throws Failure.
+ * Compares the snapshot with the cluster under prefixes that do not overlap. Returns for each prefix, in key
+ * order, how its keys differ and which keys `restore-keys` must write, but no values. Throws Failure.
  */
 export const surveyPrefixes = async (
   { snapshot, cluster }: KeyStores,
   prefixes: readonly string[],
   { overwrite, leases }: Pick<RestoreRequest, 'overwrite' | 'leases'>,
 ): Promise<readonly PrefixSurvey[]> => {
-  let alive: ReadonlySet<string> | undefined
+  let liveLeases: ReadonlySet<string> | undefined
   const stateOf = async (saved: StoredKey, live: StoredKey | undefined): Promise<KeyState> => {
     if (saved.value === live?.value) return 'same'
     if (live && !overwrite) return 'different'
-    if (saved.lease !== '' && !(alive ??= await leasesIn(cluster)).has(saved.lease)) return 'expired'
+    if (saved.lease !== '' && !(liveLeases ??= await listLeases(cluster)).has(saved.lease)) return 'expired'
     // A live lease does not show that the key is wanted: a client keeps its lease when it releases a lock.
     if (leases !== 'keep' && (saved.lease || live?.lease)) return 'leased'
     return live ? 'different' : 'missing'
   }
   const tallies = prefixes.map(newTally).sort((a, b) => (a.range.from < b.range.from ? -1 : 1))
-  const reading = { ranges: tallies.map(({ range }) => range), withValues: true }
-  let at = 0
-  for await (const { saved, live } of pairKeys(keysIn(snapshot, reading), keysIn(cluster, reading))) {
-    while (!(saved ?? live).key.startsWith(tallies[at]!.range.from)) at++
-    const tally = tallies[at]!
+  const readOptions = { ranges: tallies.map(({ range }) => range), withValues: true }
+  let index = 0
+  for await (const { saved, live } of pairKeys(
+    scanKeys(snapshot, readOptions),
+    scanKeys(cluster, readOptions),
+  )) {
+    while (!(saved ?? live).key.startsWith(tallies[index]!.range.from)) index++
+    const tally = tallies[index]!
     if (saved === undefined) {
       tally.added++
       continue
@@ -213,5 +212,5 @@ export const surveyPrefixes = async (
     // The digest is published, so it covers no value: a short one could be guessed from it.
     tally.hash.update(JSON.stringify([saved.key, ifRevision]))
   }
-  return tallies.map(({ hash, ...found }) => ({ ...found, sha256: hash.digest('hex') }))
+  return tallies.map(({ hash, ...survey }) => ({ ...survey, sha256: hash.digest('hex') }))
 }

@@ -1,3 +1,5 @@
+/** Detects whether the members hold different data, from their statuses and their HashKV results. */
+
 import { setTimeout as sleep } from 'node:timers/promises'
 import { shell } from '../advised-command.js'
 import type { Observed } from '../cluster/observed.js'
@@ -22,7 +24,7 @@ import {
   type MemberHash,
   lowestRevision,
 } from '../cluster/status/divergence.js'
-import { NEWEST } from './ask.js'
+import { LATEST_REVISION } from './query.js'
 
 /** A member that serves. */
 export interface DataMember {
@@ -35,7 +37,7 @@ export interface DataMember {
 /** The queries that a comparison needs. Answers come in the order of the members. */
 export interface DataQueries {
   statuses(members: readonly DataMember[]): Promise<readonly Answer<StatusEntry>[]>
-  /** Requests HashKV at a decimal revision, or at each member's NEWEST. */
+  /** Requests HashKV at a decimal revision, or at LATEST_REVISION. */
   hashes(members: readonly DataMember[], revision: string): Promise<readonly Answer<HashKvEntry>[]>
 }
 
@@ -44,7 +46,7 @@ const ROUNDS = 4
 const PAUSE_MS = 500
 const HASH_TRIES = 5
 /** The number of times in a row that hashes must differ. A hash taken during a compaction may differ once. */
-const HASH_PROOFS = 3
+const REQUIRED_MISMATCHES = 3
 
 const TOO_LARGE = `a database is larger than ${FAST_HASH_BYTES / 1024 ** 2} MiB, and a member applies no writes while it hashes; at a quiet time, compare them with ${shell`etcdctl endpoint hashkv --cluster`}`
 
@@ -63,12 +65,12 @@ export const compareData = async (
   if (voters.length < 2) return { unknown: 'fewer than two voters answer at the checked URLs' }
   if (new Set(voters.map(({ status }) => status.clusterId)).size > 1)
     return { unknown: 'they belong to different clusters' }
-  const doubtful = suggestsDivergence(voters.map(toSample))
-  const recheck = doubtful ? await recheckStatuses(voters, queries, pauseMs) : NO_DOUBT
+  const isSuspect = suggestsDivergence(voters.map(toSample))
+  const recheck = isSuspect ? await recheckStatuses(voters, queries, pauseMs) : NOT_SUSPECT
   const pace = hashPaceFor(voters.map(({ status }) => status))
   const isSmall = pace === 'together'
-  if (!isSmall && !recheck.doubtful) return { unknown: TOO_LARGE }
-  const revision = lowestRevision(voters.map(({ status }) => status.revision)) ?? NEWEST
+  if (!isSmall && !recheck.isSuspect) return { unknown: TOO_LARGE }
+  const revision = lowestRevision(voters.map(({ status }) => status.revision)) ?? LATEST_REVISION
   const hash = () => compareHashes(voters, queries, { revision, pace, pauseMs })
   if (recheck.divergence === undefined) return hash()
   const hashed = isSmall ? await hash() : undefined
@@ -79,11 +81,11 @@ export const compareData = async (
 
 interface Recheck {
   readonly divergence: Divergence | undefined
-  /** True if every further round raised the doubt again. */
-  readonly doubtful: boolean
+  /** True if every round suggested a divergence again. */
+  readonly isSuspect: boolean
 }
 
-const NO_DOUBT: Recheck = { divergence: undefined, doubtful: false }
+const NOT_SUSPECT: Recheck = { divergence: undefined, isSuspect: false }
 
 /**
  * Requests the voters' statuses up to four more times, after the first statuses suggested that their data
@@ -98,32 +100,32 @@ const recheckStatuses = async (
 ): Promise<Recheck> => {
   const rounds: Round[] = []
   for (let count = 0; count < ROUNDS; count++) {
-    // The first round needs no pause: under write load, most doubts come only from the order of the answers.
+    // The first round needs no pause: under write load, most differences come from the order of the answers.
     if (count > 0) await sleep(pauseMs)
-    const round = await askVoterStatuses(voters, queries)
-    if (round.length < 2 || !suggestsDivergence(round)) return NO_DOUBT
+    const round = await queryVoterStatuses(voters, queries)
+    if (round.length < 2 || !suggestsDivergence(round)) return NOT_SUSPECT
     rounds.push(round)
   }
-  return { divergence: findDivergence(rounds), doubtful: true }
+  return { divergence: findDivergence(rounds), isSuspect: true }
 }
 
 /**
  * Returns the status of each voter that answers under its known member ID. The leader is asked last, so that
  * it cannot seem to lag behind.
  */
-const askVoterStatuses = async (voters: readonly DataMember[], queries: DataQueries): Promise<Round> => {
+const queryVoterStatuses = async (voters: readonly DataMember[], queries: DataQueries): Promise<Round> => {
   const isLeader = ({ status }: DataMember): boolean => status.leader === status.memberId
-  const ask = async (asked: readonly DataMember[]): Promise<readonly DataSample[]> => {
-    const answers = asked.length === 0 ? [] : await queries.statuses(asked)
+  const query = async (group: readonly DataMember[]): Promise<readonly DataSample[]> => {
+    const answers = group.length === 0 ? [] : await queries.statuses(group)
     return answers.flatMap((answer, index) => {
-      const member = asked[index]!
+      const member = group[index]!
       // One address may lead to several members.
       const isSameMember = answer.ok && answer.value.memberId === member.status.memberId
       return isSameMember ? [{ name: member.name, status: answer.value }] : []
     })
   }
-  const followers = await ask(voters.filter((member) => !isLeader(member)))
-  return [...followers, ...(await ask(voters.filter(isLeader)))]
+  const followers = await query(voters.filter((member) => !isLeader(member)))
+  return [...followers, ...(await query(voters.filter(isLeader)))]
 }
 
 interface HashOptions {
@@ -137,9 +139,9 @@ interface HashOptions {
  * Compares the voters' key hashes, in up to five tries (after etcd tests/robustness/client/kvhash.go).
  * Returns a divergence if they differ three times in a row, or `unknown` if they cannot be compared.
  *
- * Retries use the newest common revision, or NEWEST if the members' compactions differ. etcd always hashes
- * that afresh, whereas at its compact revision a member returns a cached hash unless it was restarted since
- * (server/storage/mvcc/hash.go, HashByRev).
+ * Retries use the newest common revision, or LATEST_REVISION if the members' compactions differ. etcd always
+ * recomputes that hash, whereas at the compact revision a member returns a cached hash unless it has been
+ * restarted (server/storage/mvcc/hash.go, HashByRev).
  */
 export const compareHashes = async (
   voters: readonly DataMember[],
@@ -147,20 +149,21 @@ export const compareHashes = async (
   { revision, pace, pauseMs = PAUSE_MS }: HashOptions,
 ): Promise<DataCompared> => {
   let unknown = COMPACTING
-  let proofs = 0
+  let mismatches = 0
   for (let triesLeft = HASH_TRIES; triesLeft > 0; triesLeft--) {
     const at = revision
-    const answers = await queryAtHashPace(voters, pace, (some) => queries.hashes(some, at))
+    const answers = await queryAtHashPace(voters, pace, (group) => queries.hashes(group, at))
     const failed = answers.findIndex((answer) => !answer.ok)
     const newest = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []))
-    const common = at === NEWEST ? commonValue(newest) : at
+    const common = at === LATEST_REVISION ? commonValue(newest) : at
     const hashes = memberHashes(voters, answers)
     const verdict = common === undefined ? UNCLEAR : evaluateHashes(hashes, common)
-    if (verdict.kind === 'differ' && ++proofs === HASH_PROOFS) return { divergence: verdict.divergence }
+    if (verdict.kind === 'differ' && ++mismatches === REQUIRED_MISMATCHES)
+      return { divergence: verdict.divergence }
     if (verdict.kind !== 'differ') {
       const answer = answers[failed]
       if (verdict.kind === 'same' && !answer) return { matching: hashes.map(({ name }) => name) }
-      proofs = 0
+      mismatches = 0
       unknown = answer?.ok === false ? `${voters[failed]?.name}: ${answer.reason}` : COMPACTING
       if (isAccessDenied(unknown)) break
     }
@@ -168,9 +171,9 @@ export const compareHashes = async (
     const allAnswered = newest.length === voters.length
     const known = allAnswered
       ? newest
-      : (await askVoterStatuses(voters, queries)).map(({ status }) => status.revision)
-    const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== NEWEST
-    revision = isUnclear ? NEWEST : (lowestRevision(known) ?? revision)
+      : (await queryVoterStatuses(voters, queries)).map(({ status }) => status.revision)
+    const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== LATEST_REVISION
+    revision = isUnclear ? LATEST_REVISION : (lowestRevision(known) ?? revision)
   }
   const isExpected = unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAccessDenied(unknown)
   return isExpected ? { unknown } : { unknown, isUnexpected: true }

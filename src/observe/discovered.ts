@@ -1,4 +1,4 @@
-/** Completes the facts of members that were found, with those that the facts script must not read as root. */
+/** Completes the facts of members that a host search found, with data that must not be read as root. */
 import { changedByRecord, type RecordedChanges } from '../cluster/facts/file-changes.js'
 import type { AdoptedHost, HostObserved } from '../cluster/observed-host.js'
 import { dataDirOnHost, unitName } from '../cluster/paths.js'
@@ -6,13 +6,13 @@ import type { Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 
 /**
- * Checks whether a member's whole layout is known: it is this action's own, or a search of the host has
- * worked it out. Only then may root read the member's data.
+ * Checks whether a member's complete layout is known, either because etcd-deploy installed it or from a host
+ * search. Only then may root read the member's data.
  */
 export const hasLayout = ({ discovery }: Site): boolean =>
   discovery === undefined || discovery.layout !== undefined
 
-/** Replaces what the times of an adopted member's files suggest with what their checksums show, if known. */
+/** Prefers recorded checksums over modification times to decide whether an adopted member's files changed. */
 export const withRecordedChanges = (host: AdoptedHost, record: RecordedChanges): AdoptedHost => {
   const { configChangedSince, ...adopted } = host.adopted
   const { ca, peerCa } = adopted.layout.adopted?.files ?? {}
@@ -46,16 +46,16 @@ export const withAdoptedFacts = (
 }
 
 /**
- * Adds what a search has shown of a member whose layout is unknown: who runs it, unless a service does. With
- * a toolkit, also sets `hasMemberData`, tools, certificates and quota, and asks the host for its free space,
- * which may throw Failure.
+ * Adds the search results for a member whose layout is unknown. Sets `runBy` unless a service runs it. If the
+ * host has client tools, also sets `hasMemberData`, binaries, certificates and quota, and queries the free
+ * space, which may throw Failure.
  */
-export const withDiscoveredFacts = async (site: Site, seen: HostObserved): Promise<HostObserved> => {
+export const withDiscoveredFacts = async (site: Site, facts: HostObserved): Promise<HostObserved> => {
   const { discovery } = site
   const host =
     discovery?.owner && discovery.serviceName === undefined
-      ? { ...seen, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
-      : seen
+      ? { ...facts, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
+      : facts
   if (typeof discovery?.toolkit !== 'object') return host
   const { programs, tls } = discovery.toolkit
   const unversioned = { sha256: '-', version: '' }

@@ -1,3 +1,5 @@
+/** A client for etcd's JSON gateway, the HTTP API that a member serves at its client URL. */
+
 import { type Agent, type ClientRequest, request } from 'node:http'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Desired } from '../cluster/desired.js'
@@ -20,13 +22,13 @@ import { readResponse } from './http-response.js'
 /** Time on top of etcd's own request timeout, so that etcd's error arrives before ours. */
 const SLACK_MS = 3000
 
-/** Posts `body` to a path and returns the answer's text. Rejects with an Error of one sentence. */
+/** Posts `body` to a path and returns the response text. Rejects with a one-sentence Error. */
 export type GatewayPost = (path: string, body: object, timeoutMs?: number) => Promise<string>
 
 /**
- * Returns a function that posts to etcd's JSON gateway at the client URL `endpoint`, through `agent`.
- * `requestMs` is etcd's own request timeout. With a login, it gets a token whenever etcd asks for one: at the
- * first call that needs a user, and after a restart of the member, which forgets its tokens.
+ * Returns a function that posts to the gateway at the client URL `endpoint`. `requestMs` is etcd's own
+ * request timeout. With a login, the function requests a token whenever etcd requires one: at the first call
+ * that needs a user, and after the member has restarted and lost its tokens.
  */
 export const gatewayPost = (
   agent: Agent,
@@ -36,9 +38,13 @@ export const gatewayPost = (
   session = { token: '' },
 ): GatewayPost => {
   return async (path, body, timeoutMs = requestMs + SLACK_MS) => {
-    const post = (to: string, what: object) => {
+    const post = (urlPath: string, payload: object) => {
       const headers = gatewayHeaders(session.token, login !== undefined)
-      return postJson(request(new URL(to, endpoint), { agent, method: 'POST', headers }), what, timeoutMs)
+      return postJson(
+        request(new URL(urlPath, endpoint), { agent, method: 'POST', headers }),
+        payload,
+        timeoutMs,
+      )
     }
     try {
       return await post(path, body)
@@ -54,7 +60,7 @@ export const gatewayPost = (
 
 const gatewayHeaders = (token: string, hasLogin: boolean): Readonly<Record<string, string>> => ({
   'Content-Type': 'application/json',
-  // Without it, etcd takes a request that has no token for one of the member itself, and never asks for the
+  // Without this header, etcd treats a request that has no token as the member's own, and never requires the
   // login (server/auth/store.go, AuthInfoFromTLS).
   ...(hasLogin && { Accept: 'application/json' }),
   ...(token !== '' && { Authorization: token }),
@@ -83,7 +89,7 @@ export const gatewayErrorMessage = (text: string): string => {
   return typeof message === 'string' ? message : ''
 }
 
-/** Queries to one member over an open connection, which saves starting etcdctl each time. None rejects. */
+/** Queries one member over an open connection, which avoids starting etcdctl each time. Never rejects. */
 export interface GatewayReader {
   /** Reads the status, which needs no quorum (etcd server/etcdserver/api/v3rpc/maintenance.go). */
   status(timeoutMs: number): Promise<Answer<StatusEntry>>
@@ -96,26 +102,26 @@ export interface GatewayReader {
  */
 export const gatewayReader = (agent: Agent, endpoint: string, login?: EtcdLogin): GatewayReader => {
   const post = gatewayPost(agent, endpoint, undefined, login)
-  const ask = async <T>(
+  const query = async <T>(
     path: string,
     body: object,
     timeoutMs: number,
-    read: (text: string) => T,
+    parse: (text: string) => T,
   ): Promise<Answer<T>> => {
     try {
-      return { ok: true, value: read(await post(path, body, timeoutMs)) }
+      return { ok: true, value: parse(await post(path, body, timeoutMs)) }
     } catch (error) {
       return { ok: false, reason: withoutPeriod(errorSentence(error)) }
     }
   }
   return {
     status: (timeoutMs) =>
-      ask('/v3/maintenance/status', {}, timeoutMs, (text) => parseGatewayStatus(text, endpoint)),
-    members: (timeoutMs) => ask('/v3/cluster/member/list', {}, timeoutMs, parseMemberList),
+      query('/v3/maintenance/status', {}, timeoutMs, (text) => parseGatewayStatus(text, endpoint)),
+    members: (timeoutMs) => query('/v3/cluster/member/list', {}, timeoutMs, parseMemberList),
   }
 }
 
-/** Leased writes through one member; every call rejects with an Error of one sentence. */
+/** Writes leased keys through one member. A failed call rejects with a one-sentence Error. */
 export interface LeasedWriter {
   /** Grants a lease, and returns its ID in the writer's own notation. */
   grant(seconds: number): Promise<string>
@@ -128,9 +134,7 @@ export interface GatewayWriter extends LeasedWriter {
   putRequest(key: string, value: string, lease: string): PipelinedRequest
 }
 
-/**
- * Checks for etcd's ErrLeaseNotFound (api/v3rpc/rpctypes). A lease can expire while no member is reachable.
- */
+/** Checks for ErrLeaseNotFound (api/v3rpc/rpctypes). A lease can expire while no member is reachable. */
 export const isLeaseGone = (error: unknown): boolean =>
   error instanceof Error && error.message.includes('requested lease not found')
 

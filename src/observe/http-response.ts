@@ -4,15 +4,15 @@ import { createGunzip } from 'node:zlib'
 
 /** Metrics of a large cluster have a few hundred kilobytes, and the JSON gateway's responses far less. */
 const MAX_CHARACTERS = 4 * 1024 * 1024
-/** The longest line that `enough` needs to match, in characters. */
+/** The longest line that `stopAt` needs to match, in characters. */
 const MAX_LINE_LENGTH = 1000
 
 interface ReadOptions {
   readonly timeoutMs: number
   readonly timeoutMessage: string
   /** A pattern that ends the body as soon as it matches. */
-  readonly enough?: RegExp | undefined
-  /** Drains the rest of the body after `enough` has matched, so that the connection stays open. */
+  readonly stopAt?: RegExp | undefined
+  /** Drains the rest of the body after `stopAt` has matched, so that the connection stays open. */
   readonly keepAlive?: boolean
 }
 
@@ -25,7 +25,7 @@ interface TextResponse {
 /** Reads the response to a request that was just sent. Rejects if it fails, is late or is too large. */
 export const readResponse = (
   request: ClientRequest,
-  { timeoutMs, timeoutMessage, enough, keepAlive = false }: ReadOptions,
+  { timeoutMs, timeoutMessage, stopAt, keepAlive = false }: ReadOptions,
 ): Promise<TextResponse> =>
   new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
@@ -47,7 +47,7 @@ export const readResponse = (
         // Only the new chunk is searched, together with the unfinished line before it.
         const unsearched = line + chunk
         line = unsearched.slice(Math.max(unsearched.lastIndexOf('\n'), 0)).slice(-MAX_LINE_LENGTH)
-        if (!enough?.test(unsearched)) return
+        if (!stopAt?.test(unsearched)) return
         done()
         body.off('data', read)
         if (keepAlive) body.resume()

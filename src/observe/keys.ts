@@ -16,11 +16,11 @@ import { parseSnapshotStatus } from '../etcd/storage/data.js'
 import { authenticationInDatabase, knownMembers, readDatabase } from '../etcd/storage/database.js'
 import { minorOfDatabase } from '../etcd/storage/snapshot-file.js'
 import { Failure } from '../failure.js'
-import { commandAt, passwordLine } from '../host/as-member.js'
-import { describeHost } from '../host/refusal.js'
+import { commandOnHost, passwordLine } from '../host/as-member.js'
+import { describeHost } from '../host/run-script.js'
 import { dataEtcdctl, type DataEtcdctl, MAX_ANSWER_BYTES, type ScratchEtcd } from '../host/scratch-member.js'
 import type { Site } from '../host/site.js'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { visibleLine } from '../text.js'
 
 /** An etcd whose keys can be read. */
@@ -33,12 +33,12 @@ export interface KeyStore {
   readonly revision: string
   /** True if the member may answer without a quorum. */
   readonly isLocal: boolean
-  /** The most ranges in a request. */
+  /** The maximum number of ranges in one request. */
   readonly maxRanges: number
 }
 
 /** A temporary etcd with the data of a snapshot. */
-export interface ScratchMember {
+export interface SnapshotServer {
   readonly contents: SnapshotContents
   readonly keys: KeyStore
 }
@@ -48,19 +48,19 @@ export interface ScratchMember {
  * Reads nothing yet.
  */
 export const clusterKeys = (site: Site, access: EtcdctlAccess): KeyStore => {
-  // Without its last two words, the command is only the program and the flags for the connection.
-  const etcdctl = dataEtcdctl(site, commandAt(site, endpointStatus(access).argv.slice(0, -2)))
+  // Removing `endpoint status` leaves only the binary and the connection flags.
+  const etcdctl = dataEtcdctl(site, commandOnHost(site, endpointStatus(access).argv.slice(0, -2)))
   return {
     name: 'the cluster',
     where: describeHost(site),
-    etcdctl: (words, stdin = '') => etcdctl(words, passwordLine(site) + stdin),
+    etcdctl: (args, stdin = '') => etcdctl(args, passwordLine(site) + stdin),
     revision: '0',
     isLocal: false,
     maxRanges: MAX_OPERATIONS,
   }
 }
 
-const outputOf = ({ name, where }: KeyStore, result: EtcdctlResult): string => {
+const stdoutOrThrow = ({ name, where }: KeyStore, result: EtcdctlResult): string => {
   if (result.code === 0) return result.stdout
   const why = visibleLine(etcdctlError(result))
   throw new Failure({
@@ -71,21 +71,21 @@ const outputOf = ({ name, where }: KeyStore, result: EtcdctlResult): string => {
   })
 }
 
-const endpointRow = async <T>(
+const queryEndpointRow = async <T>(
   store: KeyStore,
-  words: string[],
+  args: string[],
   parse: (stdout: string) => T[],
 ): Promise<T> => {
-  const [row] = parse(outputOf(store, await store.etcdctl(['endpoint', ...words])))
+  const [row] = parse(stdoutOrThrow(store, await store.etcdctl(['endpoint', ...args])))
   if (row !== undefined) return row
-  throw new Failure({ what: `${store.name} did not return its ${words[0]}`, where: store.where })
+  throw new Failure({ what: `${store.name} did not return its ${args[0]}`, where: store.where })
 }
 
-export const statusOf = (store: KeyStore): Promise<StatusEntry> =>
-  endpointRow(store, ['status'], parseEndpointStatus)
+export const readStoreStatus = (store: KeyStore): Promise<StatusEntry> =>
+  queryEndpointRow(store, ['status'], parseEndpointStatus)
 
-export const leasesIn = async (store: KeyStore): Promise<ReadonlySet<string>> =>
-  new Set(parseLeases(outputOf(store, await store.etcdctl(['lease', 'list']))))
+export const listLeases = async (store: KeyStore): Promise<ReadonlySet<string>> =>
+  new Set(parseLeases(stdoutOrThrow(store, await store.etcdctl(['lease', 'list']))))
 
 /** The first keys of several ranges. */
 interface Pages {
@@ -101,27 +101,27 @@ interface Pages {
 export const readPages = async (
   store: KeyStore,
   ranges: readonly KeyRange[],
-  how: Pick<PageRequest, 'limit' | 'withValues' | 'isByValue'>,
+  options: Pick<PageRequest, 'limit' | 'withValues' | 'isByValue'>,
 ): Promise<Pages | undefined> => {
-  const requests = ranges.map((range) => ({ ...store, ...range, ...how }))
+  const requests = ranges.map((range) => ({ ...store, ...range, ...options }))
   const result = await store.etcdctl(['txn'], pageTransaction(requests))
   const { length: bytes } = result.stdout
   if (bytes >= MAX_ANSWER_BYTES) return undefined
   if (ranges.length === 1 || !isTransactionTooLarge(result.stderr))
-    return { pages: parsePages(outputOf(store, result), ranges.length), bytes }
+    return { pages: parsePages(stdoutOrThrow(store, result), ranges.length), bytes }
   const half = Math.ceil(ranges.length / 2)
-  const first = await readPages(store, ranges.slice(0, half), how)
-  const second = first && (await readPages(store, ranges.slice(half), how))
+  const first = await readPages(store, ranges.slice(0, half), options)
+  const second = first && (await readPages(store, ranges.slice(half), options))
   return first && second && { pages: [...first.pages, ...second.pages], bytes: first.bytes + second.bytes }
 }
 
-export const countKeysIn = async (
+export const countKeysInRanges = async (
   store: KeyStore,
   ranges: readonly KeyRange[],
 ): Promise<readonly number[]> => {
   const totals = []
-  for (let at = 0; at < ranges.length; at += store.maxRanges) {
-    const read = await readPages(store, ranges.slice(at, at + store.maxRanges), {
+  for (let start = 0; start < ranges.length; start += store.maxRanges) {
+    const read = await readPages(store, ranges.slice(start, start + store.maxRanges), {
       limit: 1,
       withValues: false,
     })
@@ -132,10 +132,10 @@ export const countKeysIn = async (
 }
 
 export const countKeys = async (store: KeyStore): Promise<number> =>
-  (await countKeysIn(store, [ALL_KEYS]))[0]!
+  (await countKeysInRanges(store, [ALL_KEYS]))[0]!
 
-/** What scratch-member.sh lets a temporary etcd accept in a transaction. */
-const SCRATCH_OPERATIONS = 4096
+/** The limit on operations per transaction that scratch-member.sh sets for the temporary etcd. */
+const SNAPSHOT_MAX_TXN_OPS = 4096
 
 /**
  * Reads revision, hash, size and other facts of the snapshot that a temporary etcd was started on. Returns
@@ -144,7 +144,7 @@ const SCRATCH_OPERATIONS = 4096
 export const examineSnapshotEtcd = async (
   session: HostSession,
   { etcdctl, status, pages, bump }: ScratchEtcd,
-): Promise<ScratchMember> => {
+): Promise<SnapshotServer> => {
   const bucket = readDatabase(pages)
   const compacted = bucket('meta')?.get('scheduledCompactRev')
   const compactRevision = compacted && compacted.length >= 8 ? compacted.readBigInt64BE(0) : 0n
@@ -152,21 +152,26 @@ export const examineSnapshotEtcd = async (
   // removed the last change, and an empty store is at revision 1 (server/storage/mvcc/kvstore.go, restore).
   const lastChange = BigInt(parseSnapshotStatus(status).revision)
   const revision = String([lastChange, compactRevision, 1n].reduce((a, b) => (a > b ? a : b)))
-  const served = bump === '0' ? revision : String(lastChange + BigInt(bump))
+  const servedRevision = bump === '0' ? revision : String(lastChange + BigInt(bump))
   const where = describeHost(session)
   const keys: KeyStore = {
     name: 'the snapshot',
     where,
     etcdctl,
-    revision: served,
+    revision: servedRevision,
     isLocal: true,
-    maxRanges: SCRATCH_OPERATIONS,
+    maxRanges: SNAPSHOT_MAX_TXN_OPS,
   }
-  const hashAt = (at: string) => endpointRow(keys, ['hashkv', `--rev=${at}`], parseEndpointHashKv)
-  const [leases, { dbSize, dbSizeInUse, errors }] = await Promise.all([leasesIn(keys), statusOf(keys)])
+  const hashAt = (at: string) => queryEndpointRow(keys, ['hashkv', `--rev=${at}`], parseEndpointHashKv)
+  const [leases, { dbSize, dbSizeInUse, errors }] = await Promise.all([
+    listLeases(keys),
+    readStoreStatus(keys),
+  ])
   const [{ hash }, total] = await Promise.all([
-    // Older releases refuse to hash at the revision of a compaction, but accept "the newest".
-    hashAt(served).catch(() => hashAt('0').then((row) => (row.revision === served ? row : { hash: '' }))),
+    // Older releases refuse to hash at the compact revision, but accept 0, which means the latest revision.
+    hashAt(servedRevision).catch(() =>
+      hashAt('0').then((row) => (row.revision === servedRevision ? row : { hash: '' })),
+    ),
     countKeys(keys),
   ])
   const contents = {
@@ -189,21 +194,21 @@ const PAGE_BYTES = 4 * 1024 * 1024
 export const FIRST_PAGE_KEYS = 64
 export const MAX_PAGE_KEYS = 4096
 
-export interface Reading {
-  /** They are in order, and do not overlap. */
+export interface ScanOptions {
+  /** Sorted and not overlapping. */
   readonly ranges: readonly KeyRange[]
   readonly withValues: boolean
-  /** The most keys in a page. */
+  /** The maximum number of keys in one page. */
   readonly maxKeys?: number
 }
 
-/** A range with the number of keys that it is expected to have; Infinity until etcd has told it. */
-interface Counted extends KeyRange {
+/** A range with its expected number of keys, which is Infinity until etcd has reported it. */
+interface CountedRange extends KeyRange {
   readonly total: number
 }
 
 /** Returns as many leading ranges as hold at most `limit` keys together, but at least one range. */
-const fittingRanges = (ranges: readonly Counted[], limit: number): readonly Counted[] => {
+const fittingRanges = (ranges: readonly CountedRange[], limit: number): readonly CountedRange[] => {
   let sum = 0
   const end = ranges.findIndex(({ total }) => (sum += total) > limit)
   return end < 0 ? ranges : ranges.slice(0, Math.max(end, 1))
@@ -214,31 +219,31 @@ const fittingRanges = (ranges: readonly Counted[], limit: number): readonly Coun
  * etcdctl on a host; ranges of unknown size share a page evenly. etcd limits a page only by its number of
  * keys, so that number is adapted to the sizes of the values. Throws Failure, also if one value is too large.
  */
-export async function* keysIn(store: KeyStore, reading: Reading): AsyncGenerator<StoredKey, undefined> {
-  const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = reading
-  const left = ranges.map((range) => ({ ...range, total: Infinity }))
-  for (let limit = Math.min(FIRST_PAGE_KEYS, maxKeys); left.length > 0;) {
-    const isCounted = left[0]!.total < Infinity
-    const next = left.slice(0, store.maxRanges)
-    const asked = isCounted ? fittingRanges(next, limit) : next.slice(0, limit)
-    const share = isCounted ? limit : Math.floor(limit / asked.length)
-    const read = await readPages(store, asked, { limit: share, withValues })
+export async function* scanKeys(store: KeyStore, options: ScanOptions): AsyncGenerator<StoredKey, undefined> {
+  const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = options
+  const remaining = ranges.map((range) => ({ ...range, total: Infinity }))
+  for (let limit = Math.min(FIRST_PAGE_KEYS, maxKeys); remaining.length > 0;) {
+    const isCounted = remaining[0]!.total < Infinity
+    const next = remaining.slice(0, store.maxRanges)
+    const batch = isCounted ? fittingRanges(next, limit) : next.slice(0, limit)
+    const keysPerRange = isCounted ? limit : Math.floor(limit / batch.length)
+    const read = await readPages(store, batch, { limit: keysPerRange, withValues })
     if (read === undefined) {
       if (limit === 1) throw valueTooLargeFailure(store)
       limit = Math.ceil(limit / 16)
       continue
     }
-    for (const [at, { total }] of read.pages.entries()) left[at]!.total = total
+    for (const [index, { total }] of read.pages.entries()) remaining[index]!.total = total
     for (const { keys, hasMore, total } of read.pages) {
       yield* keys
-      const range = left.shift()!
+      const range = remaining.shift()!
       const last = keys.at(-1)
       if (!hasMore || last === undefined) continue
-      left.unshift({ ...range, from: `${last.key}\0`, total: total - keys.length })
+      remaining.unshift({ ...range, from: `${last.key}\0`, total: total - keys.length })
       break
     }
-    const number = read.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1
-    limit = Math.min(maxKeys, 8 * limit, Math.ceil((number * PAGE_BYTES) / read.bytes))
+    const keyCount = read.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1
+    limit = Math.min(maxKeys, 8 * limit, Math.ceil((keyCount * PAGE_BYTES) / read.bytes))
   }
 }
 

@@ -1,3 +1,5 @@
+/** Tests the connections between the hosts, and reads which peers each member is connected to. */
+
 import { randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
@@ -9,41 +11,41 @@ import type { PeerLink, ClusterObserved } from '../cluster/observed.js'
 import type { MemberListed } from '../cluster/status/answers.js'
 import { deadLinks, type PeerReport } from '../cluster/status/peer-links.js'
 import { Failure } from '../failure.js'
-import { reachFromHost, holdProbeListener } from '../host/network.js'
+import { connectFromHost, holdProbeListener } from '../host/network.js'
 import { peersWithOpenStream } from '../host/service.js'
 import type { Site } from '../host/site.js'
-import { OpenFailure, type HeldCommand, type HostSession } from '../ssh/port.js'
+import { OpenFailure, type HeldCommand, type HostSession } from '../ssh/host-session.js'
 import { undefinedIfLate } from '../time/abort.js'
 import { pollUntil } from '../time/poll.js'
-import { type MemberMetrics, readMemberMetrics } from './loopback.js'
+import { type MemberMetrics, readMemberMetrics } from './metrics-client.js'
 
-const OPEN_MS = 3000
-const WORD_MS = 1000
+const CONNECT_TIMEOUT_MS = 3000
+const GREETING_TIMEOUT_MS = 1000
 
 type LinkResult = Pick<PeerLink, 'outcome' | 'reason'>
 
 /**
  * Tries a TCP connection from a host to `address:port` through its SSH server, or with bash if forwarding is
- * prohibited. `word` is the greeting of this run's temporary listener there, if any.
+ * prohibited. `token` is the greeting of this run's temporary listener on that port, if there is one.
  */
 export const tryConnection = async (
   session: HostSession,
   address: string,
   port: number,
-  word: string | undefined,
+  token: string | undefined,
 ): Promise<LinkResult> => {
   try {
-    const stream = await session.openTcp(address, port, OPEN_MS)
-    const greeting = word === undefined ? '' : await firstLine(stream)
+    const stream = await session.openTcp(address, port, CONNECT_TIMEOUT_MS)
+    const greeting = token === undefined ? '' : await firstLine(stream)
     stream.destroy()
-    return classifyConnection(greeting, word)
+    return classifyConnection(greeting, token)
   } catch (error) {
     if (!(error instanceof OpenFailure)) throw error
     switch (error.kind) {
       case 'refused':
         return { outcome: 'refused', reason: '' }
       case 'prohibited':
-        return await tryWithBash(session, address, port, word)
+        return await tryWithBash(session, address, port, token)
       case 'timeout':
       case 'failed':
         return { outcome: 'failed', reason: error.message }
@@ -56,12 +58,12 @@ const tryWithBash = async (
   session: HostSession,
   address: string,
   port: number,
-  word: string | undefined,
+  token: string | undefined,
 ): Promise<LinkResult> => {
-  const reach = await reachFromHost(session, address, port, { timeoutSeconds: 4, readSeconds: 1 })
+  const reach = await connectFromHost(session, address, port, { timeoutSeconds: 4, readSeconds: 1 })
   switch (reach.kind) {
     case 'connected':
-      return classifyConnection(reach.word, word)
+      return classifyConnection(reach.greeting, token)
     case 'refused':
       return { outcome: 'refused', reason: '' }
     case 'timeout':
@@ -72,8 +74,8 @@ const tryWithBash = async (
   }
 }
 
-const classifyConnection = (greeting: string, word: string | undefined): LinkResult => ({
-  outcome: word !== undefined && greeting === word ? 'probed' : 'reached',
+const classifyConnection = (greeting: string, token: string | undefined): LinkResult => ({
+  outcome: token !== undefined && greeting === token ? 'probed' : 'reached',
   reason: '',
 })
 
@@ -85,7 +87,7 @@ const firstLine = (stream: Duplex): Promise<string> =>
       clearTimeout(timer)
       resolve(text.split('\n')[0] ?? '')
     }
-    const timer = setTimeout(done, WORD_MS)
+    const timer = setTimeout(done, GREETING_TIMEOUT_MS)
     stream.on('data', (chunk: Buffer) => {
       text += chunk.toString('utf8')
       if (text.includes('\n') || text.length > 1000) done()
@@ -95,43 +97,44 @@ const firstLine = (stream: Duplex): Promise<string> =>
     stream.once('error', done)
   })
 
-export interface SeenHost {
+/** A member with the session to its host and the facts that were observed there. */
+export interface ObservedMember {
   readonly member: Member
   readonly site: Site
   readonly host: HostObserved
 }
 
-export const isHostOf = ({ host, member }: SeenHost, row: MemberListed): boolean =>
+export const isHostOf = ({ host, member }: ObservedMember, row: MemberListed): boolean =>
   host.dataOf?.memberId === row.id || hasPeerUrl(row, member.peerUrl)
 
 /** A probe listener, and the random greeting that identifies it. */
-interface Listener {
-  readonly word: string
+interface ProbeListener {
+  readonly token: string
   readonly held: HeldCommand
 }
 
 /**
  * Tests the connections that members need: between their peer ports, and from each host without data to its
- * own client port, where the action asks the member. No host needs the client port of another.
+ * own client port, where etcd-deploy queries the member. No host needs another host's client port.
  */
 export const observeLinks = async (
   desired: Pick<Desired, 'etcd'>,
-  hosts: readonly SeenHost[],
+  hosts: readonly ObservedMember[],
 ): Promise<readonly PeerLink[]> => {
-  const own = hosts.filter(({ host }) => !host.hasMemberData).map(blockedOwnPort)
+  const own = hosts.filter(({ host }) => !host.hasMemberData).map(testOwnClientPort)
   return (await Promise.all([observePeerLinks(desired, hosts), ...own])).flat()
 }
 
 /**
- * Returns the failed link of a host that cannot connect to its own client port. If its peer port fails too,
- * the address is at fault, which other checks report.
+ * Returns a failed link if a host cannot connect to its own client port. If the peer port fails too, the
+ * address itself is wrong, which other checks report.
  */
-const blockedOwnPort = async ({ member, site }: SeenHost): Promise<readonly PeerLink[]> => {
+const testOwnClientPort = async ({ member, site }: ObservedMember): Promise<readonly PeerLink[]> => {
   const address = applyDetours(site.detours, member.address)
   const tryPort = (url: string) => tryConnection(site, address, portOf(url), undefined)
-  const found = await tryPort(member.clientUrl)
-  if (found.outcome !== 'failed' || (await tryPort(member.peerUrl)).outcome === 'failed') return []
-  return [{ from: member.name, to: member.name, ...found }]
+  const result = await tryPort(member.clientUrl)
+  if (result.outcome !== 'failed' || (await tryPort(member.peerUrl)).outcome === 'failed') return []
+  return [{ from: member.name, to: member.name, ...result }]
 }
 
 /**
@@ -141,23 +144,23 @@ const blockedOwnPort = async ({ member, site }: SeenHost): Promise<readonly Peer
  */
 const observePeerLinks = async (
   { etcd }: Pick<Desired, 'etcd'>,
-  hosts: readonly SeenHost[],
+  hosts: readonly ObservedMember[],
 ): Promise<readonly PeerLink[]> => {
   if (hosts.length < 2) return []
-  const listeners = new Map<string, Listener>()
+  const listeners = new Map<string, ProbeListener>()
   try {
     await Promise.all(
       hosts.map(async (seen) => {
-        const listener = await listenOn(seen, etcd.peerPort)
+        const listener = await startProbeListener(seen, etcd.peerPort)
         if (listener) listeners.set(seen.member.name, listener)
       }),
     )
     const pairs = hosts.flatMap((from) => hosts.filter((to) => to !== from).map((to) => ({ from, to })))
     return await Promise.all(
       pairs.map(async ({ from, to }) => {
-        const word = listeners.get(to.member.name)?.word
-        const found = await tryConnection(from.site, peerAddressOf(to.member), etcd.peerPort, word)
-        return { from: from.member.name, to: to.member.name, ...found }
+        const token = listeners.get(to.member.name)?.token
+        const result = await tryConnection(from.site, peerAddressOf(to.member), etcd.peerPort, token)
+        return { from: from.member.name, to: to.member.name, ...result }
       }),
     )
   } finally {
@@ -166,20 +169,23 @@ const observePeerLinks = async (
 }
 
 /**
- * Starts a temporary listener on a host's peer port, which greets with a random word, for testing
- * connections. Returns undefined if the port is in use, the member runs or is starting, the host has no
- * systemd, or the start fails.
+ * Starts a temporary listener on a host's peer port, which greets each connection with a random token.
+ * Returns undefined if the port is in use, the member is running or starting, the host has no systemd, or the
+ * listener fails to start.
  */
-const listenOn = async ({ member, site, host }: SeenHost, port: number): Promise<Listener | undefined> => {
-  const taken = host.listeners.some((listener) => listener.port === port)
+const startProbeListener = async (
+  { member, site, host }: ObservedMember,
+  port: number,
+): Promise<ProbeListener | undefined> => {
+  const isPortTaken = host.listeners.some((listener) => listener.port === port)
   // A member in a restart loop may need its port at any moment.
-  const ours = host.process !== undefined || host.service.activeState === 'activating'
-  if (taken || ours || host.init !== 'systemd') return undefined
-  const word = randomBytes(16).toString('hex')
+  const isMemberRunning = host.process !== undefined || host.service.activeState === 'activating'
+  if (isPortTaken || isMemberRunning || host.init !== 'systemd') return undefined
+  const token = randomBytes(16).toString('hex')
   try {
     const [bound = ''] = bindAddresses(member).peer
     const address = isIP(bound) === 0 || bound === EVERY_ADDRESS ? '' : bound
-    return { word, held: await holdProbeListener(site, address, port, word) }
+    return { token, held: await holdProbeListener(site, address, port, token) }
   } catch (error) {
     // A connection attempt shows whether the route is open even without a listener.
     if (error instanceof Failure) return undefined
@@ -188,15 +194,15 @@ const listenOn = async ({ member, site, host }: SeenHost, port: number): Promise
 }
 
 /** Time limit for metrics. A live member returns them in milliseconds. */
-const METRICS_MS = 3000
+const METRICS_TIMEOUT_MS = 3000
 const POLL_INTERVAL_MS = 250
-/** The time within which a link of newly started members comes up, or a silently lost one is noticed. */
-const PATIENCE_MS = 5000
+/** How long it takes newly started members to connect, or a silently lost connection to be noticed. */
+const LINK_TIMEOUT_MS = 5000
 
 type Peers = readonly string[] | undefined
 
 export const metricsForObservation = (site: Site): Promise<MemberMetrics> =>
-  readMemberMetrics(site, METRICS_MS)
+  readMemberMetrics(site, METRICS_TIMEOUT_MS)
 
 /**
  * Returns the members' reports of connected peers, plus the missing peers to which a member's journal shows
@@ -216,7 +222,7 @@ export const withOpenStreams = (
       if (!site) return report
       const ids = reports.flatMap(({ name, memberId }) => (to.includes(name) ? memberId : []))
 
-      const open = (await undefinedIfLate(peersWithOpenStream(site, ids), METRICS_MS)) ?? []
+      const open = (await undefinedIfLate(peersWithOpenStream(site, ids), METRICS_TIMEOUT_MS)) ?? []
       return { ...report, peers: [...(report.peers ?? []), ...open] }
     }),
   )
@@ -228,13 +234,13 @@ export const withOpenStreams = (
  * all connections yet.
  */
 export const waitForPeerLinks = async (
-  hosts: readonly SeenHost[],
+  hosts: readonly ObservedMember[],
   cluster: ClusterObserved | undefined,
   peers: readonly Peers[],
-  patienceMs = PATIENCE_MS,
+  timeoutMs = LINK_TIMEOUT_MS,
 ): Promise<readonly Peers[]> => {
   const siteOf = (name: string) => hosts.find(({ member }) => member.name === name)?.site
-  const unused = [peers]
+  const firstReading = [peers]
   const readAll = () =>
     Promise.all(
       hosts.map(async ({ site, host }) =>
@@ -242,28 +248,28 @@ export const waitForPeerLinks = async (
       ),
     )
   const observe = async () =>
-    withOpenStreams(peerReports(hosts, cluster, unused.pop() ?? (await readAll())), siteOf)
-  const reports = await pollUntil(observe, areAllLinked, { timeoutMs: patienceMs, everyMs: POLL_INTERVAL_MS })
+    withOpenStreams(peerReports(hosts, cluster, firstReading.pop() ?? (await readAll())), siteOf)
+  const reports = await pollUntil(observe, areAllLinked, { timeoutMs, everyMs: POLL_INTERVAL_MS })
   return reports.map((report) => report.peers)
 }
 
 /**
- * Returns each host's connected peers without those that show no other sign of life, and to whose peer URL
- * the host cannot connect. The metrics can go on counting a dead peer: a member that catches up from a
- * snapshot may count a connection that it never takes back (etcd rafthttp/transport.go, AddRemote).
+ * Removes dead peers from each host's list of connected peers. A peer is dead if it shows no other sign of
+ * life and the host cannot connect to its peer URL. The metrics can keep counting such a peer, because a
+ * member that catches up from a snapshot may never uncount a connection (rafthttp/transport.go, AddRemote).
  */
 export const withoutDeadPeers = (
-  hosts: readonly SeenHost[],
+  hosts: readonly ObservedMember[],
   cluster: ClusterObserved | undefined,
   peers: readonly Peers[],
 ): Promise<readonly Peers[]> => {
-  const doubtful = (cluster?.members ?? []).filter(
+  const unconfirmed = (cluster?.members ?? []).filter(
     (row) =>
       cluster?.answering?.includes(row.id) !== true &&
       !hosts.some((seen) => seen.host.process && isHostOf(seen, row)),
   )
   const mayBeUp = async (site: Site, id: string): Promise<boolean> => {
-    const urls = doubtful.find((row) => row.id === id)?.peerUrls.filter((url) => URL.canParse(url)) ?? []
+    const urls = unconfirmed.find((row) => row.id === id)?.peerUrls.filter((url) => URL.canParse(url)) ?? []
     const tried = await Promise.all(
       urls.map((url) => tryConnection(site, bareHost(urlHostname(url)), portOf(url), undefined)),
     )
@@ -284,7 +290,7 @@ export const areAllLinked = (reports: readonly PeerReport[]): boolean => deadLin
  * member lacks a connection to a peer.
  */
 export const mayBePartitioned = (
-  hosts: readonly SeenHost[],
+  hosts: readonly ObservedMember[],
   cluster: ClusterObserved | undefined,
   peers: readonly Peers[],
 ): boolean =>
@@ -293,12 +299,12 @@ export const mayBePartitioned = (
 
 /** A member whose service is not active gets no ID, so that `deadLinks` ignores a missing link to it. */
 const peerReports = (
-  hosts: readonly SeenHost[],
+  hosts: readonly ObservedMember[],
   cluster: ClusterObserved | undefined,
   peers: readonly Peers[],
 ): readonly PeerReport[] =>
   hosts.map(({ member: { name, peerUrl }, host }, index) => {
     const listed = cluster?.members.find((row) => hasPeerUrl(row, peerUrl))
-    const runs = host.service.activeState === 'active'
-    return { name, memberId: runs ? (listed?.id ?? '') : '', peers: peers[index] }
+    const isActive = host.service.activeState === 'active'
+    return { name, memberId: isActive ? (listed?.id ?? '') : '', peers: peers[index] }
   })

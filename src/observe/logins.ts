@@ -11,112 +11,117 @@ import { etcdctlError, toAnswer } from '../etcd/api/replies.js'
 import { permissionTestTransaction } from '../etcd/api/transactions.js'
 import { parseAuthStatus } from '../etcd/api/users.js'
 import { errorClause } from '../failure.js'
-import { type Call, runEtcdctlCalls } from '../host/users.js'
+import { type EtcdctlCall, runEtcdctlCalls } from '../host/users.js'
 import { forwardedAgent } from '../ssh/forward.js'
 import { gatewayPost, type MemberSite } from './gateway.js'
 
-/** One request of a user, and how etcd must answer it. */
-export interface Trial {
-  /** What it shows, as it follows "may" or "may not": "read /app/". */
-  readonly what: string
+/** A request that a user sends, and whether etcd must allow it. */
+export interface AccessCheck {
+  /** What the request does, for messages, such as "read /app/". */
+  readonly action: string
   readonly isAllowed: boolean
-  /** The keys that are read, and those whose deletion is only checked. Absent: it lists the users. */
+  /** The keys to read, and those whose deletion is only checked. If absent, the request lists the users. */
   readonly keys?: { readonly reads: readonly Bytes[]; readonly deletes: readonly Bytes[] }
 }
 
-/** The end of the keys that are tried. No client has such a key, so no value of theirs is read. */
-const TRIED = 'etcd-deploy-trial'
+/** The suffix of the test keys. No client has such a key, so no client's value is read. */
+const TEST_KEY_SUFFIX = 'etcd-deploy-trial'
 
-const keyBelow = (prefix: string): Bytes => prefixRange(`${prefix}${TRIED}`).from
+const testKey = (prefix: string): Bytes => prefixRange(`${prefix}${TEST_KEY_SUFFIX}`).from
 
 /**
  * Returns the requests that test a user's permissions: one that must be allowed, and a read and a write that
  * must be denied. If possible, the denied requests use the key prefixes of the declared users in `all`.
  */
-export const trialsOf = (user: DeclaredUser, all: readonly DeclaredUser[]): readonly Trial[] => {
-  if (user.isRoot) return [{ what: 'use the permissions of the role root', isAllowed: true }]
-  const prefixesFor = (right: 'read' | 'write'): readonly string[] =>
-    user.grants.filter((grant) => grantsAccess(grant, right)).map(({ prefix }) => prefix)
-  const elsewhere = [...[user, ...all].flatMap(({ grants }) => grants.map(({ prefix }) => prefix)), '/', '~']
-  const denied = (right: 'read' | 'write'): readonly Trial[] => {
-    const allowed = prefixesFor(right)
-    const prefix = elsewhere.find((one) => !allowed.some((own) => `${one}${TRIED}`.startsWith(own)))
+export const accessChecksFor = (user: DeclaredUser, all: readonly DeclaredUser[]): readonly AccessCheck[] => {
+  if (user.isRoot) return [{ action: 'use the permissions of the role root', isAllowed: true }]
+  const prefixesFor = (permission: 'read' | 'write'): readonly string[] =>
+    user.grants.filter((grant) => grantsAccess(grant, permission)).map(({ prefix }) => prefix)
+  const candidates = [...[user, ...all].flatMap(({ grants }) => grants.map(({ prefix }) => prefix)), '/', '~']
+  const denied = (permission: 'read' | 'write'): readonly AccessCheck[] => {
+    const allowed = prefixesFor(permission)
+    const prefix = candidates.find(
+      (candidate) => !allowed.some((own) => `${candidate}${TEST_KEY_SUFFIX}`.startsWith(own)),
+    )
     if (prefix === undefined) return []
-    const tried = [keyBelow(prefix)]
-    const keys = right === 'read' ? { reads: tried, deletes: [] } : { reads: [], deletes: tried }
-    return [{ what: `${right} ${showPrefix(`${prefix}${TRIED}`)}`, isAllowed: false, keys }]
+    const testKeys = [testKey(prefix)]
+    const keys = permission === 'read' ? { reads: testKeys, deletes: [] } : { reads: [], deletes: testKeys }
+    return [{ action: `${permission} ${showPrefix(`${prefix}${TEST_KEY_SUFFIX}`)}`, isAllowed: false, keys }]
   }
-  const keys = { reads: prefixesFor('read').map(keyBelow), deletes: prefixesFor('write').map(keyBelow) }
-  return [{ what: 'use its keys', isAllowed: true, keys }, ...denied('read'), ...denied('write')]
+  const keys = { reads: prefixesFor('read').map(testKey), deletes: prefixesFor('write').map(testKey) }
+  return [{ action: 'use its keys', isAllowed: true, keys }, ...denied('read'), ...denied('write')]
 }
 
-/** Returns what is wrong with the answer to a trial, as a clause. `error` is undefined after a success. */
-const faultOfTrial = ({ what, isAllowed }: Trial, error: string | undefined): string | undefined => {
-  if (error === undefined) return isAllowed ? undefined : `can ${what}, which should be denied`
-  if (isAllowed) return `cannot ${what}: ${error}`
-  return authenticationRefusal(error)?.cause === 'no-role' ? undefined : `cannot try to ${what}: ${error}`
+/** Describes an unexpected result of a check, as a clause. `error` is undefined if the request succeeded. */
+const accessProblem = ({ action, isAllowed }: AccessCheck, error: string | undefined): string | undefined => {
+  if (error === undefined) return isAllowed ? undefined : `can ${action}, which should be denied`
+  if (isAllowed) return `cannot ${action}: ${error}`
+  return authenticationRefusal(error)?.cause === 'no-role' ? undefined : `cannot try to ${action}: ${error}`
 }
 
-export interface LoginsTried {
-  /** What has failed, each a clause. */
+export interface LoginResults {
+  /** One clause for each failure. */
   readonly problems: readonly string[]
-  /** Why the JSON gateway could not be tried; absent if it was, or no user has a password. */
-  readonly gatewayUntried?: string
-  /** The JSON gateway has served a request without any login, under the member's own name. */
-  readonly lendsName?: true
+  /** Why the JSON gateway could not be tested. Absent if it was tested, or if no user has a password. */
+  readonly gatewaySkipReason?: string
+  /** The JSON gateway served a request without any login, using the member's own identity. */
+  readonly servesWithoutLogin?: true
 }
 
 /**
- * Tries the action's own login on a member, and then each user's over gRPC. Users with a password also try
- * the JSON gateway, whose certificate must be from a CA in `caPem`. Never rejects.
+ * Tests etcd-deploy's own login on a member, and then each user's login over gRPC. Users with a password are
+ * also tested at the JSON gateway, whose certificate must be from a CA in `caPem`. Never rejects.
  */
-export const tryLogins = async (
-  at: MemberSite,
+export const testLogins = async (
+  target: MemberSite,
   credentials: readonly Credential[],
   caPem: string,
-): Promise<LoginsTried> => {
+): Promise<LoginResults> => {
   const all = credentials.map(({ user }) => user)
-  const trials = credentials.map((credential) => ({ ...credential, trials: trialsOf(credential.user, all) }))
-  const problems = await tryOverGrpc(at, trials).catch((error: unknown) => [errorClause(error)])
-  return problems.length > 0 ? { problems } : tryOverGateway(at, trials, caPem)
+  const checks = credentials.map((credential) => ({
+    ...credential,
+    trials: accessChecksFor(credential.user, all),
+  }))
+  const problems = await testOverGrpc(target, checks).catch((error: unknown) => [errorClause(error)])
+  return problems.length > 0 ? { problems } : testOverGateway(target, checks, caPem)
 }
 
-type WithTrials = Credential & { readonly trials: readonly Trial[] }
+type UserChecks = Credential & { readonly trials: readonly AccessCheck[] }
 
-/** Runs the trials with the host's etcdctl, and returns the first problem of each user. */
-const tryOverGrpc = async (
+/** Runs the checks with the host's etcdctl, and returns the first problem of each user. */
+const testOverGrpc = async (
   { member, site }: MemberSite,
-  users: readonly WithTrials[],
+  users: readonly UserChecks[],
 ): Promise<readonly string[]> => {
-  const calls = users.flatMap(({ user, password, pair, trials }) =>
-    trials.map(({ keys }): Call => ({
-      words: keys ? ['txn'] : ['user', 'list'],
+  const calls = users.flatMap(({ user, password, pair, trials: checks }) =>
+    checks.map(({ keys }): EtcdctlCall => ({
+      args: keys ? ['txn'] : ['user', 'list'],
       input: keys ? permissionTestTransaction(keys) : '',
       ...(password ? { login: { user: user.name, password } } : { pair }),
-      harmless: '',
+      toleratedError: '',
     })),
   )
-  // These go through raft, so the member has applied the changes before any user tries.
-  const own = [{ words: ['user', 'list'] }, { words: ['auth', 'status'] }]
+  // These calls go through raft, so the member has applied the changes before any user is tested.
+  const own = [{ args: ['user', 'list'] }, { args: ['auth', 'status'] }]
   const where = { label: 'test the logins', endpoint: member.clientUrl }
   const [listed, status, ...rest] = await runEtcdctlCalls(site, where, [...own, ...calls])
   if (!status) return [`this action cannot log in: ${listed ? etcdctlError(listed) : 'etcdctl did not run'}`]
   const isOn = toAnswer(status, parseAuthStatus)
   if (!isOn.ok || !isOn.value) return [isOn.ok ? 'authentication is off' : isOn.reason]
-  return users.flatMap(({ user, password, trials }) => {
-    const faults = trials.flatMap((trial) => {
+  return users.flatMap(({ user, password, trials: checks }) => {
+    const problems = checks.flatMap((check) => {
       const result = rest.shift()
       const error =
         result === undefined ? 'etcdctl did not run' : result.code === 0 ? undefined : etcdctlError(result)
-      return faultOfTrial(trial, error) ?? []
+      return accessProblem(check, error) ?? []
     })
-    return faults
+    return problems
       .slice(0, 1)
-      .map((fault) => `${user.name}, with ${password ? 'its password' : 'a certificate'}, ${fault}`)
+      .map((problem) => `${user.name}, with ${password ? 'its password' : 'a certificate'}, ${problem}`)
   })
 }
 
-const gatewayRequestOf = ({ keys }: Trial): readonly [string, object] => {
+const toGatewayRequest = ({ keys }: AccessCheck): readonly [string, object] => {
   if (!keys) return ['/v3/auth/user/list', {}]
   const range = (key: Bytes) => ({ key: Buffer.from(key, 'latin1').toString('base64') })
   const success = keys.reads.map((key) => ({ request_range: range(key) }))
@@ -127,17 +132,17 @@ const gatewayRequestOf = ({ keys }: Trial): readonly [string, object] => {
 }
 
 /**
- * Runs the trials of users with a password through a forwarded connection. An error that does not come from
- * etcd's authentication only means that the gateway cannot be tried: it is off, or out of reach.
+ * Runs the checks of users with a password through a forwarded connection. An error that does not come from
+ * etcd's authentication only means that the gateway is disabled or unreachable, and so cannot be tested.
  */
-const tryOverGateway = async (
+const testOverGateway = async (
   { member, site }: MemberSite,
-  users: readonly WithTrials[],
+  users: readonly UserChecks[],
   ca: string,
-): Promise<LoginsTried> => {
+): Promise<LoginResults> => {
   const problems: string[] = []
-  let lendsName = false
-  for (const { user, password, pair, trials } of users) {
+  let servesWithoutLogin = false
+  for (const { user, password, pair, trials: checks } of users) {
     if (!password) continue
     const tls = { ca, ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }) }
     const { address, clientUrl } = member
@@ -149,20 +154,21 @@ const tryOverGateway = async (
     )
     const post = gatewayPost(agent, clientUrl, undefined, { user: user.name, password })
     try {
-      for (const trial of trials) {
-        const error = await post(...gatewayRequestOf(trial)).then(() => undefined, errorClause)
-        if (error !== undefined && !authenticationRefusal(error)) return { problems, gatewayUntried: error }
-        const fault = faultOfTrial(trial, error)
-        if (fault === undefined) continue
-        problems.push(`${user.name}, at the JSON gateway, ${fault}`)
+      for (const check of checks) {
+        const error = await post(...toGatewayRequest(check)).then(() => undefined, errorClause)
+        if (error !== undefined && !authenticationRefusal(error))
+          return { problems, gatewaySkipReason: error }
+        const problem = accessProblem(check, error)
+        if (problem === undefined) continue
+        problems.push(`${user.name}, at the JSON gateway, ${problem}`)
         break
       }
-      // This has no token, and no Accept header (plan/users/gateway-identity.ts).
-      if (!user.isRoot && !lendsName)
-        lendsName = await gatewayPost(
+      // This request has no token and no Accept header (plan/users/gateway-identity.ts).
+      if (!user.isRoot && !servesWithoutLogin)
+        servesWithoutLogin = await gatewayPost(
           agent,
           clientUrl,
-        )(...gatewayRequestOf(trials[0]!)).then(
+        )(...toGatewayRequest(checks[0]!)).then(
           () => true,
           () => false,
         )
@@ -170,5 +176,5 @@ const tryOverGateway = async (
       agent.destroy()
     }
   }
-  return { problems, ...(lendsName && { lendsName }) }
+  return { problems, ...(servesWithoutLogin && { servesWithoutLogin }) }
 }

@@ -5,25 +5,25 @@ import { hasPeerUrl, isIpAddress, urlHostname } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import { operationNeeds } from '../cluster/operations.js'
 import { serviceSettings } from '../etcd/settings/settings.js'
-import { unresolvedNamesOn } from '../host/resolve-names.js'
-import type { SeenHost } from './links.js'
+import { findUnresolvedNames } from '../host/resolve-names.js'
+import type { ObservedMember } from './links.js'
 
-const isNewOrMoving = ({ member, host }: SeenHost, cluster: ClusterObserved | undefined): boolean => {
+const isNewOrMoving = ({ member, host }: ObservedMember, cluster: ClusterObserved | undefined): boolean => {
   if (host.runBy !== undefined) return false
   if (!host.hasMemberData) return true
   if (cluster?.members.some((row) => hasPeerUrl(row, member.peerUrl)) === false) return true
-  // An adopted member keeps its client URLs, whatever `hosts` calls it.
+  // An adopted member keeps its client URLs, whatever its address in `hosts` is.
   const advertised = host.adopted ? undefined : serviceSettings(host)?.urls('advertise-client-urls')
   return advertised?.every((url) => urlHostname(url) !== urlHostname(member.clientUrl)) ?? false
 }
 
 /**
- * Returns the failed lookups. Every host that stays needs a member's peer name, but only the member's own
- * host needs its client name. No host is asked about IP addresses, or about members that stay where they are.
+ * Returns the failed lookups. Every host that stays must resolve a member's peer name, but only the member's
+ * own host must resolve its client name. IP addresses and members that do not move are not looked up.
  */
 export const observeUnresolvedNames = async (
   desired: Desired,
-  hosts: readonly SeenHost[],
+  hosts: readonly ObservedMember[],
   cluster: ClusterObserved | undefined,
 ): Promise<readonly UnresolvedName[]> => {
   if (operationNeeds(desired)?.configuresMembers === false) return []
@@ -35,7 +35,7 @@ export const observeUnresolvedNames = async (
   const peers = changing.map(({ member }) => peerAddressOf(member))
   const lookups = staying.map((seen) => {
     const own = changing.includes(seen) ? [applyDetours(seen.site.detours, seen.member.address)] : []
-    return unresolvedNamesOn(
+    return findUnresolvedNames(
       seen.site,
       [...new Set([...peers, ...own])].filter((name) => !isIpAddress(name)),
     )

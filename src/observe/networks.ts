@@ -5,17 +5,17 @@ import type { Desired } from '../cluster/desired.js'
 import { hasPeerUrl, isIpAddress } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import { operationNeeds } from '../cluster/operations.js'
-import { askForRoutes } from '../host/network.js'
-import type { SeenHost } from './links.js'
+import { readRoutes } from '../host/network.js'
+import type { ObservedMember } from './links.js'
 
 /**
- * Returns each host's routes to where the members are and are asked to be, if a member has `listen=` or
- * `peer=`, or `hosts` has both IPv4 and IPv6. Otherwise, or if the operation configures no member, it asks
- * nothing and returns undefined.
+ * Returns each host's routes to the members' current and requested peer addresses. Returns undefined without
+ * querying the hosts unless the operation configures members, and a member has `listen=` or `peer=` or the
+ * hosts mix IPv4 and IPv6.
  */
 export const observeNetworks = async (
   desired: Desired,
-  hosts: readonly SeenHost[],
+  hosts: readonly ObservedMember[],
   cluster: ClusterObserved | undefined,
 ): Promise<readonly HostNetwork[] | undefined> => {
   const configures = operationNeeds(desired)?.configuresMembers !== false
@@ -27,12 +27,12 @@ export const observeNetworks = async (
     ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls).filter((url) => URL.canParse(url)),
   ]
   const peers = [...new Set(urls.map((peerUrl) => peerAddressOf({ peerUrl })))].filter(isIpAddress).sort()
-  return Promise.all(hosts.map(({ site }) => askForRoutes(site, peers)))
+  return Promise.all(hosts.map(({ site }) => readRoutes(site, peers)))
 }
 
-/** Checks whether a member with `listen=` or `peer=` is to move to a peer URL that nobody has tried yet. */
-export const movesToUntriedAddress = (
-  hosts: readonly SeenHost[],
+/** Checks whether a member with `listen=` or `peer=` is moving to a peer URL that the cluster never used. */
+export const movesToNewAddress = (
+  hosts: readonly ObservedMember[],
   cluster: ClusterObserved | undefined,
 ): boolean =>
   cluster !== undefined &&

@@ -1,3 +1,5 @@
+/** Builds `Observed` from the hosts and the cluster. Start at `observe` or `startObservation`. */
+
 import { peerAddressOf } from '../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { V2Keys } from '../cluster/keys/v2-keys.js'
@@ -27,7 +29,7 @@ import {
   observeCluster,
   observeData,
   observeMembersOutsideHosts,
-  type ClusterSeen,
+  type ClusterObservation,
   resultsAfterElection,
 } from './cluster.js'
 import { observeClusterVersion } from './cluster-version.js'
@@ -36,14 +38,14 @@ import {
   mayBePartitioned,
   metricsForObservation,
   observeLinks,
-  type SeenHost,
+  type ObservedMember,
   waitForPeerLinks,
   withoutDeadPeers,
 } from './links.js'
 import { observeUnresolvedNames } from './names.js'
-import { movesToUntriedAddress, observeNetworks } from './networks.js'
+import { movesToNewAddress, observeNetworks } from './networks.js'
 import { observeOfflineData } from './offline-data.js'
-import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-members.js'
+import { observeMemberRows, observeRejectedAddresses, observeRaftMembers } from './raft-members.js'
 import { observeUnmanagedUsers } from './users.js'
 import { type HostWithRaftSnapshot, observeV2Keys } from './v2-keys.js'
 
@@ -57,9 +59,11 @@ export const observeUpgrade = async (
   cluster: ClusterObserved | undefined,
   v2Keys?: Promise<V2Keys | undefined>,
 ): Promise<UpgradeFacts | undefined> => {
-  // Without `version`, half a downgrade is undone: the members that it has not reached show the target.
-  const noted = hosts.filter(({ host }) => host.downgradeNote).map((seen) => memberVersion(seen, cluster))
-  const targets = desired.release.version === '' ? noted : [desired.release.version]
+  // Without `version`, a partial downgrade is undone, to the version of the members that it has not reached.
+  const versionsWithMarker = hosts
+    .filter(({ host }) => host.downgradeNote)
+    .map((seen) => memberVersion(seen, cluster))
+  const targets = desired.release.version === '' ? versionsWithMarker : [desired.release.version]
   const targetIsAbove = (minor: string): boolean => targets.some((to) => compareMinors(to, `${minor}.0`) > 0)
   const hostsOn = (minor: string): readonly HostWithRaftSnapshot[] =>
     hosts.filter((seen) => seen.host.hasMemberData && minorOf(memberVersion(seen, cluster)) === minor)
@@ -67,22 +71,22 @@ export const observeUpgrade = async (
     targetIsAbove('3.4') ? hostsOn('3.4') : [],
     targetIsAbove('3.5') ? hostsOn('3.5') : [],
   ]
-  const isDown = ({ member }: SeenHost): boolean =>
+  const isDown = ({ member }: ObservedMember): boolean =>
     cluster?.statuses?.some((status) => status.member === member.name) === false
   // A member that failed to start on 3.6 has the new binary, but still the database of 3.5.
   const withDatabaseOf35 = hosts.filter(
     (seen) => seen.host.hasMemberData && on35.length > 0 && (on35.includes(seen) || isDown(seen)),
   )
-  const [authentications, keys, checked, rows] = await Promise.all([
+  const [authentications, keys, v2Checks, rows] = await Promise.all([
     Promise.all(on34.map((seen) => isAuthenticationOn(seen))),
     v2Keys,
     Promise.all(on35.map((seen) => runV2Check(seen))),
-    Promise.all(withDatabaseOf35.map((seen) => memberRowsOn(seen.site))),
+    Promise.all(withDatabaseOf35.map((seen) => observeMemberRows(seen.site))),
   ])
   const authentication = authentications.find((answer) => answer !== undefined)
   const v2 = [
     ...(targetIsAbove('3.5') ? on34.flatMap((seen) => v2DataEvidence(seen, true, keys) ?? []) : []),
-    ...on35.map((seen, index) => v2DataEvidence(seen, false, keys) ?? checked[index]!),
+    ...on35.map((seen, index) => v2DataEvidence(seen, false, keys) ?? v2Checks[index]!),
   ]
   if (authentication === undefined && v2.length === 0) return undefined
   return {
@@ -92,13 +96,13 @@ export const observeUpgrade = async (
   }
 }
 
-const memberVersion = ({ member, host }: SeenHost, cluster: ClusterObserved | undefined): string =>
+const memberVersion = ({ member, host }: ObservedMember, cluster: ClusterObserved | undefined): string =>
   cluster?.statuses?.find((status) => status.member === member.name)?.version ??
   host.binaries.etcd?.version ??
   ''
 
 /** Returns undefined if the member cannot be queried. */
-const isAuthenticationOn = async ({ member, site, host }: SeenHost): Promise<boolean | undefined> => {
+const isAuthenticationOn = async ({ member, site, host }: ObservedMember): Promise<boolean | undefined> => {
   if (host.service.activeState !== 'active') return undefined
 
   // The plan mentions it if this stays unknown.
@@ -127,7 +131,7 @@ const v2DataEvidence = (
 }
 
 /** Runs etcd's own check for v2 data on a 3.5 member. Never throws: an error gives `unknown`. */
-const runV2Check = async ({ member, site }: SeenHost): Promise<V2Fact> => {
+const runV2Check = async ({ member, site }: ObservedMember): Promise<V2Fact> => {
   const command = checkV2Store({ dataDir: site.layout.dataDir, walDir: walDirFlag(site.layout) })
   try {
     return { member: member.name, ...parseV2Check(await runEtcdctl(site, command)) }
@@ -137,9 +141,9 @@ const runV2Check = async ({ member, site }: SeenHost): Promise<V2Fact> => {
 }
 
 /**
- * Repeats a failed query for member list and status at the client URL that the member was started with, if
- * the inputs name another. Returns the member with that URL and the new results, or `{}` if there is nothing
- * to retry. This finds a cluster whose members all change address.
+ * Repeats a failed query for the member list and status at the client URL that the member was started with,
+ * if the inputs have a different URL. This finds a cluster whose members all change address. Returns the
+ * member with that URL and the new results, or `{}` if there is nothing to retry.
  */
 export const retryAtCurrentAddress = async (
   member: Member,
@@ -149,8 +153,8 @@ export const retryAtCurrentAddress = async (
   if (results.length === 0 || results.every(({ code }) => code === 0)) return {}
   const { clientUrl } = atCurrentAddress(member, host)
   if (clientUrl === member.clientUrl) return {}
-  const again = await Promise.all(memberCommands({ clientUrl }).map((command) => runEtcdctl(site, command)))
-  return { member: { ...member, clientUrl }, results: again }
+  const retried = await Promise.all(memberCommands({ clientUrl }).map((command) => runEtcdctl(site, command)))
+  return { member: { ...member, clientUrl }, results: retried }
 }
 
 /**
@@ -170,8 +174,8 @@ export const observeExitReason = async (
   // Until its first raft snapshot, etcd rebuilds a missing database from the WAL.
   if (process === undefined && deleted && (raftSnapshot || !deleted.isRewritable))
     return { damaged: `${deleted.path} is missing` }
-  const ended = service.activeState === 'failed' || service.subState.startsWith('auto-restart')
-  if (process !== undefined || !ended) return {}
+  const hasExited = service.activeState === 'failed' || service.subState.startsWith('auto-restart')
+  if (process !== undefined || !hasExited) return {}
   const { fatalMessage } = exitReasonInJournal(await lastStartJournal(site))
   const pairRefused = whyKeyPairRejected(fatalMessage)
   if (pairRefused !== '') return { pairRefused }
@@ -196,57 +200,57 @@ export const observeServedCertificate = async (
 }
 
 /**
- * The first pass of an observation. It takes one round trip, and is enough to tell whether the observation is
- * made in the right places.
+ * The result of an observation's first round trip. It is enough to tell whether the observation used the
+ * right paths and ports.
  */
-export interface FirstPass {
-  /** It has only the facts of the hosts, and the cluster as its members report it. */
+export interface InitialObservation {
+  /** Contains only the facts of the hosts, and the cluster as its members report it. */
   readonly observed: Observed
-  /** Finds out the rest, which takes more round trips and may read the members' data. Throws Failure. */
+  /** Observes the rest, which takes more round trips and may read the members' data. Throws Failure. */
   complete(): Promise<Observed>
 }
 
 /**
- * Reads all hosts in parallel, in one round trip each, and returns the result of that first pass with a
- * function that completes the observation. `sites` has one entry for each member of `desired`, in any order;
- * `adopted` is in the order of `hosts`. Changes nothing. Throws Failure if a host cannot be read.
+ * Reads all hosts in parallel, in one round trip each. `sites` has one entry for each member of `desired`, in
+ * any order, and `adopted` is in the order of `hosts`. Changes nothing. Throws Failure if a host cannot be
+ * read.
  */
-export const observeFirstPass = async (
+export const startObservation = async (
   desired: Desired,
   sites: readonly Site[],
   adopted: readonly (AdoptedHost | undefined)[] = [],
-): Promise<FirstPass> => {
+): Promise<InitialObservation> => {
   const hosts = await Promise.all(
     stayingAndLeavingMembers(desired).map((member, index) =>
       observeHost(desired, member, sites, adopted[index]),
     ),
   )
-  const seen = observeCluster(hosts)
+  const reported = observeCluster(hosts)
   return {
-    observed: { hosts: hosts.map(({ host }) => host), cluster: seen.cluster, links: [] },
-    complete: () => completeObservation(desired, hosts, seen),
+    observed: { hosts: hosts.map(({ host }) => host), cluster: reported.cluster, links: [] },
+    complete: () => completeObservation(desired, hosts, reported),
   }
 }
 
 /** Observes the hosts and the cluster, and changes nothing. Throws Failure if a host cannot be read. */
 export const observe = async (desired: Desired, sites: readonly Site[]): Promise<Observed> =>
-  (await observeFirstPass(desired, sites)).complete()
+  (await startObservation(desired, sites)).complete()
 
 /**
- * Completes an observation after its first pass: data comparison, permissions in etcd, served certificates,
- * peers, raft members, v2 keys and exit reasons. Where needed, adds facts for an upgrade, a lost quorum or a
- * partition. If a host has no data, tests connections with temporary listeners.
+ * Adds the data comparison, permissions in etcd, served certificates, peers, raft members, v2 keys and exit
+ * reasons to an initial observation. Where needed, adds facts for an upgrade, a lost quorum or a partition.
+ * If a host has no data, tests connections with temporary listeners.
  */
 const completeObservation = async (
   desired: Desired,
   hosts: readonly Awaited<ReturnType<typeof observeHost>>[],
-  { cluster: reported, silent, serving }: ClusterSeen,
+  { cluster: reported, silent, serving }: ClusterObservation,
 ): Promise<Observed> => {
-  const comparing = observeData(serving)
-  const listing = observeV2Keys(desired, hosts, reported)
+  const pendingData = observeData(serving)
+  const pendingV2Keys = observeV2Keys(desired, hosts, reported)
   const metrics = Promise.all(hosts.map((seen) => (isActive(seen) ? seen.metrics : undefined)))
-  const agreed = metrics.then((read) => observeClusterVersion(hosts, reported, read))
-  const users = Promise.all([metrics, agreed]).then(([read, clusterVersion]) =>
+  const pendingVersion = metrics.then((read) => observeClusterVersion(hosts, reported, read))
+  const users = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) =>
     observeUnmanagedUsers(desired, { hosts, serving, metrics: read, cluster: reported, clusterVersion }),
   )
   const [
@@ -259,21 +263,21 @@ const completeObservation = async (
     links,
     handshake,
     exitReasons,
-    counted,
+    reportedPeers,
     raftMembers,
   ] = await Promise.all([
     observeNetworks(desired, hosts, reported),
     observeUnresolvedNames(desired, hosts, reported),
-    comparing,
+    pendingData,
     observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
-    comparing.then(({ granted }) => observeAccess(hosts, granted)),
+    pendingData.then(({ granted }) => observeAccess(hosts, granted)),
     observeUpgrade(
       desired,
       hosts.filter(({ site }) => hasLayout(site)),
       reported,
-      listing,
+      pendingV2Keys,
     ),
-    hosts.some((seen) => mayGetNewMember(desired, seen)) || movesToUntriedAddress(hosts, reported)
+    hosts.some((seen) => mayGetNewMember(desired, seen)) || movesToNewAddress(hosts, reported)
       ? observeLinks(desired, hosts)
       : [],
     Promise.all(hosts.map(servedCertificate)),
@@ -289,18 +293,18 @@ const completeObservation = async (
       hosts.map(({ site, host, raftSnapshot }) => {
         const { version = host.binaries.etcd?.version ?? '' } =
           reported?.statuses?.find(({ member }) => member === host.member) ?? {}
-        const source = { version, runs: host.process !== undefined, snapshotFile: raftSnapshot }
+        const source = { version, isRunning: host.process !== undefined, snapshotFile: raftSnapshot }
         return observeRaftMembers(site, source)
       }),
     ),
   ])
   const cluster = reported && { ...reported, ...data, ...(answering.length > 0 ? { answering } : {}) }
-  // Only now, because a temporary listener would pass for a peer.
-  const peers = await withoutDeadPeers(hosts, cluster, counted)
-  const v2Keys = await listing
+  // This must follow the link tests, because their temporary listeners would be mistaken for peers.
+  const peers = await withoutDeadPeers(hosts, cluster, reportedPeers)
+  const v2Keys = await pendingV2Keys
   const offlineData = await observeOfflineData(hosts, reported)
-  const clusterVersion = await agreed
-  const rejected = mayBePartitioned(hosts, reported, peers) ? await observeRejected(hosts) : []
+  const clusterVersion = await pendingVersion
+  const rejected = mayBePartitioned(hosts, reported, peers) ? await observeRejectedAddresses(hosts) : []
   return {
     hosts: hosts.map(({ host }, index) => ({
       ...host,
@@ -325,7 +329,7 @@ const completeObservation = async (
   }
 }
 
-const mayGetNewMember = ({ members }: Desired, { member, host, site }: SeenHost): boolean =>
+const mayGetNewMember = ({ members }: Desired, { member, host, site }: ObservedMember): boolean =>
   !host.hasMemberData && hasLayout(site) && members.some(({ name }) => name === member.name)
 
 /**
@@ -363,17 +367,17 @@ const observeHost = async (
   return { ...seen, results: await resultsAfterElection(seen) }
 }
 
-interface HostWithTlsCheck extends SeenHost {
+interface HostWithTlsCheck extends ObservedMember {
   /** The pending check of the certificate on its client port. */
   readonly handshake: Promise<HandshakeFact | undefined>
 }
 
-const isActive = ({ host }: Pick<SeenHost, 'host'>): boolean => host.service.activeState === 'active'
+const isActive = ({ host }: Pick<ObservedMember, 'host'>): boolean => host.service.activeState === 'active'
 
 /**
- * Returns which certificate a running member serves. One that is still starting is asked at its peer port,
- * because the client port opens only once it has joined (etcd server/embed/etcd.go). An active one is asked
- * again if the first try gave nothing, because it may have joined since.
+ * Returns the certificate that a running member serves. A starting member is checked at its peer port,
+ * because the client port opens only once it has joined (etcd server/embed/etcd.go). An active member is
+ * checked again if the first attempt failed, because it may have joined since.
  */
 const servedCertificate = async (seen: HostWithTlsCheck): Promise<HandshakeFact | undefined> => {
   const { host, member, site } = seen
@@ -382,7 +386,7 @@ const servedCertificate = async (seen: HostWithTlsCheck): Promise<HandshakeFact 
   return observeServedCertificate(site, { address: peerAddressOf(member), clientUrl: member.peerUrl })
 }
 
-const withIdentity = (seen: FactsReply): FactsReply => {
-  const dataOf = walIdentity(seen.logHead)
-  return dataOf === undefined ? seen : { ...seen, host: { ...seen.host, dataOf } }
+const withIdentity = (facts: FactsReply): FactsReply => {
+  const dataOf = walIdentity(facts.logHead)
+  return dataOf === undefined ? facts : { ...facts, host: { ...facts.host, dataOf } }
 }

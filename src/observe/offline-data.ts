@@ -14,11 +14,11 @@ import {
   walIdentity,
 } from '../etcd/storage/wal.js'
 import { type DataExcerpts, databasePath, readDataExcerpts } from '../host/data.js'
-import { etcdctlAtRest } from '../host/etcdctl.js'
-import type { HostSession } from '../ssh/port.js'
+import { runEtcdctlOffline } from '../host/etcdctl.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { hasLayout } from './discovered.js'
-import { type SeenHost, tryConnection } from './links.js'
-import { revisionFromMetrics } from './loopback.js'
+import { type ObservedMember, tryConnection } from './links.js'
+import { revisionFromMetrics } from './metrics-client.js'
 import type { HostWithRaftSnapshot } from './v2-keys.js'
 
 /**
@@ -29,10 +29,10 @@ export const observeOfflineData = async (
   hosts: readonly HostWithRaftSnapshot[],
   cluster: ClusterObserved | undefined,
 ): Promise<readonly OfflineData[] | undefined> => {
-  const holding = hosts.filter(({ host, site }) => host.hasMemberData && hasLayout(site))
-  const begun = hosts.some(({ host }) => host.bootstrapMarker !== undefined)
-  if (begun || holding.length === 0 || !hasNoLeader(cluster)) return undefined
-  return (await Promise.all(holding.map((seen) => readOfflineData(seen, hosts)))).flat()
+  const withData = hosts.filter(({ host, site }) => host.hasMemberData && hasLayout(site))
+  const isBootstrapping = hosts.some(({ host }) => host.bootstrapMarker !== undefined)
+  if (isBootstrapping || withData.length === 0 || !hasNoLeader(cluster)) return undefined
+  return (await Promise.all(withData.map((seen) => readOfflineData(seen, hosts)))).flat()
 }
 
 /** etcd 3.4 lists members even without a quorum, so the statuses are checked for a leader too. */
@@ -45,7 +45,7 @@ const hasNoLeader = (cluster: ClusterObserved | undefined): boolean =>
  */
 const readOfflineData = async (
   seen: HostWithRaftSnapshot,
-  hosts: readonly SeenHost[],
+  hosts: readonly ObservedMember[],
 ): Promise<readonly OfflineData[]> => {
   const { site, host } = seen
   const [excerpts, revision] = await Promise.all([
@@ -60,15 +60,19 @@ const readOfflineData = async (
   // A snapshot from the leader advances the log without adding an entry.
   const isAhead =
     lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0)
-  const { members, perhaps } = knownMembers(excerpts!.database, identity.memberId, movesOf(seen, excerpts!))
+  const { members, perhaps } = knownMembers(
+    excerpts!.database,
+    identity.memberId,
+    newerPeerUrls(seen, excerpts!),
+  )
   // The ID identifies a member on one of our hosts even if its address or port is about to change.
-  const elsewhere = [...members, ...perhaps].filter(
+  const outsideHosts = [...members, ...perhaps].filter(
     ({ id, peerUrls }) =>
       !hosts.some(
         ({ host, member }) => host.dataOf?.memberId === id || hasPeerUrl({ peerUrls }, member.peerUrl),
       ),
   )
-  const answering = (await Promise.all(elsewhere.map((row) => idIfReachable(site, row)))).flat()
+  const answering = (await Promise.all(outsideHosts.map((row) => idIfReachable(site, row)))).flat()
   return [
     {
       member: host.member,
@@ -88,7 +92,7 @@ const readOfflineData = async (
  * Returns the peer URLs in a member's raft snapshot and then in its log, if its database may have older ones.
  * etcd 3.5.1 to 3.5.19 never updates a member's row there (etcd issue 19557), and later patches keep it.
  */
-const movesOf = (
+const newerPeerUrls = (
   { host, raftSnapshot }: HostWithRaftSnapshot,
   { moves }: DataExcerpts,
 ): readonly MemberPeerUrls[] =>
@@ -104,28 +108,28 @@ export const idIfReachable = async (
   session: HostSession,
   { id, peerUrls }: MemberListed,
 ): Promise<readonly string[]> => {
-  const found = await Promise.all(
+  const results = await Promise.all(
     peerUrls
       .filter((text) => URL.canParse(text))
       .map((url) => tryConnection(session, bareHost(urlHostname(url)), portOf(url), undefined)),
   )
-  return found.some(({ outcome }) => outcome === 'reached') ? [id] : []
+  return results.some(({ outcome }) => outcome === 'reached') ? [id] : []
 }
 
-const METRICS_MS = 3000
+const METRICS_TIMEOUT_MS = 3000
 
 /**
  * A running member without a quorum answers no client and locks its database, so only its metrics have the
- * revision. They also cover a stopped member whose database the etcd of another service has open.
+ * revision. The metrics also cover a stopped member whose database is open in another service's etcd.
  */
-const readRevision = async (seen: SeenHost): Promise<string | undefined> =>
+const readRevision = async (seen: ObservedMember): Promise<string | undefined> =>
   (seen.host.process === undefined ? await revisionFromDatabase(seen) : undefined) ??
-  revisionFromMetrics(seen.site, METRICS_MS)
+  revisionFromMetrics(seen.site, METRICS_TIMEOUT_MS)
 
 /** Reads the revision in a stopped member's database, which may lack the last commits of the WAL. */
-const revisionFromDatabase = async ({ site, host }: SeenHost): Promise<string | undefined> => {
+const revisionFromDatabase = async ({ site, host }: ObservedMember): Promise<string | undefined> => {
   const version = host.binaries.etcd?.version ?? ''
   const database = databasePath(site.layout)
-  const { code, stdout } = await etcdctlAtRest(site, database, snapshotStatus(version, database))
+  const { code, stdout } = await runEtcdctlOffline(site, database, snapshotStatus(version, database))
   return code === 0 ? parseSnapshotStatus(stdout).revision : undefined
 }

@@ -1,23 +1,25 @@
 import { formerPath, type OldData, oldDataTime } from '../cluster/data/old-data.js'
 import { readDatabase } from '../etcd/storage/database.js'
 import { walIdentity } from '../etcd/storage/wal.js'
-import { listOldFolders, type OldFolder } from '../host/old-data.js'
-import type { HostSession } from '../ssh/port.js'
+import { listOldDirectories, type OldDirectory } from '../host/old-data.js'
+import type { HostSession } from '../ssh/host-session.js'
 
 /**
- * Lists the data directories that a service has set aside on one host, each with its time, size, cluster ID
- * and revision. Needs no etcd binary. Throws Failure.
+ * Lists a service's old data directories on one host, each with its time, size, cluster ID and revision.
+ * Needs no etcd binary. Throws Failure.
  */
-export const oldDataOn = async (
+export const listOldData = async (
   session: HostSession,
-  ...where: [Parameters<typeof listOldFolders>[1], stateDir?: string]
+  ...where: [Parameters<typeof listOldDirectories>[1], stateDir?: string]
 ): Promise<readonly OldData[]> => {
-  const folders = (await listOldFolders(session, ...where)).filter(({ path }) => oldDataTime(path) !== '')
-  const endingOf = ({ path }: OldFolder): string => path.slice(formerPath(path).length)
-  return folders.map((folder) => {
-    const { path, size, isShared } = folder
+  const directories = (await listOldDirectories(session, ...where)).filter(
+    ({ path }) => oldDataTime(path) !== '',
+  )
+  const suffixOf = ({ path }: OldDirectory): string => path.slice(formerPath(path).length)
+  return directories.map((directory) => {
+    const { path, size, isShared } = directory
     // With wal-dir, the cluster ID is in another directory that has the same suffix.
-    const logs = [folder, ...folders.filter((other) => endingOf(other) === endingOf(folder))]
+    const logs = [directory, ...directories.filter((other) => suffixOf(other) === suffixOf(directory))]
     return {
       member: session.member,
       name: path.slice(path.lastIndexOf('/') + 1),
@@ -25,7 +27,7 @@ export const oldDataOn = async (
       time: oldDataTime(path),
       size,
       clusterId: logs.flatMap(({ logHead }) => walIdentity(logHead)?.clusterId ?? [])[0] ?? '',
-      ...revisionAndIndexOf(folder),
+      ...lastRevisionAndIndex(directory),
       ...(isShared && { isShared }),
     }
   })
@@ -39,11 +41,10 @@ const revisionOfDatabaseKey = (key: Buffer | undefined): bigint =>
   key?.[0] === 0 && key.toString('latin1', 8, 9) === '_' ? key.readBigUInt64BE(0) : 1n
 
 /**
- * Returns the last revision and the applied raft index of a database that was set aside; both are empty if it
- * is unreadable. The revision of its last compaction counts too, because that may have removed the rows of
- * the last revisions.
+ * Returns the last revision and the applied raft index of an old database. Both are empty if it is
+ * unreadable. The compact revision is considered too, because a compaction may have removed the last rows.
  */
-const revisionAndIndexOf = ({ pages, lastKeys }: OldFolder): Pick<OldData, 'revision' | 'index'> => {
+const lastRevisionAndIndex = ({ pages, lastKeys }: OldDirectory): Pick<OldData, 'revision' | 'index'> => {
   const bucket = readDatabase(pages)
   const meta = bucket('meta')
   if (meta === undefined) return { revision: '', index: '' }

@@ -9,53 +9,56 @@ import { rejectedPeers } from '../etcd/exit-reason.js'
 import { knownMembers } from '../etcd/storage/database.js'
 import { membersInSnapshot, parseConfigSwitch, type SnapshotMembers } from '../etcd/storage/wal.js'
 import { readMemberRows } from '../host/data.js'
-import { type RaftNow, readRaftNow, readRaftSnapshot } from '../host/raft-members.js'
+import { type RaftConfigEvidence, readRaftConfig, readRaftSnapshot } from '../host/raft-members.js'
 import { rejectedConnections } from '../host/service.js'
 import type { Site } from '../host/site.js'
-import type { SeenHost } from './links.js'
+import type { ObservedMember } from './links.js'
 
 export interface RaftSource {
-  /** X.Y.Z that it runs, or would start with. */
+  /** The version (X.Y.Z) that the member runs, or would start with. */
   readonly version: string
-  readonly runs: boolean
+  readonly isRunning: boolean
   /** The newest raft snapshot; empty if it has none yet, undefined if there is no member. */
   readonly snapshotFile: Buffer | undefined
 }
 
 /**
- * Returns the member IDs in one etcd's newest raft snapshot and, as `now`, those that its running raft works
- * with. Raft gets outdated members only from a snapshot that contradicts its own member list, and later
- * snapshots inherit that. So the journal, slow to search, is read for `now` only if the snapshot does so or
- * is unreadable. `{}` without a snapshot: the whole log is replayed. Undefined if unknown, and for every
- * minor but 3.6: 3.5 writes no such snapshot, and 3.7 starts from its database (etcd pull request 21138).
+ * Returns the member IDs in a member's newest raft snapshot and, as `now`, those that its running raft uses.
+ * Raft gets outdated members only from a snapshot that contradicts its own member list, and later snapshots
+ * inherit the error. The journal is slow to search, so it is read only for such a snapshot or an unreadable
+ * one.
+ *
+ * Returns `{}` without a snapshot, because the whole log is then replayed. Returns undefined if the members
+ * are unknown, and for every minor version but 3.6: 3.5 writes no such snapshot, and 3.7 starts from its
+ * database (etcd pull request 21138).
  */
 export const observeRaftMembers = async (
   site: Site,
-  { version, runs, snapshotFile }: RaftSource,
+  { version, isRunning, snapshotFile }: RaftSource,
 ): Promise<RaftMembersSeen | undefined> => {
   if (!canLoseMembers(version) || snapshotFile === undefined) return undefined
   if (snapshotFile.length === 0) return {}
   const snapshot = membersInSnapshot(snapshotFile)
-  if (snapshot !== undefined && (!runs || sameRaftMembers(snapshot.raft, snapshot.listed)))
+  if (snapshot !== undefined && (!isRunning || sameRaftMembers(snapshot.raft, snapshot.listed)))
     return { snapshot }
-  const evidence = runs ? await readRaftNow(site).catch(() => 'unknown' as const) : 'unknown'
+  const evidence = isRunning ? await readRaftConfig(site).catch(() => 'unknown' as const) : 'unknown'
   const now = currentRaftMembers(evidence, snapshot)
   if (snapshot === undefined) return now && { now }
   return now === undefined ? { snapshot } : { snapshot, now }
 }
 
 /**
- * Fetches a running member's raft snapshot, and finds out which members its raft works with. Returns
- * undefined like observeRaftMembers, and also if the host does not answer.
+ * Fetches a running member's raft snapshot, and passes it to `observeRaftMembers`. Also returns undefined if
+ * the host does not answer.
  */
-export const askRaftMembers = async (site: Site, version: string): Promise<RaftMembersSeen | undefined> => {
+export const queryRaftMembers = async (site: Site, version: string): Promise<RaftMembersSeen | undefined> => {
   if (!canLoseMembers(version)) return undefined
   const snapshotFile = await readRaftSnapshot(site).catch(() => undefined)
-  return observeRaftMembers(site, { version, runs: true, snapshotFile })
+  return observeRaftMembers(site, { version, isRunning: true, snapshotFile })
 }
 
 const currentRaftMembers = (
-  evidence: RaftNow,
+  evidence: RaftConfigEvidence,
   snapshot: SnapshotMembers | undefined,
 ): RaftMembers | undefined => {
   if (evidence === 'snapshot') return snapshot?.raft
@@ -63,23 +66,23 @@ const currentRaftMembers = (
 }
 
 /**
- * Reads the member list from a member's database, even while it runs. Never throws: an error gives no rows.
- * The quick reading shows up to about six members. The other one needs a pause between two commits.
+ * Reads the member list from a member's database, even while it runs. Returns no rows after an error. The
+ * quick read covers up to about six members. The full read needs a pause between two commits.
  */
-export const memberRowsOn = async (site: Site): Promise<MemberRows> => {
-  const read = async (...how: readonly 'quick'[]) =>
-    knownMembers(await readMemberRows(site, ...how).catch(() => []), '').rows
+export const observeMemberRows = async (site: Site): Promise<MemberRows> => {
+  const read = async (...mode: readonly 'quick'[]) =>
+    knownMembers(await readMemberRows(site, ...mode).catch(() => []), '').rows
   const rows = await read('quick')
   return { member: site.member, rows: rows.length > 0 ? rows : await read() }
 }
 
 /**
- * Returns, for each of `hosts`, the source addresses from which other members rejected its connections in the
- * last minute, because its certificate lacks them. Reads the others' journals, since the rejected member only
- * sees a closed connection. A certificate counts as that of the member whose address it contains.
+ * Returns, for each host, the source addresses that other members rejected in the last minute because the
+ * host's certificate does not include them. Reads the other members' journals, because the rejected member
+ * only sees a closed connection. A certificate is attributed to the member whose address it contains.
  */
-export const observeRejected = async (
-  hosts: readonly SeenHost[],
+export const observeRejectedAddresses = async (
+  hosts: readonly ObservedMember[],
 ): Promise<readonly (readonly string[])[]> => {
   const rejectionsByHost = await Promise.all(
     hosts.map(async ({ site, host }) =>

@@ -18,12 +18,12 @@ import {
 import { endpointHashKv } from '../etcd/api/etcdctl.js'
 import { hashKvAnswer } from '../etcd/api/replies.js'
 import { runEtcdctl } from '../host/etcdctl.js'
-import { preloadDatabase } from '../host/read-ahead.js'
+import { preloadDatabase } from '../host/preload-database.js'
 import type { Site } from '../host/site.js'
-import { NEWEST, STATUS } from './ask.js'
+import { LATEST_REVISION, STATUS } from './query.js'
 
-/** A member that can be asked for its data. Both calls reject only if a session is lost or cancelled. */
-export interface DataSource {
+/** The queries for one member's data. Both reject only if a session is lost or canceled. */
+export interface MemberQueries {
   readonly name: string
   status(): Promise<Answer<StatusEntry>>
   hash(revision: string, status: StatusEntry): Promise<Answer<HashKvEntry>>
@@ -35,13 +35,13 @@ const STATUS_TIMEOUT_MS = 3000
  * Returns the queries for one member's status and key hash, run on the host of `site`. If that is the
  * member's own host, a large database is preloaded before the hash.
  */
-export const memberQueriesAt = (
+export const memberQueries = (
   { name, clientUrl }: Pick<Member, 'name' | 'clientUrl'>,
   site: Site,
-): DataSource => ({
+): MemberQueries => ({
   name,
   status: async () =>
-    STATUS.read(
+    STATUS.parse(
       await runEtcdctl(site, STATUS.command({ endpoint: clientUrl, commandTimeoutMs: STATUS_TIMEOUT_MS })),
       clientUrl,
     ),
@@ -57,11 +57,11 @@ export const queriesForUnreached = (
   cluster: ClusterObserved,
   reached: readonly Pick<Member, 'peerUrl'>[],
   site: Site,
-): readonly DataSource[] =>
+): readonly MemberQueries[] =>
   cluster.members
     .filter((row) => !reached.some(({ peerUrl }) => hasPeerAddress(row, peerUrl)))
     .flatMap(({ name, clientUrls: [clientUrl] }) =>
-      clientUrl === undefined ? [] : memberQueriesAt({ name, clientUrl }, site),
+      clientUrl === undefined ? [] : memberQueries({ name, clientUrl }, site),
     )
 
 /**
@@ -69,41 +69,41 @@ export const queriesForUnreached = (
  * timeout.
  */
 export const answeringFirst = (
-  witnesses: readonly DataSource[],
+  members: readonly MemberQueries[],
   cluster: ClusterObserved | undefined,
-): readonly DataSource[] => {
-  const answered = ({ name }: DataSource): boolean =>
+): readonly MemberQueries[] => {
+  const answered = ({ name }: MemberQueries): boolean =>
     cluster?.statuses?.some(({ member }) => member === name) === true
-  return [...witnesses.filter(answered), ...witnesses.filter((witness) => !answered(witness))]
+  return [...members.filter(answered), ...members.filter((peer) => !answered(peer))]
 }
 
-type Compared = SourceCompared | { readonly kind: 'differ'; readonly divergence: Divergence }
+type Comparison = SourceCompared | { readonly kind: 'differ'; readonly divergence: Divergence }
 
 const TRIES = 5
-/** The number of times that hashes must differ. A hash taken during a compaction may differ once. */
-const PROOFS = 2
+/** A hash that is taken during a compaction may differ once. */
+const REQUIRED_MISMATCHES = 2
 const PAUSE_MS = 500
 
 /**
- * Compares the key hash of `source`, the member that gives a snapshot, with that of another member. If they
- * differ, further members are asked until more than half of the cluster's `voters` agree, or none is left.
+ * Compares the key hash of `source`, the member that provides a snapshot, with that of another member. If
+ * they differ, further members are queried until more than half of the `voters` agree, or none is left.
  * Returns `same`, `differ` or `unknown`, after retries. Changes nothing.
  */
 export const compareSnapshotSource = async (
-  source: DataSource,
-  others: readonly DataSource[],
+  source: MemberQueries,
+  others: readonly MemberQueries[],
   { voters, pauseMs = PAUSE_MS }: { readonly voters: number; readonly pauseMs?: number },
-): Promise<Compared> => {
+): Promise<Comparison> => {
   if (others.length === 0)
     return unknownComparison(voters > 1 ? 'no other member can be queried' : 'there is no other member')
-  let differed: Compared | undefined
-  for (let tries = 1, proofs = 0; ; tries++) {
-    const { compared, mayPass } = await compareOnce(source, others, voters, pauseMs)
+  let lastMismatch: Comparison | undefined
+  for (let tries = 1, mismatches = 0; ; tries++) {
+    const { compared, isTransient } = await compareOnce(source, others, voters, pauseMs)
     if (compared.kind === 'same') return compared
-    if (compared.kind === 'differ') differed = compared
-    const isSettled = compared.kind === 'differ' ? ++proofs === PROOFS : !mayPass
+    if (compared.kind === 'differ') lastMismatch = compared
+    const isSettled = compared.kind === 'differ' ? ++mismatches === REQUIRED_MISMATCHES : !isTransient
     // A difference that could not be checked again is not dismissed.
-    if (isSettled || tries === TRIES) return differed ?? compared
+    if (isSettled || tries === TRIES) return lastMismatch ?? compared
     await sleep(pauseMs)
   }
 }
@@ -115,41 +115,44 @@ const [BEHIND, COMPACTED] = [/future revision/, /has been compacted/]
 
 /**
  * Compares the key hash of `source`, at its newest revision, with those of `others`, one at a time, until the
- * result is clear. `mayPass` is set if an unknown result may be temporary, as during a compaction.
+ * result is clear. `isTransient` is set if an unknown result may be temporary, as during a compaction.
  */
 const compareOnce = async (
-  source: DataSource,
-  others: readonly DataSource[],
+  source: MemberQueries,
+  others: readonly MemberQueries[],
   voters: number,
   pauseMs: number,
-): Promise<{ readonly compared: Compared; readonly mayPass?: boolean }> => {
+): Promise<{ readonly compared: Comparison; readonly isTransient?: boolean }> => {
   const own = await source.status()
   if (!own.ok) return { compared: unknownComparison(`${source.name}: ${own.reason}`) }
-  const first = await source.hash(NEWEST, own.value)
+  const first = await source.hash(LATEST_REVISION, own.value)
   if (!first.ok) return { compared: unknownComparison(`${source.name}: ${first.reason}`) }
   const { revision, compactRevision, hash } = first.value
   const { version } = own.value
   // At its compact revision a member returns a hash that it has cached, which hides later damage.
-  const at = revision === compactRevision ? NEWEST : revision
+  const at = revision === compactRevision ? LATEST_REVISION : revision
   const hashes: MemberHash[] = [{ name: source.name, version, hash, compactRevision }]
   const reasons: string[] = []
-  let mayPass = false
-  for await (const { witness, status } of otherVotersLeaderLast(others, own.value, reasons)) {
-    const { name } = witness
-    let answer = await witness.hash(at, status)
+  let isTransient = false
+  for await (const { peer, status } of otherVotersLeaderLast(others, own.value, reasons)) {
+    const { name } = peer
+    let answer = await peer.hash(at, status)
     for (let tries = 1; !answer.ok && BEHIND.test(answer.reason) && tries < TRIES; tries++) {
       await sleep(pauseMs)
-      answer = await witness.hash(at, status)
+      answer = await peer.hash(at, status)
     }
     if (!answer.ok) {
       reasons.push(`${name}: ${answer.reason}`)
-      mayPass ||= COMPACTED.test(answer.reason)
+      isTransient ||= COMPACTED.test(answer.reason)
       continue
     }
     const theirs = answer.value
-    if (theirs.compactRevision !== compactRevision || (at === NEWEST && theirs.revision !== revision)) {
+    if (
+      theirs.compactRevision !== compactRevision ||
+      (at === LATEST_REVISION && theirs.revision !== revision)
+    ) {
       reasons.push(`${name} is at another revision or compaction`)
-      mayPass = true
+      isTransient = true
     } else if (status.version !== version && !hashes.some((known) => known.hash === theirs.hash)) {
       reasons.push(`${name} runs etcd ${status.version}, which may hash differently than ${version}`)
     } else {
@@ -159,7 +162,7 @@ const compareOnce = async (
       if (sides.some(({ members }) => 2 * members.length > voters)) break
     }
   }
-  if (hashes.length === 1) return { compared: unknownComparison(reasons.join('; ')), mayPass }
+  if (hashes.length === 1) return { compared: unknownComparison(reasons.join('; ')), isTransient }
   return {
     compared: {
       kind: 'differ',
@@ -172,20 +175,24 @@ const compareOnce = async (
  * Yields the other voters of the source's cluster that answer, each with its status, the leader last. Appends
  * to `reasons` why each of the rest is left out.
  */
-async function* otherVotersLeaderLast(others: readonly DataSource[], source: StatusEntry, reasons: string[]) {
+async function* otherVotersLeaderLast(
+  others: readonly MemberQueries[],
+  source: StatusEntry,
+  reasons: string[],
+) {
   const seen = new Set([source.memberId])
-  const leaders: { readonly witness: DataSource; readonly status: StatusEntry }[] = []
-  for (const witness of others) {
-    const answer = await witness.status()
+  const leaders: { readonly peer: MemberQueries; readonly status: StatusEntry }[] = []
+  for (const peer of others) {
+    const answer = await peer.status()
     if (!answer.ok) {
-      reasons.push(`${witness.name}: ${answer.reason}`)
+      reasons.push(`${peer.name}: ${answer.reason}`)
       continue
     }
     const status = answer.value
     if (status.clusterId !== source.clusterId || status.isLearner || seen.has(status.memberId))
-      reasons.push(`${witness.name} is not another voter of this cluster`)
-    else if (status.memberId === source.leader) leaders.push({ witness, status })
-    else yield { witness, status }
+      reasons.push(`${peer.name} is not another voter of this cluster`)
+    else if (status.memberId === source.leader) leaders.push({ peer, status })
+    else yield { peer, status }
     seen.add(status.memberId)
   }
   yield* leaders

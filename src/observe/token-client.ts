@@ -27,7 +27,7 @@ import {
 } from '../etcd/api/rpc.js'
 import { healthError } from '../health/state.js'
 
-/** An error that etcd returned, or a timeout. Any other error is one of the connection. */
+/** An error that etcd returned, or a timeout. Any other error is a connection error. */
 export class RpcError extends Error {
   readonly failedAt: HealthEntry['failedAt']
 
@@ -40,8 +40,8 @@ export class RpcError extends Error {
 /** Each call opens a new connection. `timeoutMs` applies to the connection, the login and each request. */
 export interface TokenClient {
   /**
-   * Makes the requests of `etcdctl endpoint health`. Absent without a login, because etcdctl shows best why
-   * etcd's own client cannot connect.
+   * Makes the requests of `etcdctl endpoint health`. Absent without a login, because etcdctl gives the best
+   * explanation of why an etcd client cannot connect.
    */
   health?(timeoutMs: number): Promise<HealthEntry>
   call(rpc: Rpc, timeoutMs: number): Promise<Fields>
@@ -51,22 +51,23 @@ type Send = (rpc: Rpc) => Promise<Fields>
 
 export const tokenClient = (endpoint: string, tls: SecureContextOptions, login?: EtcdLogin): TokenClient => {
   let token: Promise<string> | undefined
-  const whileLoggedIn = async <T>(timeoutMs: number, work: (send: Send) => Promise<T>): Promise<T> => {
+  const withSession = async <T>(timeoutMs: number, action: (send: Send) => Promise<T>): Promise<T> => {
     const session = await openHttp2(endpoint, tls, timeoutMs)
     const logIn = (): Promise<string> =>
       (token ??= requestToken(session, login, timeoutMs).catch((error: unknown) => {
-        // A wrong password stays wrong, but an election may have dropped the request.
+        // Cache only the error of a wrong password. Other errors, as during an election, may be temporary.
         if (refusalCauseOf(error) !== 'password') token = undefined
         throw error
       }))
-    const workWith = (value: string): Promise<T> => work((rpc) => sendRpc(session, rpc, value, timeoutMs))
+    const runWithToken = (value: string): Promise<T> =>
+      action((rpc) => sendRpc(session, rpc, value, timeoutMs))
     try {
-      const used = logIn()
-      return await workWith(await used).catch(async (error: unknown) => {
+      const usedToken = logIn()
+      return await runWithToken(await usedToken).catch(async (error: unknown) => {
         // Tokens expire, and a member forgets them when it restarts.
         if (refusalCauseOf(error) !== 'token') throw error
-        if (token === used) token = undefined
-        return workWith(await logIn())
+        if (token === usedToken) token = undefined
+        return runWithToken(await logIn())
       })
     } finally {
       session.destroy()
@@ -74,17 +75,17 @@ export const tokenClient = (endpoint: string, tls: SecureContextOptions, login?:
   }
   const health = async (timeoutMs: number): Promise<HealthEntry> => {
     try {
-      return await whileLoggedIn(timeoutMs, (send) => checkReadAndAlarms(endpoint, send))
+      return await withSession(timeoutMs, (send) => checkReadAndAlarms(endpoint, send))
     } catch (error) {
       if (!(error instanceof RpcError)) throw error
       const { message, failedAt } = error
       return { endpoint, healthy: false, took: '', tookMs: undefined, error: message, cause: '', failedAt }
     }
   }
-  return { call: (rpc, timeoutMs) => whileLoggedIn(timeoutMs, (send) => send(rpc)), ...(login && { health }) }
+  return { call: (rpc, timeoutMs) => withSession(timeoutMs, (send) => send(rpc)), ...(login && { health }) }
 }
 
-/** Opens a connection, and returns its error in the style of Go's. Empty if it opens or times out. */
+/** Opens a connection, and returns its error worded like a Go error. Empty if it opens or times out. */
 export const connectionError = (client: TokenClient, timeoutMs: number): Promise<string> =>
   client.call(STATUS_RPC, timeoutMs).then(
     () => '',
@@ -166,7 +167,7 @@ const openHttp2 = (
     })
   })
 
-/** A message follows a compression flag and its length. */
+/** A gRPC message is preceded by a compression flag and its length. */
 const PREFIX_BYTES = 5
 const MAX_REPLY_BYTES = 4 * 1024 * 1024
 

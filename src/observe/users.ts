@@ -12,25 +12,25 @@ import { parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames } fro
 import { commonNameIn } from '../etcd/settings/peer-names.js'
 import { atCurrentAddress } from '../etcd/settings/settings.js'
 import { errorClause } from '../failure.js'
-import { toolkitOf } from '../host/as-member.js'
+import { clientToolsOf } from '../host/as-member.js'
 import type { Site } from '../host/site.js'
-import { type Call, runEtcdctlCalls } from '../host/users.js'
-import type { Serving } from './cluster.js'
+import { type EtcdctlCall, runEtcdctlCalls } from '../host/users.js'
+import type { ServingMember } from './cluster.js'
 import { type MemberSite, memberSites } from './gateway.js'
-import type { SeenHost } from './links.js'
-import type { MemberMetrics } from './loopback.js'
+import type { ObservedMember } from './links.js'
+import type { MemberMetrics } from './metrics-client.js'
 
-/** Runs calls of etcdctl. The results may end at the first call that fails. */
-export type AskCalls = (calls: readonly Call[]) => Promise<readonly EtcdctlResult[]>
+/** Runs a batch of etcdctl calls. The results may end at the first call that fails. */
+export type CallRunner = (calls: readonly EtcdctlCall[]) => Promise<readonly EtcdctlResult[]>
 
-export const askOnHost =
-  ({ member, site }: MemberSite): AskCalls =>
+export const callRunnerOn =
+  ({ member, site }: MemberSite): CallRunner =>
   (calls) =>
     runEtcdctlCalls(site, { label: 'read the users', endpoint: member.clientUrl }, calls)
 
-interface FirstFacts {
-  readonly hosts: readonly SeenHost[]
-  readonly serving: readonly Serving[]
+interface InitialFacts {
+  readonly hosts: readonly ObservedMember[]
+  readonly serving: readonly ServingMember[]
   readonly metrics: readonly (MemberMetrics | undefined)[]
   readonly cluster: Observed['cluster']
   readonly clusterVersion: string | undefined
@@ -46,14 +46,14 @@ const mayHave34 = (hosts: Observed['hosts'], cluster: Observed['cluster'], clust
 
 /**
  * Reads the users for a deploy without `users` and `authentication`, in one round trip that overlaps the rest
- * of the observation. Asks nothing if the metrics show that the cluster never had users. Without metrics, it
- * asks only if a check could refuse the run. Never rejects.
+ * of the observation. Skips the query if the metrics show that the cluster never had users. Without metrics,
+ * it queries only if a check could refuse the run. Never rejects.
  */
 export const observeUnmanagedUsers = async (
   desired: Desired,
-  { hosts: seenHosts, serving, metrics, cluster, clusterVersion }: FirstFacts,
+  { hosts: members, serving, metrics, cluster, clusterVersion }: InitialFacts,
 ): Promise<Pick<Observed, 'users' | 'usersUnread'>> => {
-  const hosts = seenHosts.map(({ host }) => host)
+  const hosts = members.map(({ host }) => host)
   if (desired.operation !== 'deploy' || managesUsers(desired) || !hosts.some(({ process }) => process))
     return {}
   const reports = metrics.flatMap((one) => one?.hasUsers ?? [])
@@ -61,11 +61,11 @@ export const observeUnmanagedUsers = async (
   const voter = serving.find(({ status }) => !status.isLearner)
   if (!voter) return { usersUnread: 'no member answers' }
   try {
-    const { roleNames, ...seen } = await queryUsers(askOnHost(voter.seen), {
-      names: namesOfInterest(desired, hosts),
+    const { roleNames, ...seen } = await queryUsers(callRunnerOn(voter.seen), {
+      names: relevantUserNames(desired, hosts),
       isOn34: mayHave34(hosts, cluster, clusterVersion),
     })
-    const withOtherPair = membersWithOtherPair(seenHosts.map(({ site }) => site))
+    const withOtherPair = membersWithOtherPair(members.map(({ site }) => site))
     return { users: { ...seen, roles: [], withOtherPair } }
   } catch (error) {
     return { usersUnread: errorClause(error) }
@@ -83,10 +83,10 @@ const mayIssueNewName = (desired: Desired, hosts: Observed['hosts']): boolean =>
 
 /**
  * Returns `observed` with the cluster's users, or with the reason why they cannot be read. `passwords` are
- * compared by logging in, which works only while authentication is on. Asks nothing if the inputs leave users
- * alone, or no cluster answers. Changes nothing.
+ * compared by logging in, which works only while authentication is enabled. Skips the query if the inputs do
+ * not manage users, or if no cluster answers. Changes nothing.
  */
-export const withUsersSeen = async (
+export const withObservedUsers = async (
   desired: Desired,
   { sites, observed }: { readonly sites: readonly Site[]; readonly observed: Observed },
   passwords: ReadonlyMap<string, string>,
@@ -106,29 +106,29 @@ export const withUsersSeen = async (
     },
   )
   if (!serving) return { ...observed, usersUnread: silent[0]?.reason ?? 'no member answers' }
-  const ask = askOnHost(serving)
+  const run = callRunnerOn(serving)
   const isOn34 = mayHave34(hosts, cluster, observed.clusterVersion)
   try {
-    const names = namesOfInterest(desired, hosts)
-    const { roleNames, ...seen } = await queryUsers(ask, { names, isOn34 })
+    const names = relevantUserNames(desired, hosts)
+    const { roleNames, ...seen } = await queryUsers(run, { names, isOn34 })
     const wanted = new Set([...seen.users.flatMap(({ roles }) => roles), ...names.map(roleOfUser)])
     const roles = await queryRoles(
-      ask,
+      run,
       roleNames.filter((role) => role !== ROOT && wanted.has(role)),
     )
-    const asked = (desired.users ?? []).filter(({ name }) => seen.isOn && name !== desired.etcdUser)
+    const declared = (desired.users ?? []).filter(({ name }) => seen.isOn && name !== desired.etcdUser)
     const compared = new Map(
-      asked.flatMap(({ name }) => (passwords.has(name) ? [[name, passwords.get(name)!]] : [])),
+      declared.flatMap(({ name }) => (passwords.has(name) ? [[name, passwords.get(name)!]] : [])),
     )
-    const users = await comparePasswords(ask, seen.users, compared)
+    const users = await comparePasswords(run, seen.users, compared)
     return { ...observed, users: { ...seen, users, roles, withOtherPair: membersWithOtherPair(sites) } }
   } catch (error) {
     return { ...observed, usersUnread: errorClause(error) }
   }
 }
 
-/** Returns the declared users and clients, and all that the action may log in as, now or after the run. */
-const namesOfInterest = (
+/** Returns the declared users and clients, and every name that etcd-deploy may log in as, now or later. */
+const relevantUserNames = (
   { users = [], etcdUser, certificates }: Desired,
   hosts: Observed['hosts'],
 ): readonly string[] => {
@@ -145,89 +145,89 @@ const namesOfInterest = (
   return [...new Set(names)].filter((name) => name !== '').sort()
 }
 
-/** Finds members of other tools whose host asks with a pair that is neither the server's nor the peer's. */
+/** Finds the adopted members whose host queries etcd with neither the server nor the peer certificate. */
 const membersWithOtherPair = (sites: readonly Site[]): readonly string[] =>
   sites.flatMap((site) => {
     const { files, clientPair } = site.layout.adopted ?? {}
     const own = files && clientPair && files[`${clientPair}Certificate`].path
-    return own !== undefined && own !== toolkitOf(site)?.tls?.certificate ? site.member : []
+    return own !== undefined && own !== clientToolsOf(site)?.tls?.certificate ? site.member : []
   })
 
-const outputOfCall = (result: EtcdctlResult | undefined): string => {
+const stdoutOrThrow = (result: EtcdctlResult | undefined): string => {
   if (result?.code === 0) return result.stdout
   throw new Error(result ? etcdctlError(result) : 'etcdctl did not run')
 }
 
 /** etcd 3.4 has no `auth status`, but rejects a made-up login only if authentication is on. */
-const AS_STRANGER: Call = {
-  words: ['member', 'list'],
+const INVALID_LOGIN: EtcdctlCall = {
+  args: ['member', 'list'],
   login: { user: 'etcd-deploy-nobody', password: () => 'nothing' },
-  harmless: 'authentication failed',
+  toleratedError: 'authentication failed',
 }
 
 /** This goes through raft, and every 3.4 member panics when it applies it (etcdserver/apply.go of 3.4). */
-const AUTH_STATUS: Call = { words: ['auth', 'status'] }
+const AUTH_STATUS: EtcdctlCall = { args: ['auth', 'status'] }
 
-/** Reads whether authentication is enabled, on any release. Throws Error if that cannot be told. */
-export const queryIsEnabled = async (ask: AskCalls): Promise<boolean> => {
-  const [login] = await ask([AS_STRANGER])
-  return (login && parseAuthenticationStatus(login)) ?? parseAuthStatus(outputOfCall(login))
+/** Reads whether authentication is enabled, on any release. Throws Error if the answer is unclear. */
+export const queryAuthEnabled = async (run: CallRunner): Promise<boolean> => {
+  const [login] = await run([INVALID_LOGIN])
+  return (login && parseAuthenticationStatus(login)) ?? parseAuthStatus(stdoutOrThrow(login))
 }
 
 type Accounts = Pick<UsersSeen, 'names' | 'users'>
 
-const accountCalls = (names: readonly string[]): readonly Call[] => [
-  { words: ['user', 'list'] },
-  ...names.map((name) => ({ words: ['user', 'get', '--', name], harmless: 'user name not found' })),
+const accountCalls = (names: readonly string[]): readonly EtcdctlCall[] => [
+  { args: ['user', 'list'] },
+  ...names.map((name) => ({ args: ['user', 'get', '--', name], toleratedError: 'user name not found' })),
 ]
 
 const parseAccountResults = (
   names: readonly string[],
-  [list, ...each]: readonly EtcdctlResult[],
+  [list, ...userResults]: readonly EtcdctlResult[],
 ): Accounts => {
-  const all = parseUserNames(outputOfCall(list))
-  const users = names.flatMap((name, at) =>
-    all.includes(name) ? { name, roles: parseRoleNames(outputOfCall(each[at])) } : [],
+  const all = parseUserNames(stdoutOrThrow(list))
+  const users = names.flatMap((name, index) =>
+    all.includes(name) ? { name, roles: parseRoleNames(stdoutOrThrow(userResults[index])) } : [],
   )
   return { names: all, users }
 }
 
 /** Reads the names of all users, and the roles of those in `names`. Throws Error without the role root. */
-export const queryAccounts = async (ask: AskCalls, names: readonly string[]): Promise<Accounts> =>
-  parseAccountResults(names, await ask(accountCalls(names)))
+export const queryAccounts = async (run: CallRunner, names: readonly string[]): Promise<Accounts> =>
+  parseAccountResults(names, await run(accountCalls(names)))
 
 /** Like `queryAccounts`, with the authentication status and the names of all roles in the same round trip. */
 const queryUsers = async (
-  ask: AskCalls,
+  run: CallRunner,
   { names, isOn34 }: { readonly names: readonly string[]; readonly isOn34: boolean },
 ): Promise<Accounts & { readonly isOn: boolean; readonly roleNames: readonly string[] }> => {
-  const [status, roleList, ...accounts] = await ask([
-    isOn34 ? AS_STRANGER : AUTH_STATUS,
-    { words: ['role', 'list'] },
+  const [status, roleList, ...accounts] = await run([
+    isOn34 ? INVALID_LOGIN : AUTH_STATUS,
+    { args: ['role', 'list'] },
     ...accountCalls(names),
   ])
   const isOn =
-    (isOn34 && status && parseAuthenticationStatus(status)) || parseAuthStatus(outputOfCall(status))
-  return { isOn, roleNames: parseRoleNames(outputOfCall(roleList)), ...parseAccountResults(names, accounts) }
+    (isOn34 && status && parseAuthenticationStatus(status)) || parseAuthStatus(stdoutOrThrow(status))
+  return { isOn, roleNames: parseRoleNames(stdoutOrThrow(roleList)), ...parseAccountResults(names, accounts) }
 }
 
-const queryRoles = async (ask: AskCalls, names: readonly string[]): Promise<UsersSeen['roles']> => {
-  const answers = await ask(names.map((role) => ({ words: ['role', 'get', '--', role] })))
-  return names.map((name, at) => ({ name, permissions: parsePermissions(outputOfCall(answers[at])) }))
+const queryRoles = async (run: CallRunner, names: readonly string[]): Promise<UsersSeen['roles']> => {
+  const answers = await run(names.map((role) => ({ args: ['role', 'get', '--', role] })))
+  return names.map((name, index) => ({ name, permissions: parsePermissions(stdoutOrThrow(answers[index])) }))
 }
 
 const comparePasswords = async (
-  ask: AskCalls,
+  run: CallRunner,
   users: readonly UserSeen[],
   passwords: ReadonlyMap<string, string>,
 ): Promise<readonly UserSeen[]> => {
   const names = users.map(({ name }) => name).filter((name) => passwords.has(name))
-  const answers = await ask(
+  const answers = await run(
     names.map((name) => ({
-      // Every user may ask for itself.
-      words: ['user', 'get', '--', name],
+      // Every user may read its own account.
+      args: ['user', 'get', '--', name],
       login: { user: name, password: () => passwords.get(name)! },
-      harmless: 'authentication failed',
+      toleratedError: 'authentication failed',
     })),
   )
   return users.map((user) => {
@@ -236,7 +236,7 @@ const comparePasswords = async (
     const refusal = answer && answer.code !== 0 ? authenticationRefusal(answer.stderr) : undefined
     if (refusal?.cause === 'password')
       return { ...user, password: refusal.message.endsWith('was given') ? 'none' : 'different' }
-    outputOfCall(answer)
+    stdoutOrThrow(answer)
     return { ...user, password: 'same' }
   })
 }

@@ -1,4 +1,4 @@
-/** Looks for keys of the v2 API. A member is asked only if its settings may enable that API. */
+/** Looks for keys of the v2 API. A member is queried only if its settings may enable that API. */
 import type { Desired } from '../cluster/desired.js'
 import type { V2Keys } from '../cluster/keys/v2-keys.js'
 import type { ClusterObserved } from '../cluster/observed.js'
@@ -6,28 +6,28 @@ import type { Operation } from '../cluster/operations.js'
 import { serviceSettings } from '../etcd/settings/settings.js'
 import { ENABLE_V2, hasV2Store, servesV2, tallyStoredV2Keys } from '../etcd/storage/v2-keys.js'
 import { listV2Keys } from '../host/v2-keys.js'
-import type { SeenHost } from './links.js'
+import type { ObservedMember } from './links.js'
 
 /** A host, with the beginning of its member's newest raft snapshot. */
-export interface HostWithRaftSnapshot extends SeenHost {
+export interface HostWithRaftSnapshot extends ObservedMember {
   readonly raftSnapshot?: Buffer | undefined
 }
 
 /** The operations that take a snapshot, replace the data, or change settings. */
-const CONCERNED: readonly Operation[] = ['backup', 'restore', 'deploy']
+const AFFECTED_OPERATIONS: readonly Operation[] = ['backup', 'restore', 'deploy']
 
-/** What etcdctl says if a member has no v2 API, and so answers with a plain "404 page not found". */
+/** etcdctl's error if a member has no v2 API, and so answers with a plain "404 page not found". */
 const NOT_SERVED = 'response is invalid json'
 
 /**
  * Returns whether a member's settings enable the v2 API, and whether they keep v2 keys in the v3 database.
- * `isOpen` means that both are uncertain, because the member's config file was not read.
+ * `isUncertain` is true if the member's config file was not read.
  */
-const v2SettingsOf = ({ host, site }: SeenHost, version: string) => {
+const v2SettingsOf = ({ host, site }: ObservedMember, version: string) => {
   const settings = serviceSettings(host.adopted?.config ? host : { ...host, config: site.discovery?.config })
   return {
     isEnabled: servesV2(version, settings?.get(ENABLE_V2).value),
-    isOpen: settings?.configFile?.isRead === false,
+    isUncertain: settings?.configFile?.isRead === false,
     usesDatabase: Boolean(settings?.value('experimental-enable-v2v3')),
   }
 }
@@ -42,19 +42,21 @@ export const observeV2Keys = async (
   hosts: readonly HostWithRaftSnapshot[],
   cluster: ClusterObserved | undefined,
 ): Promise<V2Keys | undefined> => {
-  if (!CONCERNED.includes(desired.operation)) return undefined
+  if (!AFFECTED_OPERATIONS.includes(desired.operation)) return undefined
   const members = hosts.flatMap((seen) => {
     const status = cluster?.statuses?.find(({ member }) => member === seen.member.name)
     const version = status?.version ?? seen.host.binaries.etcd?.version ?? ''
     const hasStore = seen.host.hasMemberData && hasV2Store(version)
     return hasStore ? { ...seen, ...v2SettingsOf(seen, version), status } : []
   })
-  const askable = members.filter(({ status, isEnabled, isOpen }) => status && (isEnabled || isOpen))
+  const candidates = members.filter(
+    ({ status, isEnabled, isUncertain }) => status && (isEnabled || isUncertain),
+  )
   // A member without a leader may be out of date.
-  const asked = askable.find(({ status }) => status?.raft) ?? askable[0]
-  const answer = asked && (await listV2Keys(asked.site, asked.member.clientUrl))
+  const target = candidates.find(({ status }) => status?.raft) ?? candidates[0]
+  const answer = target && (await listV2Keys(target.site, target.member.clientUrl))
   const isServed = answer !== undefined && (answer.ok || !answer.reason.includes(NOT_SERVED))
-  const enabled = members.filter(({ isEnabled, isOpen }) => isEnabled || (isOpen && isServed))
+  const enabled = members.filter(({ isEnabled, isUncertain }) => isEnabled || (isUncertain && isServed))
   const known = {
     enabledOn: enabled.map(({ member }) => member.name),
     ...(enabled.some(({ usesDatabase }) => usesDatabase) && { areInDatabase: true as const }),

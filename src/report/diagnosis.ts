@@ -10,7 +10,7 @@ import {
   roundTripLimitMs,
 } from '../cluster/status/diagnosis.js'
 import { describeCompaction, describePrefix } from '../health/causes.js'
-import { shortMs, withCommas } from '../health/wording.js'
+import { shortMs, withCommas } from '../health/format.js'
 import { count, type StyledText } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { TABLE_WIDTH } from './columns.js'

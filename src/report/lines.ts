@@ -1,6 +1,6 @@
 import { operationAndMode, isPlanOnly, OPERATIONS } from '../cluster/operations.js'
 import { isLockedOut } from '../cluster/status/answers.js'
-import { isUnasked } from '../health/metrics-port.js'
+import { isPortInaccessible } from '../health/metrics-port.js'
 import type { SignalSource } from '../health/signals.js'
 import { type HealthVerdict, uncheckedItems } from '../health/verdict.js'
 import { when } from '../plan/findings.js'
@@ -98,7 +98,7 @@ export const healthLines = ({ endpoints }: HealthVerdict, from?: SignalSource): 
   return endpoints.map(({ endpoint, healthy, took, error }) =>
     healthy
       ? `${endpoint} is healthy: ${took === '' ? 'it sees a leader' : `${success}: took = ${took}`}`
-      : `${endpoint} ${isLockedOut(error) || isUnasked(error) ? 'cannot be checked' : `is unhealthy: ${failure}`}: ${error}`,
+      : `${endpoint} ${isLockedOut(error) || isPortInaccessible(error) ? 'cannot be checked' : `is unhealthy: ${failure}`}: ${error}`,
   )
 }
 

@@ -2,7 +2,7 @@ import { ageAt } from '../cluster/data/snapshots.js'
 import { isHealthCheck, isPlanOnly, checksHealth, operationAndMode } from '../cluster/operations.js'
 import { failureText } from '../failure.js'
 import { findingMessage, type ReportedFinding } from '../health/finding.js'
-import { exportedLatency, UNASKED_LATENCY_MS } from '../health/latency.js'
+import { exportedLatency, UNREACHABLE_LATENCY_MS } from '../health/latency.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
@@ -144,7 +144,7 @@ const latencyEntries = ({
 }: Outcome): readonly (readonly [string, number])[] => {
   // A health check without a verdict has reached no member.
   if (!verdict && !cancelled && isHealthCheck(operationAndMode(operation).operation))
-    return targets.map(({ endpoint }) => [endpoint, UNASKED_LATENCY_MS])
+    return targets.map(({ endpoint }) => [endpoint, UNREACHABLE_LATENCY_MS])
   return (verdict?.endpoints ?? []).flatMap((health) => {
     const ms = exportedLatency(health).latencyMs
     return ms === undefined ? [] : [[health.endpoint, ms]]

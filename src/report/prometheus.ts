@@ -1,7 +1,7 @@
 /** Renders a health check in the Prometheus text format. docs/prometheus.md describes the metrics. */
 import { isHealthCheck, checksHealth, operationAndMode } from '../cluster/operations.js'
 import { hasServedRead, latencyOverhead } from '../health/latency.js'
-import { type EndpointHealth, isStray } from '../health/verdict.js'
+import { type EndpointHealth, isInOtherCluster } from '../health/verdict.js'
 import type { CommitLatency, Outcome } from './outcome.js'
 
 const UNNAMED_CLUSTER = 'default'
@@ -89,7 +89,7 @@ const memberSamples = (outcome: Outcome): readonly MemberSample[] => {
     const { latencyMs } = health
     return {
       labels: { member: member ?? '', endpoint },
-      isHealthy: health.healthy && !isStray(verdict, health),
+      isHealthy: health.healthy && !isInOtherCluster(verdict, health),
       read: latencyMs !== undefined && hasServedRead(health) ? { ...health, latencyMs } : undefined,
       commit: commitLatencies.find((commit) => commit.endpoint === endpoint),
     }

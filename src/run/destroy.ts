@@ -17,7 +17,7 @@ import {
   withDestroyed,
 } from '../plan/data/destroy.js'
 import { chooseCluster } from '../plan/locate/choose-cluster.js'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { fileTimestamp } from '../time/format.js'
 import { createStageContext } from './context/context.js'
 import { showPlan } from './deploy/show-plan.js'

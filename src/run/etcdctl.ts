@@ -6,8 +6,8 @@ import { problemKindOfError } from '../health/rules/serving.js'
 import { canQuery } from '../host/as-member.js'
 import { attachEtcdctl, etcdctlOn, type Streams } from '../host/etcdctl.js'
 import type { Site } from '../host/site.js'
-import { askEndpoint, type EndpointRoute, STATUS } from '../observe/ask.js'
-import { askClusterId } from '../observe/cluster-id.js'
+import { queryEndpoint, type EndpointRoute, STATUS } from '../observe/query.js'
+import { queryClusterId } from '../observe/cluster-id.js'
 import { findMembers } from './locate/for-queries.js'
 import { memberOn } from './locate/search.js'
 import type { Run } from './run.js'
@@ -59,7 +59,7 @@ interface Candidate {
 const firstServing = async ({ ci }: Run, candidates: readonly Candidate[]): Promise<Candidate> => {
   if (candidates.length === 1) return candidates[0]!
   const statuses = candidates.map(({ site, endpoint }) =>
-    askEndpoint({ run: etcdctlOn(site), access: { endpoint, commandTimeoutMs: STATUS_MS } }, STATUS),
+    queryEndpoint({ run: etcdctlOn(site), access: { endpoint, commandTimeoutMs: STATUS_MS } }, STATUS),
   )
   for (const [at, pending] of statuses.entries()) {
     const status = await pending
@@ -88,7 +88,7 @@ const requireExpectedCluster = async (
   const expected = desired.health.expectClusterId
   if (expected === '') return
   const queryId = (endpoint: string) =>
-    askClusterId({ run: etcdctl, access: { endpoint, commandTimeoutMs: STATUS_MS } })
+    queryClusterId({ run: etcdctl, access: { endpoint, commandTimeoutMs: STATUS_MS } })
   const answers = await Promise.all(endpoints.split(',').map(queryId))
   const ids = answers.flatMap((answer) => (answer.ok ? answer.value.clusterId : []))
   const other = ids.find((id) => id !== expected)

@@ -2,8 +2,13 @@
 import type { Member } from '../cluster/member.js'
 import { errorClause, Failure } from '../failure.js'
 import { isTransient, mayBeBooting } from '../ssh/connect-failure.js'
-import type { HostSession } from '../ssh/port.js'
-import { combineHostFailures, type Opened, type OpenOptions, openReachable } from '../ssh/session.js'
+import type { HostSession } from '../ssh/host-session.js'
+import {
+  combineHostFailures,
+  type OpenedSessions,
+  type OpenOptions,
+  openReachableSessions,
+} from '../ssh/session.js'
 import { pause } from '../time/abort.js'
 import { formatAge, formatDuration } from '../time/format.js'
 import type { Run } from './run.js'
@@ -26,7 +31,7 @@ export const retryingOpener = (
   members: readonly Member[],
   options: OpenOptions,
   needs: 'all' | 'any',
-): (() => Promise<Opened>) => {
+): (() => Promise<OpenedSessions>) => {
   const end = performance.now() + run.inputs.waitForHostsMs
   const open = openerWithPinnedKeys(options)
   return async () => {
@@ -65,11 +70,11 @@ const openerWithPinnedKeys = (options: OpenOptions) => {
     options.onAcceptedKey?.(line, ...details)
   }
   return async (members: readonly Member[]) => {
-    const { sessions, failures } = await openReachable(members, {
+    const { sessions, failures } = await openReachableSessions(members, {
       ...options,
       knownHosts,
       onAcceptedKey,
-    }).catch((error: unknown): Opened => ({ sessions: [], failures: members.map(() => error) }))
+    }).catch((error: unknown): OpenedSessions => ({ sessions: [], failures: members.map(() => error) }))
     const missing = members.filter(({ name }) => !sessions.some(({ member }) => member === name))
     return { sessions, failures: missing.map((member, index) => [member, failures[index]] as const) }
   }
@@ -91,7 +96,10 @@ const withWaitTime = ({ inputs }: Run, failure: unknown): unknown =>
  * Returns the result of `open` if it has a session, and otherwise throws the failures of the hosts. `health`
  * first repeats it for up to `health-timeout` while they are transient, and records these attempts.
  */
-export const untilAnyHostAnswers = async (run: Run, open: () => Promise<Opened>): Promise<Opened> => {
+export const untilAnyHostAnswers = async (
+  run: Run,
+  open: () => Promise<OpenedSessions>,
+): Promise<OpenedSessions> => {
   const { members, operation, health } = run.inputs.desired
   const end = performance.now() + (operation === 'health' ? health.timeoutMs : 0)
   for (;;) {

@@ -6,7 +6,7 @@ import { authenticationRefusal } from '../cluster/status/answers.js'
 import { Failure, retryWithOtherInputs } from '../failure.js'
 import type { Site } from '../host/site.js'
 import { observe } from '../observe/observe.js'
-import { withUsersSeen } from '../observe/users.js'
+import { withObservedUsers } from '../observe/users.js'
 import { ourMemberHoldsData, currentMemberOn } from '../plan/state/current-member.js'
 import { formatDuration } from '../time/format.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
@@ -45,7 +45,7 @@ export const withCluster = (initialRun: Run, work: ClusterWork): Promise<void> =
       initialRun.group(TITLE, async () => {
         const { desired, ...found } = await find()
         const { sites } = found
-        const observed = await withUsersSeen(desired, found, initialRun.inputs.secrets.userPasswords)
+        const observed = await withObservedUsers(desired, found, initialRun.inputs.secrets.userPasswords)
         logHosts(initialRun, observed)
         logCluster(initialRun, observed)
         return {

@@ -1,3 +1,5 @@
+/** Logs in with keys and certificates from an ssh-agent or from memory. */
+
 import { connect } from 'node:net'
 import type { ParsedKey, BaseAgent, Client } from 'ssh2'
 import type { HostIdentities, Identity, Keyring } from './keyring.js'
@@ -16,8 +18,8 @@ import {
 const LIST_TIMEOUT_MS = 5000
 
 /** draft-ietf-sshm-ssh-agent: SSH_AGENTC_REQUEST_IDENTITIES and its answer. */
-const REQUEST = Buffer.from([0, 0, 0, 1, 11])
-const ANSWER = 12
+const REQUEST_IDENTITIES = Buffer.from([0, 0, 0, 1, 11])
+const IDENTITIES_ANSWER = 12
 
 /**
  * Lists the public keys and certificates of an ssh-agent in SSH's wire format, because ssh2's own client
@@ -26,7 +28,7 @@ const ANSWER = 12
 export const agentIdentities = (socketPath: string): Promise<readonly Buffer[]> =>
   new Promise((resolve, reject) => {
     let answer = Buffer.alloc(0)
-    const socket = connect(socketPath, () => socket.write(REQUEST))
+    const socket = connect(socketPath, () => socket.write(REQUEST_IDENTITIES))
     socket.setTimeout(LIST_TIMEOUT_MS, () => socket.destroy(new Error('no answer')))
     socket.on('error', reject)
     socket.on('close', () => reject(new Error('it closed the connection')))
@@ -35,9 +37,9 @@ export const agentIdentities = (socketPath: string): Promise<readonly Buffer[]> 
       if (answer.length < 4 || answer.length < 4 + answer.readUInt32BE()) return
       socket.destroy()
       const [kind, all] = [answer[4], answer.subarray(9, 4 + answer.readUInt32BE())]
-      if (kind !== ANSWER) return reject(new Error('it refuses to list its keys'))
+      if (kind !== IDENTITIES_ANSWER) return reject(new Error('it refuses to list its keys'))
       try {
-        // Each is followed by its comment.
+        // Each key is followed by its comment.
         resolve(
           fieldReader(all)
             .rest()
@@ -59,9 +61,7 @@ export const keyWithOverrides = (key: Buffer, { type = keyTypeOf(key), blob = ke
   return Object.create(parsed, { type: { value: type }, getPublicSSH: { value: () => blob } }) as ParsedKey
 }
 
-/**
- * Asks the agent to sign with `key`. `blob` is its identity there: the key itself, or a certificate for it.
- */
+/** Asks the agent to sign with `key`. `blob` identifies it there: the key itself, or a certificate for it. */
 export const signByAgent = (socketPath: string, key: Buffer, blob: Buffer, data: Buffer): Promise<Buffer> =>
   new Promise((resolve, reject) => {
     const done = (error?: Error | null, signature?: Buffer | string): void =>
@@ -81,10 +81,10 @@ export interface Credentials {
   readonly certificate?: SshCertificate | undefined
   /** Path of an ssh-agent's socket. */
   readonly agentSocket?: string | undefined
-  /** Replaces all of these for the hosts that it has identities for. */
+  /** Takes precedence over the fields above, for the hosts that it has identities for. */
   readonly keyring?: Keyring | undefined
-  /** What the keyring has for the host of one connection. */
-  readonly found?: HostIdentities
+  /** The keyring's identities for the host of this connection. */
+  readonly hostIdentities?: HostIdentities
 }
 
 /** A certificate, and the function that signs with its key. */
@@ -109,18 +109,20 @@ export const certifiedKeys = async ({
   if (agentSocket === undefined) return []
   const identities = await agentIdentities(agentSocket)
   const now = new Date()
-  const held = identities.flatMap((blob) => parseSshCertificate(blob) ?? [])
+  const agentCertificates = identities.flatMap((blob) => parseSshCertificate(blob) ?? [])
   const candidates = certificate
     ? [certificate]
-    : held.filter((one) => whySshCertificateUnusable(one, now) === undefined)
-  return candidates.flatMap((one) => {
-    const blob = [one.blob, one.key].find((bytes) => identities.some((identity) => identity.equals(bytes)))
+    : agentCertificates.filter((one) => whySshCertificateUnusable(one, now) === undefined)
+  return candidates.flatMap((candidate) => {
+    const blob = [candidate.blob, candidate.key].find((bytes) =>
+      identities.some((identity) => identity.equals(bytes)),
+    )
     return blob
       ? [
           {
-            publicKey: one.key,
-            certificate: one,
-            sign: (data) => signByAgent(agentSocket, one.key, blob, data),
+            publicKey: candidate.key,
+            certificate: candidate,
+            sign: (data) => signByAgent(agentSocket, candidate.key, blob, data),
           },
         ]
       : []
@@ -163,9 +165,9 @@ export const identityAgent = (
       (error: Error) => done(error),
     )
   }
-  const sign = (shown: ParsedKey, data: Buffer, _: unknown, done: (error: Error) => void): void => {
+  const sign = (offered: ParsedKey, data: Buffer, _: unknown, done: (error: Error) => void): void => {
     const used = identities.find(({ publicKey, certificate }) =>
-      (certificate?.blob ?? publicKey).equals(shown.getPublicSSH()),
+      (certificate?.blob ?? publicKey).equals(offered.getPublicSSH()),
     )
     const connected = client()
     if (!used || !connected) return done(new Error('there is no such key'))

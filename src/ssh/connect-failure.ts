@@ -1,3 +1,5 @@
+/** Classifies failed SSH connections, and builds their messages and advice. */
+
 import type { Duplex } from 'node:stream'
 import { shell } from '../advised-command.js'
 import type { SshTarget } from '../cluster/member.js'
@@ -8,10 +10,10 @@ import { describeProxyFailure } from './dial.js'
 import { explainHostKey } from './host-key.js'
 import { formatAddress } from './known-hosts.js'
 import { explainLogin } from './login.js'
-import { TroubleError, type ConnectTrouble, troublesIn } from './failure-kinds.js'
+import { ConnectError, type ConnectProblem, connectProblems } from './failure-kinds.js'
 
-/** The destination of a connection, as its failure names it. */
-export interface ConnectPlace {
+/** The destination of a connection, as it appears in an error message. */
+export interface ConnectDestination {
   /** "cannot connect over SSH", "cannot connect to jump host 1 of 2". */
   readonly what: string
   /** "etcd-10.0.0.1 (root@10.0.0.1:22)". */
@@ -20,86 +22,85 @@ export interface ConnectPlace {
 }
 
 /** Turns any error of `connect` into a Failure. The caller adds `state`. */
-export const connectFailure = (error: unknown, place: ConnectPlace): Failure => {
+export const connectFailure = (error: unknown, destination: ConnectDestination): Failure => {
   if (error instanceof Failure) return error
-  const words =
-    error instanceof TroubleError
-      ? explainFailedConnection(error.trouble, place.target)
+  const explanation =
+    error instanceof ConnectError
+      ? explainFailedConnection(error.problem, destination.target)
       : {
           why: error instanceof Error ? error.message : String(error),
           next: 'see the debug log of this step',
         }
-  return new Failure({ what: place.what, where: place.where, ...words, cause: error })
+  return new Failure({ what: destination.what, where: destination.where, ...explanation, cause: error })
 }
 
 /**
- * Checks whether a connection failed because no TCP connection to the host's SSH port came about: it was
- * refused, timed out, or found no route to the host. Through a jump host, every failure counts except
- * forbidden forwarding.
+ * Checks whether the TCP connection to the host's SSH port failed: it was refused, timed out, or found no
+ * route. Through a jump host, every failure counts except forbidden forwarding.
  */
 export const isUnreachable = (error: unknown): boolean => {
-  const [trouble] = troublesIn(error)
-  if (trouble?.kind === 'socket') return ['ECONNREFUSED', 'EHOSTUNREACH', 'ETIMEDOUT'].includes(trouble.code)
-  if (trouble?.kind === 'timeout') return trouble.stage === 'tcp'
-  return trouble?.kind === 'forward' && trouble.failure.kind !== 'prohibited'
+  const [problem] = connectProblems(error)
+  if (problem?.kind === 'socket') return ['ECONNREFUSED', 'EHOSTUNREACH', 'ETIMEDOUT'].includes(problem.code)
+  if (problem?.kind === 'timeout') return problem.stage === 'tcp'
+  return problem?.kind === 'forward' && problem.failure.kind !== 'prohibited'
 }
 
 /**
- * Checks whether a later connection may succeed, as after a reboot or a restart of sshd. A name that does not
- * exist, a rejected key and a wrong host key stay as they are. pam_nologin rejects logins during a boot.
+ * Checks whether a later connection may succeed, as after a reboot or a restart of sshd. An unknown name, a
+ * rejected key and a wrong host key are permanent. pam_nologin rejects logins only during a boot.
  */
 export const isTransient = (error: unknown): boolean => {
-  const [trouble] = troublesIn(error)
-  if (trouble?.kind === 'socket') return trouble.code !== 'ENOTFOUND'
-  if (trouble?.kind === 'login') return trouble.said.includes('System is booting up')
-  if (trouble?.kind === 'closed') return trouble.said === ''
-  return trouble?.kind === 'timeout' || isUnreachable(error)
+  const [problem] = connectProblems(error)
+  if (problem?.kind === 'socket') return problem.code !== 'ENOTFOUND'
+  if (problem?.kind === 'login') return problem.banner.includes('System is booting up')
+  if (problem?.kind === 'closed') return problem.preamble === ''
+  return problem?.kind === 'timeout' || isUnreachable(error)
 }
 
 /**
- * Checks whether a host that was just created can fail in this way. Its name may not be published yet, nor
- * its tunnel agent running, and sshd throttles a client after logins that pam_nologin has rejected.
+ * Checks whether a newly created host could fail in this way. Its name may not be published yet, its tunnel
+ * agent may not be running, and sshd throttles a client after logins that pam_nologin has rejected.
  */
 export const mayBeBooting = (error: unknown): boolean => {
-  const [trouble] = troublesIn(error)
-  if (trouble?.kind === 'socket' || trouble?.kind === 'proxy') return true
-  if (trouble?.kind === 'closed' && THROTTLED.test(trouble.said)) return true
-  return (trouble?.kind === 'login' && trouble.said.includes('System is going down')) || isTransient(error)
+  const [problem] = connectProblems(error)
+  if (problem?.kind === 'socket' || problem?.kind === 'proxy') return true
+  if (problem?.kind === 'closed' && THROTTLED.test(problem.preamble)) return true
+  return (problem?.kind === 'login' && problem.banner.includes('System is going down')) || isTransient(error)
 }
 
-export const showsOtherHostKey = (error: unknown): boolean =>
-  troublesIn(error).some(({ kind }) => kind === 'host-key')
+export const isHostKeyFailure = (error: unknown): boolean =>
+  connectProblems(error).some(({ kind }) => kind === 'host-key')
 
 const explainFailedConnection = (
-  trouble: ConnectTrouble,
+  problem: ConnectProblem,
   target: SshTarget,
 ): { why: string; next: string } => {
   const address = formatAddress(target.host, target.port)
-  switch (trouble.kind) {
+  switch (problem.kind) {
     case 'socket':
-      return explainSocketError(trouble.code, trouble.message, target)
+      return explainSocketError(problem.code, problem.message, target)
     case 'forward':
-      return explainForwardFailure(trouble, address)
+      return explainForwardFailure(problem, address)
     case 'proxy':
       return {
-        why: describeProxyFailure(trouble),
+        why: describeProxyFailure(problem),
         next: `run it on this machine by itself, with its credentials: it must connect its stdin and stdout to the SSH server at ${address}`,
       }
     case 'timeout':
-      return explainTimeout(trouble, address)
+      return explainTimeout(problem, address)
     case 'host-key':
-      return explainHostKey(trouble, target)
+      return explainHostKey(problem, target)
     case 'login':
-      return explainLogin(trouble.attempt, trouble.ending, trouble.said)
+      return explainLogin(problem.attempt, problem.ending, problem.banner)
     case 'agent':
       return {
-        why: `the ssh-agent did not answer (${trouble.message})`,
+        why: `the ssh-agent did not answer (${problem.message})`,
         next: 'check that SSH_AUTH_SOCK is the socket of a running ssh-agent, or set ssh-private-key',
       }
     case 'algorithms':
-      return explainAlgorithms(trouble)
+      return explainAlgorithms(problem)
     case 'closed':
-      return explainClosed(trouble, address)
+      return explainClosed(problem, address)
   }
 }
 
@@ -133,7 +134,7 @@ const explainSocketError = (code: string, message: string, { host, port }: SshTa
 }
 
 const explainForwardFailure = (
-  { failure, hop }: Extract<ConnectTrouble, { kind: 'forward' }>,
+  { failure, hop }: Extract<ConnectProblem, { kind: 'forward' }>,
   address: string,
 ) => {
   switch (failure.kind) {
@@ -167,7 +168,7 @@ const explainNoAnswer = (address: string, after: string) => ({
 })
 
 const explainTimeout = (
-  { stage, afterMs, banner }: Extract<ConnectTrouble, { kind: 'timeout' }>,
+  { stage, afterMs, banner }: Extract<ConnectProblem, { kind: 'timeout' }>,
   address: string,
 ) => {
   const after = ` within ${formatDuration(afterMs)}`
@@ -196,7 +197,7 @@ const explainAlgorithms = ({
   message,
   exchanges,
   lacksChaCha,
-}: Extract<ConnectTrouble, { kind: 'algorithms' }>) => {
+}: Extract<ConnectProblem, { kind: 'algorithms' }>) => {
   if (lacksChaCha && message.includes('cipher')) {
     return {
       why: `no cipher in common (${message}), and this machine has too little address space for ChaCha20, which needs WebAssembly`,
@@ -221,19 +222,21 @@ const explainAlgorithms = ({
  */
 const THROTTLED = /^(?:Not allowed at this time|Exceeded MaxStartups)/
 
-const explainClosed = (trouble: Extract<ConnectTrouble, { kind: 'closed' }>, address: string) =>
-  THROTTLED.test(trouble.said) ? explainThrottling(trouble.said, address) : explainHangUp(trouble, address)
+const explainClosed = (problem: Extract<ConnectProblem, { kind: 'closed' }>, address: string) =>
+  THROTTLED.test(problem.preamble)
+    ? explainThrottling(problem.preamble, address)
+    : explainHangUp(problem, address)
 
 /** Returns the reason and the advice for sshd's MaxStartups and PerSourcePenalties. */
-const explainThrottling = (said: string, address: string) =>
-  said.startsWith('Exceeded')
+const explainThrottling = (message: string, address: string) =>
+  message.startsWith('Exceeded')
     ? {
-        why: `sshd at ${address} accepts no more connections for now: too many logins are pending (it printed: ${said})`,
+        why: `sshd at ${address} accepts no more connections for now: too many logins are pending (it printed: ${message})`,
         next: 'run again in a minute; if it happens again, raise MaxStartups in the sshd_config of that host',
         nextRun: {},
       }
     : {
-        why: `sshd at ${address} refuses connections from here for now (it printed: ${said}), as it does after failed logins (PerSourcePenalties) and when too many logins are pending (MaxStartups)`,
+        why: `sshd at ${address} refuses connections from here for now (it printed: ${message}), as it does after failed logins (PerSourcePenalties) and when too many logins are pending (MaxStartups)`,
         next:
           'if logins were refused before, correct the key or the user first; then run again in a few minutes, or add the address of this machine to ' +
           'PerSourcePenaltyExemptList in the sshd_config of that host, whose log has the reason',
@@ -241,13 +244,13 @@ const explainThrottling = (said: string, address: string) =>
       }
 
 const explainHangUp = (
-  { stage, message, said }: Extract<ConnectTrouble, { kind: 'closed' }>,
+  { stage, message, preamble }: Extract<ConnectProblem, { kind: 'closed' }>,
   address: string,
 ) => ({
   why:
     stage === 'login'
       ? `${address} closed the connection during the login (${message})`
-      : `${address} accepted the connection but did not answer as an SSH server (${said === '' ? message : `it printed: ${said}`})`,
+      : `${address} accepted the connection but did not answer as an SSH server (${preamble === '' ? message : `it printed: ${preamble}`})`,
   next:
     stage === 'login'
       ? `check the log of sshd there (${shell`journalctl -u ssh -u sshd`})`
@@ -257,7 +260,7 @@ const explainHangUp = (
 /** The data that a server sends before encryption begins. */
 export interface Greeting {
   /** The first line if it is not an SSH version (RFC 4253, 4.2), otherwise empty. */
-  readonly said: string
+  readonly preamble: string
   /** The key exchanges that the server allows; empty if it has not sent them. */
   readonly exchanges: readonly string[]
   /** The algorithms of its host keys; empty if it has not sent them. */
@@ -274,11 +277,11 @@ const MAX_LINE_LENGTH = 200
 
 /**
  * Records the first bytes that a server sends, alongside ssh2, until `stop` is called or 16 KiB have arrived.
- * `words` parses them, to explain a failed handshake.
+ * `parse` decodes them, to explain a failed handshake.
  */
 export const recordGreeting = (
   sock: Duplex,
-): { readonly words: () => Greeting; readonly stop: () => void } => {
+): { readonly parse: () => Greeting; readonly stop: () => void } => {
   let received = Buffer.alloc(0)
   const stop = (): void => void sock.off('data', record)
   const record = (piece: Buffer): void => {
@@ -286,7 +289,7 @@ export const recordGreeting = (
     if (received.length > MAX_GREETING_BYTES) stop()
   }
   sock.on('data', record)
-  return { words: () => parseServerGreeting(received), stop }
+  return { parse: () => parseServerGreeting(received), stop }
 }
 
 export const parseServerGreeting = (received: Buffer): Greeting => {
@@ -294,9 +297,9 @@ export const parseServerGreeting = (received: Buffer): Greeting => {
   const version = /^SSH-[^\n]*\n/m.exec(text)
   const [line = ''] = text.slice(0, version?.index).trim().split('\n')
   const [exchanges = [], hostKeys = []] = version
-    ? algorithmListsIn(received.subarray(version.index + version[0].length))
+    ? parseAlgorithmLists(received.subarray(version.index + version[0].length))
     : []
-  return { said: visibleLine(line, MAX_LINE_LENGTH), exchanges, hostKeys }
+  return { preamble: visibleLine(line, MAX_LINE_LENGTH), exchanges, hostKeys }
 }
 
 /** A name of an algorithm (RFC 4251, 6). */
@@ -306,14 +309,14 @@ const NAME = /^[!-~]{1,64}$/
  * Returns the first two lists in SSH_MSG_KEXINIT (RFC 4253, 7.1): key exchanges and host keys. They follow a
  * header of 6 bytes, which ends with the type, and a cookie of 16.
  */
-const algorithmListsIn = (packet: Buffer): readonly (readonly string[])[] => {
+const parseAlgorithmLists = (packet: Buffer): readonly (readonly string[])[] => {
   const lists: string[][] = []
-  let at = 22
-  while (packet[5] === 20 && lists.length < 2 && at + 4 <= packet.length) {
-    const end = at + 4 + packet.readUInt32BE(at)
-    const names = packet.toString('latin1', at + 4, end).split(',')
+  let offset = 22
+  while (packet[5] === 20 && lists.length < 2 && offset + 4 <= packet.length) {
+    const end = offset + 4 + packet.readUInt32BE(offset)
+    const names = packet.toString('latin1', offset + 4, end).split(',')
     lists.push(names.filter((name) => NAME.test(name)))
-    at = end
+    offset = end
   }
   return lists
 }

@@ -12,8 +12,8 @@ import { CHACHA, loadCiphers, nodeSsh } from './library.js'
 import { createLoginRecorder } from './login.js'
 import type { UsableKey } from './private-key.js'
 import { commandStarter, type StartedCommand, offerOnlyKey, sendSignatureWithKey } from './session-channel.js'
-import { TroubleError, type ConnectTrouble, type LoginEnding, type Stage } from './failure-kinds.js'
-import { nameOfKey } from './wire.js'
+import { ConnectError, type ConnectProblem, type LoginEnding, type ConnectStage } from './failure-kinds.js'
+import { keyIdOf } from './wire.js'
 
 /** The time for an orderly disconnect, after which the socket is destroyed. */
 const DISCONNECT_MS = 2000
@@ -113,25 +113,28 @@ export const ping = (connection: Connection): Promise<void> =>
   })
 
 /**
- * Connects to a host, verifies its host key, and logs in. Rejects with TroubleError. A private key without a
- * certificate is first sent with its signature straight away, which saves two round trips. If that login
- * fails, a second connection logs in step by step to learn why. If the host wants an encrypted key of the
- * keyring, that is unlocked, and all begins again.
+ * Connects to a host, verifies its host key, and logs in. Rejects with ConnectError. A private key without a
+ * certificate is first sent together with its signature, which saves two round trips. If that login fails, a
+ * second connection logs in step by step to learn why. If the host would accept an encrypted key from the
+ * keyring, the key is unlocked and the connection starts over.
  */
 export const connect = async (request: ConnectRequest): Promise<Connection> => {
-  const until = Date.now() + request.timeoutMs
-  const found = request.credentials.keyring?.(request.target)
+  const deadline = Date.now() + request.timeoutMs
+  const hostIdentities = request.credentials.keyring?.(request.target)
   const { key, certificate } = request.credentials
-  const firstKey = found ? found.likely : certificate ? undefined : key
+  const firstKey = hostIdentities ? hostIdentities.preferredKey : certificate ? undefined : key
   if (firstKey) {
     try {
-      return await connectOnce(request, until, firstKey)
+      return await connectOnce(request, deadline, firstKey)
     } catch (error) {
       if (!isLoginFailure(error)) throw error
     }
   }
   try {
-    return await connectOnce(found ? { ...request, credentials: { found } } : request, until)
+    return await connectOnce(
+      hostIdentities ? { ...request, credentials: { hostIdentities } } : request,
+      deadline,
+    )
   } catch (error) {
     if (!(error instanceof KeyLocked)) throw error
     await error.unlock()
@@ -141,16 +144,16 @@ export const connect = async (request: ConnectRequest): Promise<Connection> => {
 
 /** Checks whether a connection failed at the login, after the host key was verified. */
 const isLoginFailure = (error: unknown): boolean =>
-  error instanceof TroubleError &&
-  (error.trouble.kind === 'login' || (error.trouble.kind === 'closed' && error.trouble.stage === 'login'))
+  error instanceof ConnectError &&
+  (error.problem.kind === 'login' || (error.problem.kind === 'closed' && error.problem.stage === 'login'))
 
-/** Dials and logs in once, before the time `until`. If `onlyKey` is set, nothing else is offered. */
+/** Dials and logs in once. If `onlyKey` is set, nothing else is offered. */
 const connectOnce = async (
   request: ConnectRequest,
-  until: number,
+  deadline: number,
   onlyKey?: UsableKey,
 ): Promise<Connection> => {
-  const leftMs = (): number => Math.max(1000, until - Date.now())
+  const leftMs = (): number => Math.max(1000, deadline - Date.now())
   const hasChaCha = await loadCiphers()
   const sock = await request.dial(request.target, leftMs())
   try {
@@ -161,7 +164,7 @@ const connectOnce = async (
   }
 }
 
-/** Verifies the host key and logs in, only with `onlyKey` if that is set. Rejects with TroubleError. */
+/** Verifies the host key and logs in, only with `onlyKey` if that is set. Rejects with ConnectError. */
 const handshake = async (
   request: ConnectRequest,
   sock: Duplex,
@@ -169,15 +172,15 @@ const handshake = async (
   { onlyKey, hasChaCha }: { readonly onlyKey: UsableKey | undefined; readonly hasChaCha: boolean },
 ): Promise<Connection> => {
   const { host, port, user } = request.target
-  let stage: Stage = 'handshake'
-  let refusedKey: ConnectTrouble | undefined
+  let stage: ConnectStage = 'handshake'
+  let refusedKey: ConnectProblem | undefined
   let reportAccepted = (): void => {}
 
   const verifyHostKey = (blob: Buffer): boolean => {
     const { verdict, accepted } = request.hostKeys.check(host, port, blob)
     if (accepted) reportAccepted = accepted
     if (verdict.kind === 'known') return true
-    refusedKey = { kind: 'host-key', verdict, key: nameOfKey(blob), line: knownHostsLine(host, port, blob) }
+    refusedKey = { kind: 'host-key', verdict, key: keyIdOf(blob), line: knownHostsLine(host, port, blob) }
     return false
   }
 
@@ -208,23 +211,23 @@ const handshake = async (
     greeting.stop()
     // Only the completed handshake verifies that the host has the key that it presented.
     reportAccepted()
-    request.onGreeting?.(greeting.words())
+    request.onGreeting?.(greeting.parse())
   })
   try {
     await ready
   } catch (error) {
-    if (refusedKey) throw new TroubleError(refusedKey)
+    if (refusedKey) throw new ConnectError(refusedKey)
     if (error instanceof KeyLocked) throw error
-    const refused = async (ending: LoginEnding): Promise<ConnectTrouble> => ({
+    const refused = async (ending: LoginEnding): Promise<ConnectProblem> => ({
       kind: 'login',
-      attempt: { ...(await login.attempt()), lacksEd25519: lacksEd25519(greeting.words()) },
+      attempt: { ...(await login.attempt()), lacksEd25519: lacksEd25519(greeting.parse()) },
       ending,
-      said: login.banner(),
+      banner: login.banner(),
     })
-    throw new TroubleError(
+    throw new ConnectError(
       await classifyHandshakeError(
         error,
-        { stage, first: greeting.words() },
+        { stage, first: greeting.parse() },
         request.timeoutMs,
         refused,
         login.banner(),
@@ -233,7 +236,7 @@ const handshake = async (
   }
   const lost = connection?.lost()
   if (!connection || lost !== undefined) {
-    throw new TroubleError({ kind: 'closed', stage, message: lost ?? 'no connection', said: '' })
+    throw new ConnectError({ kind: 'closed', stage, message: lost ?? 'no connection', preamble: '' })
   }
   return connection
 }
@@ -244,12 +247,12 @@ const handshake = async (
  */
 const classifyHandshakeError = async (
   error: unknown,
-  { stage, first }: { readonly stage: Stage; readonly first: Greeting },
+  { stage, first: greeting }: { readonly stage: ConnectStage; readonly first: Greeting },
   timeoutMs: number,
-  refused: (ending: LoginEnding) => Promise<ConnectTrouble>,
+  refused: (ending: LoginEnding) => Promise<ConnectProblem>,
   banner: string,
-): Promise<ConnectTrouble> => {
-  if (error instanceof TroubleError) return error.trouble
+): Promise<ConnectProblem> => {
+  if (error instanceof ConnectError) return error.problem
   const { message, level, code } = error as Error & { level?: string; code?: string | number }
   if (level === 'client-timeout') return { kind: 'timeout', stage, afterMs: timeoutMs, banner }
   if (level === 'client-authentication') return refused('refused')
@@ -258,7 +261,7 @@ const classifyHandshakeError = async (
     return {
       kind: 'algorithms',
       message: message.replace(/^Handshake failed: /, ''),
-      exchanges: first.exchanges,
+      exchanges: greeting.exchanges,
       lacksChaCha: !(await loadCiphers()),
     }
   if (stage === 'login' && /too many authentication failures/i.test(message)) return refused('too-many')
@@ -268,6 +271,6 @@ const classifyHandshakeError = async (
     kind: 'closed',
     stage,
     message: code === 'ETIMEDOUT' ? 'it closed the connection' : visibleLine(message),
-    said: stage === 'handshake' ? first.said : '',
+    preamble: stage === 'handshake' ? greeting.preamble : '',
   }
 }

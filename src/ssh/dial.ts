@@ -3,11 +3,11 @@ import { Duplex, type Readable, type Writable } from 'node:stream'
 import type { SshTarget } from '../cluster/member.js'
 import { visibleLine } from '../text.js'
 import { formatDuration } from '../time/format.js'
-import { TroubleError } from './failure-kinds.js'
+import { ConnectError } from './failure-kinds.js'
 
 /**
  * Opens a byte stream to an SSH server: directly, by a command or through jump hosts. Rejects with
- * TroubleError.
+ * ConnectError.
  */
 export type Dial = (target: SshTarget, timeoutMs: number) => Promise<Duplex>
 
@@ -26,12 +26,12 @@ export const dialDirect: Dial = ({ host, port }, timeoutMs) =>
     })
     const timer = setTimeout(() => {
       socket.destroy()
-      reject(new TroubleError({ kind: 'timeout', stage: 'tcp', afterMs: timeoutMs }))
+      reject(new ConnectError({ kind: 'timeout', stage: 'tcp', afterMs: timeoutMs }))
     }, timeoutMs)
     // This listener stays: an error before the next owner listens must not end the process.
     socket.on('error', (error) => {
       clearTimeout(timer)
-      reject(new TroubleError({ kind: 'socket', ...socketErrorDetails(error) }))
+      reject(new ConnectError({ kind: 'socket', ...socketErrorDetails(error) }))
     })
     socket.once('connect', () => {
       clearTimeout(timer)
@@ -77,7 +77,7 @@ const TOKENS: Readonly<Record<string, (target: SshTarget) => string>> = {
   '%%': () => '%',
 }
 
-/** A word that every shell takes literally, quoted or not, and that is not an option. */
+/** A value that every shell takes literally, quoted or not, and that is not an option. */
 const PLAIN = /^[\w.:@][\w.:@+-]*$/
 
 export const unknownTokens = (command: string): readonly string[] => [
@@ -87,8 +87,8 @@ export const unknownTokens = (command: string): readonly string[] => [
 /** Returns those values of a proxy command's tokens, such as `%h`, that are not safe in a shell. */
 export const unsafeTokenValues = (command: string, target: SshTarget): readonly string[] =>
   (command.match(/%[^]?/g) ?? []).flatMap((token) => {
-    const word = TOKENS[token]?.(target)
-    return word === undefined || word === '%' || PLAIN.test(word) ? [] : [word]
+    const value = TOKENS[token]?.(target)
+    return value === undefined || value === '%' || PLAIN.test(value) ? [] : [value]
   })
 
 /**
@@ -106,7 +106,7 @@ export interface ProxyProcess {
   readonly stdin: Writable
   readonly stdout: Readable
   readonly stderr: Readable
-  /** Resolves with a clause on how the command ended, which is empty for success. */
+  /** Resolves with a clause that describes how the command failed. It is empty after a success. */
   readonly ended: Promise<string>
   stop(): Promise<void>
 }
@@ -130,21 +130,21 @@ export const dialByCommand =
   async (target, timeoutMs) => {
     const line = proxyCommandFor(command, target)
     const proxy = await start(line).catch((error: Error) => {
-      throw new TroubleError({ kind: 'proxy', how: error.message, said: '' })
+      throw new ConnectError({ kind: 'proxy', reason: error.message, stderr: '' })
     })
     let stderr = ''
     proxy.stderr
       .setEncoding('utf8')
       .on('data', (text: string) => (stderr = (stderr + text).slice(-MAX_STDERR_LENGTH)))
-    const trouble = (how: string): TroubleError => {
-      const found = { kind: 'proxy', how, said: visibleLine(stderr.trim()) } as const
-      return new TroubleError(found, describeProxyFailure(found))
+    const toError = (reason: string): ConnectError => {
+      const problem = { kind: 'proxy', reason, stderr: visibleLine(stderr.trim()) } as const
+      return new ConnectError(problem, describeProxyFailure(problem))
     }
-    const stream = proxyStream(proxy, trouble)
+    const stream = proxyStream(proxy, toError)
     return new Promise((resolve, reject) => {
       const timer = setTimeout(
         () =>
-          stream.destroy(trouble(`no SSH server answered through it within ${formatDuration(timeoutMs)}`)),
+          stream.destroy(toError(`no SSH server answered through it within ${formatDuration(timeoutMs)}`)),
         timeoutMs,
       )
       const settle = (): void => clearTimeout(timer)
@@ -157,25 +157,25 @@ export const dialByCommand =
         settle()
         reject(error)
       })
-      void proxy.ended.then((how) => {
+      void proxy.ended.then((reason) => {
         settle()
-        reject(trouble(how || 'it ended before an SSH server answered'))
+        reject(toError(reason || 'it ended before an SSH server answered'))
       })
     })
   }
 
 export const describeProxyFailure = ({
-  how,
-  said,
+  reason,
+  stderr,
 }: {
-  readonly how: string
-  readonly said: string
-}): string => `ssh-proxy-command failed: ${how}${said === '' ? '' : `; it printed: ${said}`}`
+  readonly reason: string
+  readonly stderr: string
+}): string => `ssh-proxy-command failed: ${reason}${stderr === '' ? '' : `; it printed: ${stderr}`}`
 
 /** Joins a proxy command's pipes into a stream that fails with the command, and stops it if destroyed. */
 const proxyStream = (
   { stdin, stdout, ended, stop }: ProxyProcess,
-  trouble: (how: string) => TroubleError,
+  toError: (reason: string) => ConnectError,
 ): Duplex => {
   const stream = new Duplex({
     read: () => void stdout.resume(),
@@ -190,10 +190,10 @@ const proxyStream = (
   stdout.on('data', (chunk) => {
     if (!stream.push(chunk)) stdout.pause()
   })
-  void ended.then((how) => {
+  void ended.then((reason) => {
     if (stream.destroyed) return
-    if (how === '') stream.push(null)
-    else stream.destroy(trouble(how))
+    if (reason === '') stream.push(null)
+    else stream.destroy(toError(reason))
   })
   return stream
 }

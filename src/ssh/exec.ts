@@ -1,3 +1,5 @@
+/** Runs a command over SSH, and extracts its output and exit status from the frames of shell.ts. */
+
 import { Readable, type Writable } from 'node:stream'
 import { Failure, type NextStep } from '../failure.js'
 import { visibleLine } from '../text.js'
@@ -5,7 +7,7 @@ import { formatDuration } from '../time/format.js'
 import type { Execution } from './execution.js'
 import {
   countedReader,
-  newOutputDelimiter,
+  newMark,
   type Mark,
   frameReader,
   type FrameReader,
@@ -14,8 +16,8 @@ import {
   streamReader,
 } from './frame.js'
 import { type ConnectionPool, type PooledCommand, SessionRefused } from './pool.js'
-import type { Command, CommandResult } from './port.js'
-import { REFUSED_COMMAND, type Ending } from './session-channel.js'
+import type { Command, CommandResult } from './host-session.js'
+import { REFUSED_COMMAND, type ExitStatus } from './session-channel.js'
 import { type FrameKind, type LineOptions, commandLine, MAX_COLLECTED_BYTES } from './shell.js'
 import { streamInput } from './stream-input.js'
 import { rejectedPasswordFailure } from './sudo-failure.js'
@@ -77,7 +79,7 @@ const sendCommandLine = async (
   sudo: LineOptions['sudo'],
 ): Promise<Execution> => {
   const { pool } = context
-  const mark = newOutputDelimiter()
+  const mark = newMark()
   const limit = kind === 'lines' || kind === 'live' ? {} : { limitMs: command.timeoutMs }
   const line = commandLine(command, { sudo, mark, kind, ...limit })
   const notStarted = (why: string, step = CHECK_HOST): Failure =>
@@ -111,12 +113,12 @@ const sendCommandLine = async (
       })
     }
     if (error instanceof SessionRefused) {
-      const further =
+      const connectDetail =
         error.connectError instanceof Failure
           ? `, and an additional connection failed: ${error.connectError.facts.why}`
           : ''
       throw notStarted(
-        `sshd kept refusing a new session for ${formatDuration(error.waitedMs)} (${error.message})${further}`,
+        `sshd kept refusing a new session for ${formatDuration(error.waitedMs)} (${error.message})${connectDetail}`,
         { next: 'set MaxSessions 10 or more in its sshd_config' },
       )
     }
@@ -139,7 +141,7 @@ const trackExecution = (
   context: ExecContext,
   { label, stdin }: Command,
   mark: Mark,
-  { channel, socket, ending, onLost, hasInput = false }: PooledCommand,
+  { channel, socket, exitStatus, onLost, hasInput = false }: PooledCommand,
   releaseSlot: () => void,
 ): Execution => {
   const abandon = (): void => {
@@ -147,7 +149,7 @@ const trackExecution = (
     channel.removeAllListeners('data').resume()
     channel.close()
   }
-  const ended = new Promise<Ending>((resolve, reject) => {
+  const ended = new Promise<ExitStatus>((resolve, reject) => {
     const stopListening = onLost((reason) => {
       releaseSlot()
       reject(unknownOutcomeFailure(context, label, `the SSH connection was lost while it ran (${reason})`))
@@ -156,7 +158,7 @@ const trackExecution = (
       stopListening()
       releaseSlot()
       if (stdin instanceof Readable) stdin.destroy()
-      resolve(ending())
+      resolve(exitStatus())
     })
     // A command may end before it has read all its input. Later writes then fail harmlessly.
     channel.on('error', () => {})
@@ -176,7 +178,7 @@ const trackExecution = (
   return { channel, socket, mark, hasInput, ended, read, abandon }
 }
 
-/** Sends a command its input if it lacks that, and closes stdin unless `keepOpen` is set. */
+/** Sends a command's input unless it was sent with the command, and closes stdin unless `keepOpen` is set. */
 export const sendInput = (
   { channel, socket, hasInput }: Execution,
   stdin: Command['stdin'],
@@ -198,64 +200,68 @@ export const MAX_BYTES = 1024 * 1024
 /** The time a session may stay open after its answer. A process that the login started may keep it open. */
 const LINGER_MS = 250
 
-/** A command's answer, or else a clause on why there is none and the output outside the frames. */
-export type Exchange =
+/** A command's result. If there is none: the reason as a clause, and the output outside the frames. */
+export type CommandOutcome =
   | { readonly kind: 'answer'; readonly result: CommandResult }
-  | { readonly kind: 'none'; readonly why: string; readonly said: string; readonly began: boolean }
+  | { readonly kind: 'none'; readonly why: string; readonly output: string; readonly began: boolean }
 
 /**
  * Runs a command on a host, and returns its exit status and output, or else why there are none: a timeout, a
  * fatal signal, too much or garbled output. Rejects with Failure if it could not be started, its input fails
  * or the connection is lost.
  */
-export const tryRemoteCommand = async (context: ExecContext, command: Command): Promise<Exchange> => {
-  const { mostBytes = MAX_BYTES, stdout: sink, stderr: errorSink, timeoutMs } = command
+export const tryRemoteCommand = async (context: ExecContext, command: Command): Promise<CommandOutcome> => {
+  const { maxBytes = MAX_BYTES, stdout: sink, stderr: errorSink, timeoutMs } = command
   const kind = frameKindOf(command)
   const execution = await startRemoteCommand(context, command, kind)
-  const texts: Partial<Record<'stdout' | 'stderr', Buffer>> = {}
+  const frames: Partial<Record<'stdout' | 'stderr', Buffer>> = {}
   // The text of stdout ends with the status, and that of stderr with a dot (see shell.ts).
-  const answered = (text: Buffer): void => void (texts.stdout ??= text)
+  const onStdoutFrame = (text: Buffer): void => void (frames.stdout ??= text)
   const stdout = sink
-    ? streamReader(execution.mark, writerTo(execution, sink), answered)
-    : (kind === 'counted' ? countedReader : frameReader)(execution.mark, mostBytes + STATUS_BYTES, answered)
+    ? streamReader(execution.mark, writerTo(execution, sink), onStdoutFrame)
+    : (kind === 'counted' ? countedReader : frameReader)(
+        execution.mark,
+        maxBytes + STATUS_BYTES,
+        onStdoutFrame,
+      )
   const stderr = errorSink
     ? streamReader(
         execution.mark,
         (bytes) => void errorSink.write(bytes),
-        () => (texts.stderr = Buffer.from('.')),
+        () => (frames.stderr = Buffer.from('.')),
       )
-    : frameReader(execution.mark, MAX_BYTES + STATUS_BYTES, (text) => (texts.stderr ??= text))
+    : frameReader(execution.mark, MAX_BYTES + STATUS_BYTES, (text) => (frames.stderr ??= text))
   let deadline: NodeJS.Timeout | undefined
-  const waited = await new Promise<WaitOutcome>((resolve, reject) => {
+  const outcome = await new Promise<WaitOutcome>((resolve, reject) => {
     if (!errorSink) deadline = setTimeout(() => resolve({ kind: 'late' }), timeoutMs)
     const feed = (reader: FrameReader) => (chunk: Buffer) => {
       reader.take(chunk)
-      if (texts.stdout && texts.stderr) resolve({ kind: 'whole' })
+      if (frames.stdout && frames.stderr) resolve({ kind: 'whole' })
       else if (hasReaderGivenUp(reader)) resolve({ kind: 'broken' })
     }
     execution.read(feed(stdout), feed(stderr))
     sendInput(execution, command.stdin, false)
     execution.ended.then((ending) => resolve({ kind: 'ended', ending }), reject)
   }).finally(() => clearTimeout(deadline))
-  if (waited.kind !== 'ended') closeSession(execution, waited)
-  const result = texts.stdout && texts.stderr ? parseResult(texts.stdout, texts.stderr) : undefined
-  const killed = result && KILLED[result.code]
-  if (result && killed === undefined) return { kind: 'answer', result }
+  if (outcome.kind !== 'ended') closeSession(execution, outcome)
+  const result = frames.stdout && frames.stderr ? parseResult(frames.stdout, frames.stderr) : undefined
+  const signal = result && FATAL_SIGNALS[result.code]
+  if (result && signal === undefined) return { kind: 'answer', result }
   return {
     kind: 'none',
     why:
-      killed === undefined
-        ? explainMissingAnswer(waited, [stdout, stderr], mostBytes, timeoutMs)
-        : `it was killed by ${killed}`,
-    said: result ? result.stderr : `${stderr.noise()}\n${stdout.noise()}`,
+      signal === undefined
+        ? explainMissingAnswer(outcome, [stdout, stderr], maxBytes, timeoutMs)
+        : `it was killed by ${signal}`,
+    output: result ? result.stderr : `${stderr.noise()}\n${stdout.noise()}`,
     began: stdout.state() !== 'before',
   }
 }
 
-const frameKindOf = ({ stdout, stderr, mostBytes = MAX_BYTES }: Command): FrameKind => {
+const frameKindOf = ({ stdout, stderr, maxBytes = MAX_BYTES }: Command): FrameKind => {
   if (stderr) return 'live'
   if (stdout) return 'stream'
-  return mostBytes > MAX_COLLECTED_BYTES ? 'counted' : 'answer'
+  return maxBytes > MAX_COLLECTED_BYTES ? 'counted' : 'answer'
 }
 
 /**
@@ -275,18 +281,18 @@ type WaitOutcome =
   | { readonly kind: 'whole' }
   | { readonly kind: 'late' }
   | { readonly kind: 'broken' }
-  | { readonly kind: 'ended'; readonly ending: Ending }
+  | { readonly kind: 'ended'; readonly ending: ExitStatus }
 
 /** A shell's exit statuses for the signals that none of our scripts sends to itself. */
-const KILLED: Readonly<Record<number, string>> = {
+const FATAL_SIGNALS: Readonly<Record<number, string>> = {
   134: 'SIGABRT',
   135: 'SIGBUS',
   137: 'SIGKILL',
   139: 'SIGSEGV',
 }
 
-const hasReaderGivenUp = (reader: FrameReader): boolean => BROKEN.includes(reader.state())
-const BROKEN: readonly FrameState[] = ['mangled', 'too-much']
+const hasReaderGivenUp = (reader: FrameReader): boolean => FAILED_STATES.includes(reader.state())
+const FAILED_STATES: readonly FrameState[] = ['mangled', 'too-much']
 
 /**
  * Closes a command's session in the background: at once if the answer is incomplete, otherwise only if the
@@ -297,8 +303,8 @@ const closeSession = (execution: Execution, { kind }: WaitOutcome): void => {
     execution.abandon()
     return
   }
-  const lingered = setTimeout(() => execution.abandon(), LINGER_MS)
-  void execution.ended.catch(() => {}).finally(() => clearTimeout(lingered))
+  const timer = setTimeout(() => execution.abandon(), LINGER_MS)
+  void execution.ended.catch(() => {}).finally(() => clearTimeout(timer))
 }
 
 /**
@@ -317,21 +323,21 @@ const parseResult = (answer: Buffer, stderr: Buffer): CommandResult | undefined 
 }
 
 const explainMissingAnswer = (
-  waited: WaitOutcome,
+  outcome: WaitOutcome,
   [out, err]: readonly [FrameReader, FrameReader],
-  mostBytes: number,
+  maxBytes: number,
   timeoutMs: number,
 ): string => {
   const [stdout, stderr] = [out.state(), err.state()]
-  if (stdout === 'too-much') return `it printed more than ${formatBytes(mostBytes)}`
+  if (stdout === 'too-much') return `it printed more than ${formatBytes(maxBytes)}`
   if (stderr === 'too-much') return `it printed more than ${formatBytes(MAX_BYTES)} of errors`
   if (stdout === 'mangled' || stderr === 'mangled') return 'its output was mixed with other output'
-  if (waited.kind === 'late') return `it did not end within ${formatDuration(timeoutMs)}`
-  if (waited.kind !== 'ended') return 'its output had no exit status'
-  const { code, signal } = waited.ending
+  if (outcome.kind === 'late') return `it did not end within ${formatDuration(timeoutMs)}`
+  if (outcome.kind !== 'ended') return 'its output had no exit status'
+  const { code, signal } = outcome.ending
   if (stdout !== stderr && (signal === undefined || OUT_OF_MEMORY.includes(signal))) {
     // One of the two shells that collect the output has reached its memory limit (see shell.ts).
-    return `it printed more than ${formatBytes(stdout === 'whole' ? MAX_BYTES : mostBytes)}`
+    return `it printed more than ${formatBytes(stdout === 'whole' ? MAX_BYTES : maxBytes)}`
   }
   if (signal !== undefined) return `it was killed by ${signal}`
   if (code === undefined) return 'its session ended without an exit status'
@@ -352,7 +358,7 @@ const formatBytes = (bytes: number): string =>
 export const runRemoteCommand = async (context: ExecContext, command: Command): Promise<CommandResult> => {
   const outcome = await tryRemoteCommand(context, command)
   if (outcome.kind === 'answer') return outcome.result
-  const printed = visibleLine(outcome.said)
+  const printed = visibleLine(outcome.output)
   throw unknownOutcomeFailure(
     context,
     command.label,

@@ -1,3 +1,5 @@
+/** Opens TCP, TLS and HTTP connections from a host, through SSH port forwarding. */
+
 import { once } from 'node:events'
 import { Agent as HttpAgent } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
@@ -7,7 +9,7 @@ import { checkServerIdentity, connect as tlsConnect } from 'node:tls'
 import type { ClientChannel } from 'ssh2'
 import { rejectIfLate } from '../time/abort.js'
 import type { Connection } from './connect.js'
-import { type HostSession, OpenFailure } from './port.js'
+import { type HostSession, OpenFailure } from './host-session.js'
 import { cachedTlsContext } from './tls.js'
 
 /** PEM texts. */
@@ -20,12 +22,12 @@ export interface ForwardedTls {
   readonly serverName?: string
 }
 
-const OPEN_MS = 10_000
+const OPEN_TIMEOUT_MS = 10_000
 
 /**
- * Creates a keep-alive agent for node:http, or with `tls` for node:https. The host of `session` makes its
- * connections to `address:port`. Requests fail with OpenFailure if that port is unreachable, and with
- * node:tls's errors if the certificate is not trusted. Call `destroy()` when done.
+ * Creates a keep-alive agent for node:http, or with `tls` for node:https, which connects to `address:port`
+ * from the host of `session`. Requests fail with OpenFailure if that port is unreachable, and with node:tls's
+ * errors if the certificate is not trusted. Call `destroy()` when done.
  */
 export const forwardedAgent = (
   session: Pick<HostSession, 'openTcp'>,
@@ -35,7 +37,7 @@ export const forwardedAgent = (
 ): HttpAgent => {
   const agent = tls ? new HttpsAgent({ keepAlive: true }) : new HttpAgent({ keepAlive: true })
   const open = async (): Promise<Duplex> => {
-    const stream = await session.openTcp(address, port, OPEN_MS)
+    const stream = await session.openTcp(address, port, OPEN_TIMEOUT_MS)
     return tls ? startTls(stream, address, tls) : withSocketMethods(stream)
   }
   agent.createConnection = (_options, callback) => {
@@ -56,8 +58,11 @@ export const openForwardedTls = async (
   port: number,
   tls: ForwardedTls,
 ): Promise<Duplex> => {
-  const stream = startTls(await session.openTcp(address, port, OPEN_MS), address, tls).on('error', () => {})
-  await rejectIfLate(once(stream, 'secureConnect'), OPEN_MS).catch((error: unknown) => {
+  const stream = startTls(await session.openTcp(address, port, OPEN_TIMEOUT_MS), address, tls).on(
+    'error',
+    () => {},
+  )
+  await rejectIfLate(once(stream, 'secureConnect'), OPEN_TIMEOUT_MS).catch((error: unknown) => {
     stream.destroy()
     throw error
   })

@@ -1,42 +1,36 @@
 import { randomBytes } from 'node:crypto'
 
 /**
- * The mark of a frame. Frames separate the output of our scripts from anything that a login prints:
+ * The delimiter of a frame. Frames separate the output of our scripts from anything that a login prints:
  *
  *     MARK LENGTH MARK TEXT MARK      (blanks around LENGTH, none elsewhere)
  *
- * MARK is random for each command. The command line has it only in halves, so a shell that echoes its
- * commands prints no mark. LENGTH is in bytes, so foreign output inside a frame is detected.
+ * MARK is random for each command. The command line contains it only in two halves, so a shell that echoes
+ * its commands prints no mark. LENGTH is in bytes, so foreign output inside a frame is detected.
  */
 export interface Mark {
   readonly text: string
-  /** The two words of the command line that make it. */
+  /** The two arguments on the command line from which the host builds the mark. */
   readonly halves: readonly [string, string]
 }
 
-/**
- * The delimiter separates a command's output from what the login prints. The command line gets it in two
- * halves, so that an echo of that line is not taken for the delimiter.
- */
-export const newOutputDelimiter = (): Mark => {
+export const newMark = (): Mark => {
   const text = randomBytes(16).toString('hex')
   return { text, halves: [text.slice(0, 16), text.slice(16)] }
 }
 
-/**
- * The progress of a reader. `mangled` means foreign output inside a frame, and `too-much` an exceeded limit.
- */
+/** A reader's progress. `mangled` means foreign output inside a frame, and `too-much` an exceeded limit. */
 export type FrameState = 'before' | 'within' | 'whole' | 'mangled' | 'too-much'
 
 export interface FrameReader {
-  /** Takes the next bytes of the stream; calls back for each whole frame, in order. */
+  /** Consumes the next bytes of the stream, and calls back for each complete frame, in order. */
   take(chunk: Buffer): void
   state(): FrameState
   /** Returns the beginning of the output outside the frames. */
   noise(): string
 }
 
-/** The bytes of noise that are kept, and the bytes that are tolerated before the first frame. */
+/** Noise is output outside the frames. These limit how much is kept, and how much may precede a frame. */
 export const KEPT_NOISE = 4096
 export const MAX_NOISE = 16 * 1024 * 1024
 
@@ -76,10 +70,10 @@ export const frameReader = (mark: Mark, maxBytes: number, onFrame: (text: Buffer
     chunks = [all]
     const start = all.indexOf(markBytes)
     if (start < 0) {
-      // The mark may have come in part.
-      const sure = Math.max(0, all.length - markBytes.length + 1)
-      keepAsNoise(all.subarray(0, sure))
-      keepOnly(all.subarray(sure))
+      // The buffer may end with the beginning of a mark.
+      const noiseEnd = Math.max(0, all.length - markBytes.length + 1)
+      keepAsNoise(all.subarray(0, noiseEnd))
+      keepOnly(all.subarray(noiseEnd))
       return false
     }
     if (start > 0) {
@@ -138,8 +132,8 @@ const startOfPossibleEnd = (bytes: Buffer, mark: Mark): number => {
 
 /**
  * Creates a reader for a stdout that is too large to collect: `MARK * MARK TEXT:STATUS MARK`. `onText` gets
- * the text as it arrives, and `onStatus` the colon and status. `:MARK` without a status is only a sign of
- * life, and is dropped. Foreign output inside the text is not detected.
+ * the text as it arrives, and `onStatus` the colon and status. `:MARK` without a status is a keepalive, and
+ * is dropped. Foreign output inside the text is not detected.
  */
 export const streamReader = (
   mark: Mark,
@@ -150,26 +144,27 @@ export const streamReader = (
   const head = Buffer.from(`${mark.text} * ${mark.text}`)
   let state: FrameState = 'before'
   /** Bytes that may turn out to be part of the frame's head or end. */
-  let held: Buffer = Buffer.alloc(0)
+  let pending: Buffer = Buffer.alloc(0)
   let noise = ''
   let noiseBytes = 0
 
   const findHead = (): void => {
-    const start = held.indexOf(head)
-    const foreign = held.subarray(0, start < 0 ? Math.max(0, held.length - head.length + 1) : start)
+    const start = pending.indexOf(head)
+    const foreign = pending.subarray(0, start < 0 ? Math.max(0, pending.length - head.length + 1) : start)
     noise = (noise + foreign.toString('utf8', 0, KEPT_NOISE)).slice(0, KEPT_NOISE)
     noiseBytes += foreign.length
-    held = held.subarray(foreign.length + (start < 0 ? 0 : head.length))
+    pending = pending.subarray(foreign.length + (start < 0 ? 0 : head.length))
     if (start >= 0) state = 'within'
     else if (noiseBytes > MAX_NOISE) state = 'too-much'
   }
   const passText = (): void => {
     while (state === 'within') {
-      const endAt = held.indexOf(end)
-      const sure = endAt < 0 ? startOfPossibleEnd(held, mark) : Math.max(0, held.lastIndexOf(':', endAt))
-      if (sure > 0) onText(held.subarray(0, sure))
-      const status = held.subarray(sure, endAt)
-      held = held.subarray(endAt < 0 ? sure : endAt + end.length)
+      const endAt = pending.indexOf(end)
+      const textEnd =
+        endAt < 0 ? startOfPossibleEnd(pending, mark) : Math.max(0, pending.lastIndexOf(':', endAt))
+      if (textEnd > 0) onText(pending.subarray(0, textEnd))
+      const status = pending.subarray(textEnd, endAt)
+      pending = pending.subarray(endAt < 0 ? textEnd : endAt + end.length)
       if (endAt < 0) return
       if (status.toString('latin1') === ':') continue
       state = 'whole'
@@ -179,12 +174,12 @@ export const streamReader = (
   return {
     take: (chunk) => {
       if (state === 'whole' || state === 'too-much') return
-      held = held.length === 0 ? chunk : Buffer.concat([held, chunk])
+      pending = pending.length === 0 ? chunk : Buffer.concat([pending, chunk])
       if (state === 'before') findHead()
       if (state === 'within') passText()
     },
     state: () => state,
-    noise: () => (state === 'before' ? (noise + held.toString('utf8')).slice(0, KEPT_NOISE) : noise),
+    noise: () => (state === 'before' ? (noise + pending.toString('utf8')).slice(0, KEPT_NOISE) : noise),
   }
 }
 

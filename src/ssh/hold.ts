@@ -5,7 +5,7 @@ import { formatDuration } from '../time/format.js'
 import { type ExecContext, sendInput, startRemoteCommand, unknownOutcomeFailure } from './exec.js'
 import type { Execution } from './execution.js'
 import { frameReader } from './frame.js'
-import type { Command, HeldCommand } from './port.js'
+import type { Command, HeldCommand } from './host-session.js'
 
 /** The time a held command has to end after its stdin was closed. Then its channel is closed. */
 const RELEASE_MS = 5000
@@ -49,34 +49,34 @@ const waitUntilReady = (context: ExecContext, command: Command, execution: Execu
   new Promise((resolve, reject) => {
     const { label, timeoutMs } = command
     const printed: string[] = []
-    let kept = 0
+    let keptBytes = 0
     let status: string | undefined
     let unframedStderr = ''
     const settle = (action: () => void): void => {
       clearTimeout(timer)
       action()
     }
-    const refuse = (why: string): void =>
+    const fail = (why: string): void =>
       settle(() => reject(unknownOutcomeFailure(context, label, why + noise())))
-    const timer = setTimeout(() => refuse(`it was not ready within ${formatDuration(timeoutMs)}`), timeoutMs)
+    const timer = setTimeout(() => fail(`it was not ready within ${formatDuration(timeoutMs)}`), timeoutMs)
     const end = `${execution.mark.text}=`
     const lines = frameReader(execution.mark, MAX_KEPT_BYTES, (bytes) => {
       const [line = '', ending] = bytes.toString('utf8').split(end)
       status ??= ending
       if (line === 'ready') return settle(resolve)
-      kept += bytes.length
-      if (line.trim() !== '' && kept < MAX_KEPT_BYTES) printed.push(line.trim())
+      keptBytes += bytes.length
+      if (line.trim() !== '' && keptBytes < MAX_KEPT_BYTES) printed.push(line.trim())
     })
     const noise = (): string => {
       const text = visibleLine(`${unframedStderr}\n${lines.noise()}`)
       return text === '' ? '' : `; the host printed: ${text}`
     }
-    // Both are read to the end, ready or not: a full pipe would block the command.
+    // Both streams are read to the end even after `ready`, because a full pipe would block the command.
     execution.read(
       (chunk) => {
         lines.take(chunk)
-        if (lines.state() === 'mangled') refuse('its output was mixed with other output')
-        if (lines.state() === 'too-much') refuse(`it printed more than ${MAX_KEPT_BYTES} bytes`)
+        if (lines.state() === 'mangled') fail('its output was mixed with other output')
+        if (lines.state() === 'too-much') fail(`it printed more than ${MAX_KEPT_BYTES} bytes`)
       },
       (chunk) => {
         if (unframedStderr.length < MAX_KEPT_BYTES) unframedStderr += chunk.toString('utf8')

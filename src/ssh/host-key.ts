@@ -10,8 +10,8 @@ import {
   parseKnownHosts,
   type HostKeyVerdict,
 } from './known-hosts.js'
-import type { ConnectTrouble } from './failure-kinds.js'
-import { fingerprintOf, hostKeyAlgorithms, keyTypeOf, nameOfKey, type KeyName } from './wire.js'
+import type { ConnectProblem } from './failure-kinds.js'
+import { fingerprintOf, hostKeyAlgorithms, keyTypeOf, keyIdOf, type KeyId } from './wire.js'
 
 export type HostKeyChecking = 'strict' | 'accept-new'
 
@@ -45,9 +45,9 @@ export const hostKeyPolicy = (
         return { verdict: authority === undefined ? verdict : { ...verdict, authority } }
       }
       // The host is kept as an exact name and not as a pattern, because it could contain a `*`.
-      const ours = knownHostsName(host, port)
+      const hostName = knownHostsName(host, port)
       const key = Buffer.from(blob)
-      entries.push({ revoked: false, matches: (name) => name === ours, type: keyTypeOf(key), blob: key })
+      entries.push({ revoked: false, matches: (name) => name === hostName, type: keyTypeOf(key), blob: key })
       return {
         verdict: { kind: 'known' },
         accepted: () => onAccepted(knownHostsLine(host, port, blob), fingerprintOf(blob), host),
@@ -57,15 +57,15 @@ export const hostKeyPolicy = (
 }
 
 /**
- * Returns the checks for all connections to one host: they must show the key of the first. A name may lead to
- * several machines, and known_hosts may list the keys of all of them.
+ * Wraps a policy so that all connections to one host must present the same key as the first. A name may lead
+ * to several machines, and known_hosts may list the keys of all of them.
  */
 export const pinFirstHostKey = (policy: HostKeyPolicy): HostKeyPolicy => {
   let first: Buffer | undefined
   return {
     algorithms: policy.algorithms,
     check: (host, port, blob) => {
-      if (first && !first.equals(blob)) return { verdict: { kind: 'not-the-first', first: nameOfKey(first) } }
+      if (first && !first.equals(blob)) return { verdict: { kind: 'not-the-first', first: keyIdOf(first) } }
       const checked = policy.check(host, port, blob)
       if (checked.verdict.kind === 'known') first = Buffer.from(blob)
       return checked
@@ -73,10 +73,10 @@ export const pinFirstHostKey = (policy: HostKeyPolicy): HostKeyPolicy => {
   }
 }
 
-type HostKeyTrouble = Extract<ConnectTrouble, { kind: 'host-key' }>
+type HostKeyProblem = Extract<ConnectProblem, { kind: 'host-key' }>
 
-export const explainHostKey = (trouble: HostKeyTrouble, target: SshTarget): { why: string; next: string } => {
-  const { verdict, key, line } = trouble
+export const explainHostKey = (problem: HostKeyProblem, target: SshTarget): { why: string; next: string } => {
+  const { verdict, key, line } = problem
   switch (verdict.kind) {
     case 'mismatch':
       return explainMismatch(verdict.expected, key, target)
@@ -105,7 +105,7 @@ export const explainHostKey = (trouble: HostKeyTrouble, target: SshTarget): { wh
   }
 }
 
-const explainMismatch = (expected: readonly KeyName[], key: KeyName, target: SshTarget) => {
+const explainMismatch = (expected: readonly KeyId[], key: KeyId, target: SshTarget) => {
   const listed = expected.map(formatKey).join(' and the ')
   const name = knownHostsName(target.host, target.port)
   if (!expected.some(({ type }) => type === key.type)) {
@@ -124,10 +124,10 @@ const explainMismatch = (expected: readonly KeyName[], key: KeyName, target: Ssh
   }
 }
 
-const fingerprintCommand = ({ type }: KeyName): string =>
+const fingerprintCommand = ({ type }: KeyId): string =>
   shell`ssh-keygen -lf /etc/ssh/ssh_host_${keyFileType(type)}_key.pub`
 
-const formatKey = ({ type, fingerprint }: KeyName): string => `${type} key ${fingerprint}`
+const formatKey = ({ type, fingerprint }: KeyId): string => `${type} key ${fingerprint}`
 
 /** Returns the key type as it appears in the file name /etc/ssh/ssh_host_TYPE_key.pub. */
 const keyFileType = (type: string): string =>

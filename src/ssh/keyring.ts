@@ -1,4 +1,4 @@
-/** Several keys to log in with, which may differ from host to host, as a person's own machine has them. */
+/** The keys on a user's own machine, which may differ from host to host. */
 import type { SshTarget } from '../cluster/member.js'
 import type { UsableKey } from './private-key.js'
 import type { SshCertificate } from './wire.js'
@@ -13,22 +13,23 @@ export interface Identity {
   readonly sign: (data: Buffer) => Promise<Buffer>
 }
 
-/** What there is to log in to one host with. */
+/** The identities that are available for logging in to one host. */
 export interface HostIdentities {
   /** In the order in which they are offered. */
   readonly identities: readonly Identity[]
   /** A key that is so likely to be right that it is tried alone first, which saves two round trips. */
-  readonly likely?: UsableKey | undefined
+  readonly preferredKey?: UsableKey | undefined
   /** A clause for a refused login: which keys were offered, and which others could not be used. */
-  readonly account: string
+  readonly keySummary: string
 }
 
-/** Returns the identities for a login; undefined if the run's own key is meant for it. */
+/** Returns the identities for a login, or undefined if the key from the inputs applies to it. */
 export type Keyring = (target: SshTarget) => HostIdentities | undefined
 
 /**
- * A host would accept a key that is still encrypted. The connection is given up, because a person may take
- * longer than the host waits. After `unlock`, the keyring has the decrypted key or no longer offers it.
+ * Signals that a host would accept a key that is still encrypted. The connection is abandoned, because typing
+ * the passphrase may take longer than the host waits. After `unlock`, the keyring has the decrypted key or no
+ * longer offers it.
  */
 export class KeyLocked extends Error {
   constructor(readonly unlock: () => Promise<void>) {

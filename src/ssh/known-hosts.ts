@@ -1,28 +1,28 @@
 import { createHmac } from 'node:crypto'
 import type { SshTarget } from '../cluster/member.js'
-import { isCompleteKey, keyTypeOf, nameOfKey, type KeyName } from './wire.js'
+import { isCompleteKey, keyTypeOf, keyIdOf, type KeyId } from './wire.js'
 
 /**
  * Checks whether an OpenSSH pattern with `*` and `?` matches a whole name, ignoring case. Backtracks only to
  * the last star, which gives the same result as OpenSSH's full search (match.c match_pattern).
  */
 export const globMatches = (pattern: string, name: string): boolean => {
-  const [signs, letters] = [pattern.toLowerCase(), name.toLowerCase()]
-  let [sign, letter] = [0, 0]
-  /** The position after the last star, and the first letter that this star has not consumed. */
-  let star: { readonly sign: number; letter: number } | undefined
-  while (letter < letters.length) {
-    if (signs[sign] === '*') star = { sign: ++sign, letter }
-    else if (signs[sign] === '?' || (sign < signs.length && signs[sign] === letters[letter])) {
-      sign++
-      letter++
+  const [glob, text] = [pattern.toLowerCase(), name.toLowerCase()]
+  let [globAt, textAt] = [0, 0]
+  /** The position after the last star, and the first character that this star has not consumed. */
+  let star: { readonly globAt: number; textAt: number } | undefined
+  while (textAt < text.length) {
+    if (glob[globAt] === '*') star = { globAt: ++globAt, textAt }
+    else if (glob[globAt] === '?' || (globAt < glob.length && glob[globAt] === text[textAt])) {
+      globAt++
+      textAt++
     } else if (star) {
-      sign = star.sign
-      letter = ++star.letter
+      globAt = star.globAt
+      textAt = ++star.textAt
     } else return false
   }
-  while (signs[sign] === '*') sign++
-  return sign === signs.length
+  while (glob[globAt] === '*') globAt++
+  return globAt === glob.length
 }
 
 /** One usable line of known_hosts. */
@@ -54,10 +54,10 @@ export type HostKeyVerdict =
   /** `authority`: the line of a certificate authority that vouches for it, where there is one. */
   | { readonly kind: 'unknown'; readonly authority?: number }
   | { readonly kind: 'revoked' }
-  /** The host is listed, with other keys than the one it showed. */
-  | { readonly kind: 'mismatch'; readonly expected: readonly KeyName[] }
-  /** An earlier connection of this run to the host has shown another key. */
-  | { readonly kind: 'not-the-first'; readonly first: KeyName }
+  /** The host is listed, but not with the key that it presented. */
+  | { readonly kind: 'mismatch'; readonly expected: readonly KeyId[] }
+  /** The host presented a different key on an earlier connection of this run. */
+  | { readonly kind: 'not-the-first'; readonly first: KeyId }
 
 /** Returns a host's name in known_hosts, in lower case: plain for port 22, otherwise `[host]:port`. */
 export const knownHostsName = (host: string, port: number): string =>
@@ -66,7 +66,7 @@ export const knownHostsName = (host: string, port: number): string =>
 export const knownHostsLine = (host: string, port: number, blob: Buffer): string =>
   `${knownHostsName(host, port)} ${keyTypeOf(blob)} ${blob.toString('base64')}`
 
-/** Reads known_hosts text; lines that cannot be understood come back as problems, the others still count. */
+/** Parses known_hosts. Invalid lines are returned as problems, and do not affect the other lines. */
 export const parseKnownHosts = (
   text: string,
 ): { entries: KnownHost[]; authorities: HostAuthority[]; problems: KnownHostsProblem[] } => {
@@ -93,12 +93,12 @@ export const checkHostKey = (
   port: number,
   blob: Buffer,
 ): HostKeyVerdict => {
-  const ours = entriesForHost(entries, host, port)
-  const same = ours.filter((entry) => entry.blob.equals(blob))
+  const forHost = entriesForHost(entries, host, port)
+  const same = forHost.filter((entry) => entry.blob.equals(blob))
   if (same.some(({ revoked }) => revoked)) return { kind: 'revoked' }
   if (same.length > 0) return { kind: 'known' }
-  const expected = ours.filter(({ revoked }) => !revoked).map((entry) => nameOfKey(entry.blob))
-  const isListed = expected.length > 0 && ours.some((entry) => entry.matches(knownHostsName(host, port)))
+  const expected = forHost.filter(({ revoked }) => !revoked).map((entry) => keyIdOf(entry.blob))
+  const isListed = expected.length > 0 && forHost.some((entry) => entry.matches(knownHostsName(host, port)))
   return isListed ? { kind: 'mismatch', expected } : { kind: 'unknown' }
 }
 
@@ -121,8 +121,8 @@ export const knownKeyTypes = (entries: readonly KnownHost[], host: string, port:
  */
 const entriesForHost = (entries: readonly KnownHost[], host: string, port: number): KnownHost[] => {
   const listed = (name: string): KnownHost[] => entries.filter((entry) => entry.matches(name))
-  const ours = listed(knownHostsName(host, port))
-  return ours.length > 0 ? ours : listed(knownHostsName(host, 22))
+  const forHost = listed(knownHostsName(host, port))
+  return forHost.length > 0 ? forHost : listed(knownHostsName(host, 22))
 }
 
 /**

@@ -4,19 +4,19 @@ import { visibleLine } from '../text.js'
 import { certifiedKeys, identityAgent, type CertifiedKey, type Credentials } from './agent.js'
 import { ssh2 } from './library.js'
 import type { LoginAttempt, LoginEnding } from './failure-kinds.js'
-import { describeCertificate, type SshCertificate, nameOfKey, type KeyName } from './wire.js'
+import { describeCertificate, type SshCertificate, keyIdOf, type KeyId } from './wire.js'
 
 /** Explains why certificates were rejected, or lack their key. Undefined if the login had none. */
 export const explainCertificateLogin = ({
   user,
   certificates,
-  keyless,
-}: Pick<LoginAttempt, 'user' | 'certificates' | 'keyless'>):
+  certificateWithoutKey,
+}: Pick<LoginAttempt, 'user' | 'certificates' | 'certificateWithoutKey'>):
   | { readonly tried: string; readonly next: string }
   | undefined => {
-  if (keyless) {
+  if (certificateWithoutKey) {
     return {
-      tried: `the ssh-agent does not have the key of ssh-certificate (${describeCertificate(keyless)})`,
+      tried: `the ssh-agent does not have the key of ssh-certificate (${describeCertificate(certificateWithoutKey)})`,
       next: 'add that key to the agent with ssh-add, or set ssh-private-key',
     }
   }
@@ -29,17 +29,14 @@ export const explainCertificateLogin = ({
   }
 }
 
-/**
- * Only the host knows which principals fit a login (AuthorizedPrincipalsFile), so they are not checked
- * earlier.
- */
+/** Principals are not validated earlier, because only the host knows which fit (AuthorizedPrincipalsFile). */
 const certificateAdvice = ({ principals, authority }: SshCertificate, user: string): string => {
-  const trusted = `check that TrustedUserCAKeys in the sshd_config there points to a file with the CA ${authority.fingerprint}`
-  if (principals.includes(user)) return trusted
-  const mapped = `have the certificate signed for ${user}`
+  const checkTrust = `check that TrustedUserCAKeys in the sshd_config there points to a file with the CA ${authority.fingerprint}`
+  if (principals.includes(user)) return checkTrust
+  const signForUser = `have the certificate signed for ${user}`
   return principals.length === 0
-    ? `${mapped}, because sshd accepts none without a principal; then ${trusted}`
-    : `${mapped}, or let AuthorizedPrincipalsFile there list one of its principals for ${user}; then ${trusted}`
+    ? `${signForUser}, because sshd accepts none without a principal; then ${checkTrust}`
+    : `${signForUser}, or let AuthorizedPrincipalsFile there list one of its principals for ${user}; then ${checkTrust}`
 }
 
 /** ssh2's callback that picks the next login method, and a record of the server's responses. */
@@ -63,14 +60,14 @@ export const createLoginRecorder = (
   credentials: Credentials,
   client: () => Client | null,
 ): LoginRecorder => {
-  const { key, certificate, agentSocket, found } = credentials
+  const { key, certificate, agentSocket, hostIdentities } = credentials
   let certificates: readonly SshCertificate[] = []
   let offered: readonly string[] = []
-  let acceptedKeys = false
+  let allowsPublicKey = false
   let partial = false
-  let shown = false
+  let hasOfferedKey = false
   let banner = ''
-  // "none" first: it makes the server list its methods, and some (Tailscale's) log in by it.
+  // "none" comes first, because it makes the server list its methods, and Tailscale SSH logs in with it.
   const methods: object[] = [{ type: 'none', username: user }]
   if (key ? certificate : agentSocket) {
     const find = async (): Promise<readonly CertifiedKey[]> => {
@@ -82,31 +79,36 @@ export const createLoginRecorder = (
   }
   if (key) methods.push({ type: 'publickey', username: user, key: key.key })
   else if (agentSocket) methods.push({ type: 'agent', username: user, agent: agentSocket })
-  if (found) {
-    const agent = identityAgent(() => Promise.resolve(found.identities), client)
+  if (hostIdentities) {
+    const agent = identityAgent(() => Promise.resolve(hostIdentities.identities), client)
     methods.push({ type: 'agent', username: user, agent })
   }
 
-  const handler = (left: readonly string[] | null, partialSuccess?: boolean | null): object | false => {
-    if (left) {
+  const handler = (
+    methodsLeft: readonly string[] | null,
+    partialSuccess?: boolean | null,
+  ): object | false => {
+    if (methodsLeft) {
       // Tailscale SSH denies access with a banner and no method.
-      if (!shown && left.length === 0) return false
+      if (!hasOfferedKey && methodsLeft.length === 0) return false
       // A banner before the first list of methods is a general notice, and explains no rejection.
-      if (!shown) banner = ''
-      // ssh2 loses the partial success of an RSA key, which it offers again. The server then no longer lists
-      // publickey, which shows it too.
-      if (shown && (partialSuccess || (acceptedKeys && left.length > 0 && !left.includes('publickey'))))
+      if (!hasOfferedKey) banner = ''
+      // ssh2 loses the partial success of an RSA key, which it offers again. A partial success also shows in
+      // that the server no longer lists publickey.
+      if (
+        hasOfferedKey &&
+        (partialSuccess || (allowsPublicKey && methodsLeft.length > 0 && !methodsLeft.includes('publickey')))
+      )
         partial = true
-      acceptedKeys ||= left.includes('publickey')
-      offered = left
+      allowsPublicKey ||= methodsLeft.includes('publickey')
+      offered = methodsLeft
     }
     const method = methods.shift()
-    shown ||= method !== undefined && left !== null
+    hasOfferedKey ||= method !== undefined && methodsLeft !== null
     return method ?? false
   }
   return {
-    // The typings know only the callback form; ssh2 takes the next method as return value too, `false` for
-    // "no more".
+    // The typings know only the callback form. ssh2 also accepts a returned method, or `false` for none.
     handler: handler as unknown as AuthHandlerMiddleware,
     recordBanner: (text) => void (banner = `${banner}${text}\n`.slice(0, MAX_BANNER_LENGTH)),
     banner: () => visibleLine(banner),
@@ -117,38 +119,38 @@ export const createLoginRecorder = (
       source: key ? 'key' : agentSocket ? 'agent' : 'nothing',
       keys: key ? [typeAndFingerprint(key)] : agentSocket ? await agentKeys(agentSocket) : [],
       certificates,
-      keyless: certificates.length === 0 ? certificate : undefined,
-      ...(found && {
+      certificateWithoutKey: certificates.length === 0 ? certificate : undefined,
+      ...(hostIdentities && {
         source: 'keyring',
-        keys: found.identities.map(({ publicKey }) => nameOfKey(publicKey)),
-        account: found.account,
+        keys: hostIdentities.identities.map(({ publicKey }) => keyIdOf(publicKey)),
+        keySummary: hostIdentities.keySummary,
       }),
     }),
   }
 }
 
 /** The key itself must not reach an error. */
-const typeAndFingerprint = ({ type, fingerprint }: KeyName): KeyName => ({ type, fingerprint })
+const typeAndFingerprint = ({ type, fingerprint }: KeyId): KeyId => ({ type, fingerprint })
 
 /** Lists the keys of an agent for a message. Returns none if the agent does not answer. */
-const agentKeys = (socket: string): Promise<KeyName[]> =>
+const agentKeys = (socket: string): Promise<KeyId[]> =>
   new Promise((resolve) => {
     ssh2()
       .createAgent(socket)
       .getIdentities((error, keys) => {
-        resolve(error || !keys ? [] : (keys as unknown[]).flatMap(nameOfIdentity))
+        resolve(error || !keys ? [] : (keys as unknown[]).flatMap(keyIdsOfIdentity))
       })
   })
 
 /** Accepts an ssh-agent's key in any form that ssh2 delivers. Returns an empty list for an unknown form. */
-const nameOfIdentity = (identity: unknown): KeyName[] => {
+const keyIdsOfIdentity = (identity: unknown): KeyId[] => {
   const blob = (identity as { pubKey?: unknown }).pubKey ?? identity
-  if (Buffer.isBuffer(blob)) return [nameOfKey(blob)]
+  if (Buffer.isBuffer(blob)) return [keyIdOf(blob)]
   const parsed = blob as Partial<ParsedKey>
-  return typeof parsed.getPublicSSH === 'function' ? [nameOfKey(parsed.getPublicSSH())] : []
+  return typeof parsed.getPublicSSH === 'function' ? [keyIdOf(parsed.getPublicSSH())] : []
 }
 
-const MAX_NAMED = 4
+const MAX_LISTED_KEYS = 4
 
 /** `banner` is the server's response to the key. */
 export const explainLogin = (
@@ -193,7 +195,7 @@ export const explainLogin = (
   if (source === 'keyring' && (offered.length === 0 || offered.includes('publickey'))) {
     const tooMany = ending === 'too-many' ? 'the server closed the connection after too many wrong keys' : ''
     return {
-      why: refused(attempt.account ?? '', tooMany),
+      why: refused(attempt.keySummary ?? '', tooMany),
       next:
         `check that ${user} is the right user (ssh-user), and specify the key: with IdentityFile in ~/.ssh/config, ` +
         'or with --ssh-private-key @FILE',
@@ -210,7 +212,7 @@ export const explainLogin = (
             'is empty or not available to this run, as in a fork or a different environment',
     }
   }
-  // The host may also simply have no such key, so the usual advice follows.
+  // The host may simply have no Ed25519 host key, so the usual advice follows this hint.
   const isTypeSuspect = attempt.lacksEd25519 === true && keys.some(({ type }) => type === 'ssh-ed25519')
   const suspicion = isTypeSuspect
     ? 'it has no Ed25519 host key, so it may forbid that type, as under FIPS'
@@ -246,7 +248,7 @@ export const explainLogin = (
       suspicion,
     ),
     next:
-      banner === '' || !ACCOUNT.test(banner)
+      banner === '' || !ACCOUNT_PROBLEM.test(banner)
         ? `${otherType}check that this key is in ~${user}/.ssh/authorized_keys there, that the file and its directories are writable by ${user} only, ` +
           'that sshd allows its type (PubkeyAcceptedAlgorithms), and that ssh-user is right' +
           (user === 'root' ? ' (sshd refuses root unless PermitRootLogin allows keys)' : '')
@@ -254,8 +256,8 @@ export const explainLogin = (
   }
 }
 
-const formatKeys = (keys: readonly KeyName[]): string => {
-  const named = keys.slice(0, MAX_NAMED).map(({ type, fingerprint }) => `${type} ${fingerprint}`)
+const formatKeys = (keys: readonly KeyId[]): string => {
+  const named = keys.slice(0, MAX_LISTED_KEYS).map(({ type, fingerprint }) => `${type} ${fingerprint}`)
   const left = keys.length - named.length
   return [...named, ...(left > 0 ? [`${left} more`] : [])].join(', ')
 }
@@ -264,7 +266,7 @@ const BOOTING = /not permitted to log in|booting up|going down|shut(ting)? down|
 const EXPIRED = /expired/i
 const PASSWORD = /password/i
 const LOCKED = /locked|disabled/i
-const ACCOUNT = /not permitted to log in|booting up|going down|expired|locked|disabled/i
+const ACCOUNT_PROBLEM = /not permitted to log in|booting up|going down|expired|locked|disabled/i
 
 /** Returns the advice for an account that PAM rejects (pam_nologin, pam_unix, pam_faillock, pam_access). */
 const accountAdvice = (banner: string, user: string): string => {

@@ -1,20 +1,19 @@
 /**
- * The SSH connections to one host. That is one, unless its sshd allows fewer sessions on a connection
- * (MaxSessions) than a run needs at once: a lock or a temporary etcd keeps its session until it is released.
+ * The SSH connections to one host. There is only one, unless sshd allows fewer sessions on a connection
+ * (MaxSessions) than a run needs at once. A lock or a temporary etcd keeps its session until it is released.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { rejectIfLate } from '../time/abort.js'
 import type { Connection } from './connect.js'
 import type { StartedCommand } from './session-channel.js'
 
-/** A semaphore: a fixed number of slots, and a queue for callers that find none free. */
-interface Slots {
+/** A fixed number of slots, and a first-in, first-out queue for callers that find none free. */
+interface Semaphore {
   /** Resolves with a function that releases the slot, or with undefined if none became free in time. */
   take(timeoutMs: number): Promise<(() => void) | undefined>
 }
 
-/** The semaphore serves callers in order. */
-const createSemaphore = (count: number): Slots => {
+const createSemaphore = (count: number): Semaphore => {
   let free = count
   const queue: (() => void)[] = []
 
@@ -35,15 +34,15 @@ const createSemaphore = (count: number): Slots => {
         return Promise.resolve(releaseOnce())
       }
       return new Promise((resolve) => {
-        const turn = (): void => {
+        const grant = (): void => {
           clearTimeout(timer)
           resolve(releaseOnce())
         }
         const timer = setTimeout(() => {
-          queue.splice(queue.indexOf(turn), 1)
+          queue.splice(queue.indexOf(grant), 1)
           resolve(undefined)
         }, timeoutMs)
-        queue.push(turn)
+        queue.push(grant)
       })
     },
   }
@@ -55,19 +54,19 @@ const MAX_SESSIONS = 8
 /** The pause between two requests for a session that sshd refuses. */
 const REFUSED_WAIT_MS = 50
 
-/** How long a command waits for another one's session before a further connection is opened. */
-const PATIENCE_MS = 250
+/** How long a command waits for a free session before an additional connection is opened. */
+const GROW_AFTER_MS = 250
 
-/** The pause after a further connection has failed. Hosts ban addresses whose logins fail often. */
+/** The pause after an additional connection has failed. Hosts ban addresses whose logins fail often. */
 const RECONNECT_WAIT_MS = 30_000
 
-/** The longest wait for a session if no further connection can be had, whatever the command's own limit. */
-const LAST_WAIT_MS = 60_000
+/** The longest wait for a session if no additional connection is possible, whatever the command's timeout. */
+const MAX_SESSION_WAIT_MS = 60_000
 
 /** The parts of a connection that the pool uses. */
-export type Pooled = Pick<Connection, 'socket' | 'lost' | 'onLost' | 'exec' | 'close'>
+export type PooledConnection = Pick<Connection, 'socket' | 'lost' | 'onLost' | 'exec' | 'close'>
 
-/** A started command, with the socket and the loss of the connection that it runs on. */
+/** A started command, with the socket and `onLost` of the connection that it runs on. */
 export type PooledCommand = StartedCommand & Pick<Connection, 'socket' | 'onLost'>
 
 /** The server has refused a command's session until the end of the wait. The message is ssh2's. */
@@ -85,7 +84,7 @@ export class SessionRefused extends Error {
 
 export interface ConnectionPool {
   /** The limit on concurrent commands, and so on connections. sshd does not count forwarded ports. */
-  readonly sessions: Slots
+  readonly sessions: Semaphore
   /** Returns why the first connection ended, or undefined while it is up. It is never replaced. */
   lost(): string | undefined
   /**
@@ -97,7 +96,10 @@ export interface ConnectionPool {
 }
 
 /** Creates the pool of a host from its first connection. `connectAgain` opens a further one. */
-export const createConnectionPool = (first: Pooled, connectAgain: () => Promise<Pooled>): ConnectionPool => {
+export const createConnectionPool = (
+  first: PooledConnection,
+  connectAgain: () => Promise<PooledConnection>,
+): ConnectionPool => {
   /** The newest first, each with the number of commands that start or run on it. */
   const all = [{ connection: first, commands: 0 }]
   let isConnecting = false
@@ -150,16 +152,16 @@ export const createConnectionPool = (first: Pooled, connectAgain: () => Promise<
     exec: async (line, timeoutMs, input) => {
       const since = Date.now()
       for (;;) {
-        const known = all.length
+        const connectionCount = all.length
         try {
           return await execOnce(line, timeoutMs, input)
         } catch (error) {
           if (!isRefusedSession(error)) throw error
           const waitedMs = Date.now() - since
-          if (waitedMs >= PATIENCE_MS) void grow()
-          const limitMs = failed ? Math.min(timeoutMs, LAST_WAIT_MS) : timeoutMs
-          // A login may take longer than a short command may, and has its own limit.
-          if (waitedMs >= limitMs && !isConnecting && all.length === known)
+          if (waitedMs >= GROW_AFTER_MS) void grow()
+          const limitMs = failed ? Math.min(timeoutMs, MAX_SESSION_WAIT_MS) : timeoutMs
+          // Keep waiting while a login is in progress, which has its own timeout and may outlast this one.
+          if (waitedMs >= limitMs && !isConnecting && all.length === connectionCount)
             throw new SessionRefused(error.message, limitMs, failed?.error)
           await sleep(REFUSED_WAIT_MS)
         }

@@ -1,7 +1,7 @@
 import { createPrivateKey, randomBytes, type KeyObject } from 'node:crypto'
 import type { ParsedKey } from 'ssh2'
 import { keyParser } from './library.js'
-import { encodeSshString, nameOfKey, type KeyName } from './wire.js'
+import { encodeSshString, keyIdOf, type KeyId } from './wire.js'
 
 /**
  * Converts a PKCS#8 key, as OpenSSL 3 writes it, to a format that ssh2 reads. Returns undefined for key types
@@ -43,7 +43,7 @@ const openSshEd25519 = (key: KeyObject): string => {
 }
 
 /** A private key ready for use, decrypted, in memory only. */
-export interface UsableKey extends KeyName {
+export interface UsableKey extends KeyId {
   readonly key: ParsedKey
 }
 
@@ -69,7 +69,7 @@ export const checkPrivateKey = (given: string, passphrase = ''): PrivateKeyCheck
   const text = given.trim()
   if (text === '')
     return unusableKeyResult('empty', 'it is empty', 'check that its secret or variable is set')
-  const keys = privateKeysIn(text)
+  const keys = splitPrivateKeys(text)
   if (keys.length > 1) {
     return unusableKeyResult(
       'several',
@@ -87,14 +87,14 @@ const decryptKey = (key: string, passphrase: string): PrivateKeyCheck => {
     if (parsed instanceof Error) return classifyKeyError(parsed.message, key, passphrase)
     if (!parsed.isPrivateKey())
       return unusableKeyResult('public', 'it is a public key', 'use the private key')
-    return { ok: true, key: { key: parsed, ...nameOfKey(parsed.getPublicSSH()) } }
+    return { ok: true, key: { key: parsed, ...keyIdOf(parsed.getPublicSSH()) } }
   } catch (error) {
     return classifyKeyError(error instanceof Error ? error.message : '', key, passphrase)
   }
 }
 
 /** Each key starts at its BEGIN line, so a truncated key counts too. */
-const privateKeysIn = (text: string): readonly string[] =>
+const splitPrivateKeys = (text: string): readonly string[] =>
   text
     .split(/(?=-----BEGIN )/)
     .filter((part) => /^-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY-----/.test(part))

@@ -69,7 +69,7 @@ export const isOpen = (channel: ClientChannel): boolean => {
  * Runs `line` in an open session, and calls `started` synchronously when the server replies. If the server
  * closes the session instead, the command may have started, so it is never sent again.
  */
-export const execIn = (
+export const execOnChannel = (
   client: Client,
   channel: ClientChannel,
   line: string,
@@ -89,9 +89,9 @@ export const execIn = (
 }
 
 /**
- * Sends a command's whole input and its end right behind the request to run it, if that fits into one packet
- * and the server has room for it. Returns whether it did. OpenSSH announces its room only with the start of
- * the command, but has it before it reads the next packet (channels.c, channel_set_fds).
+ * Sends a command's whole input and EOF right after the exec request, if the input fits into one packet and
+ * the server's window. Returns whether it did. OpenSSH announces its window only when the command starts, but
+ * the window is already open before it reads the next packet (channels.c, channel_set_fds).
  */
 const sendInputAhead = (client: Client, channel: ClientChannel, input: Buffer): boolean => {
   const { _protocol } = client as unknown as Ssh2Internals
@@ -138,16 +138,19 @@ export const offerOnlyKey = (user: string, { key }: UsableKey): AuthHandlerMiddl
  */
 export const sendSignatureWithKey = (client: Client, { key }: UsableKey): void => {
   const protocol = (client as unknown as LoginInternals)._protocol
-  const show = protocol.authPK.bind(protocol)
-  protocol.authPK = (user, shown, algorithm, sign) =>
-    show(user, shown, algorithm, sign ?? ((data, signed) => signed(key.sign(data, HASHES[algorithm ?? '']))))
+  const offer = protocol.authPK.bind(protocol)
+  protocol.authPK = (user, offeredKey, algorithm, sign) =>
+    offer(
+      user,
+      offeredKey,
+      algorithm,
+      sign ?? ((data, signed) => signed(key.sign(data, HASHES[algorithm ?? '']))),
+    )
 }
 
 /** A pool of sessions that were opened in advance. */
-export interface Spares {
-  /**
-   * Takes a session from the pool, if it has one. Resolves with undefined if that one failed or was closed.
-   */
+export interface SpareSessions {
+  /** Takes a session from the pool, if it has one. Resolves with undefined if it has failed or was closed. */
   take(): Promise<ClientChannel | undefined> | undefined
   /** Opens sessions in the background until the pool has `count`. Failures are ignored. */
   fill(count: number): void
@@ -157,7 +160,7 @@ export interface Spares {
  * Creates a pool of SSH sessions that are opened in advance, which saves each command a round trip. It
  * shrinks each time the server refuses one (sshd's MaxSessions).
  */
-export const spareSessionPool = (open: () => Promise<ClientChannel>): Spares => {
+export const spareSessionPool = (open: () => Promise<ClientChannel>): SpareSessions => {
   let limit = Infinity
   let waiting: Promise<ClientChannel | undefined>[] = []
   const openSpare = (): Promise<ClientChannel | undefined> => {
@@ -177,23 +180,23 @@ export const spareSessionPool = (open: () => Promise<ClientChannel>): Spares => 
   }
 }
 
-/** The end of a command. It has no exit code if it was killed or cut off. */
-export interface Ending {
+/** How a command ended. It has no exit code if it was killed or cut off. */
+export interface ExitStatus {
   readonly code: number | undefined
   /** The signal that ended it, such as `SIGKILL`. */
   readonly signal: string | undefined
 }
 
-/** The channel of a started command, and its end as far as the server has reported it. */
+/** The channel of a started command, and its exit status as far as the server has reported it. */
 export interface StartedCommand {
   readonly channel: ClientChannel
-  ending(): Ending
-  /** True if it has got its whole input already. */
+  exitStatus(): ExitStatus
+  /** True if its whole input has already been sent. */
   readonly hasInput?: boolean
 }
 
 /** The limits for spare sessions and for all. sshd allows 10 (MaxSessions), and may count a closing one. */
-const SPARES = 5
+const MAX_SPARES = 5
 const MAX_OPEN = 9
 
 /**
@@ -204,11 +207,11 @@ const MAX_OPEN = 9
 export const commandStarter = (client: Client, lost: () => string | undefined) => {
   const pool = spareSessionPool(() => openSessionChannel(client))
   let running = 0
-  const refill = (): void => pool.fill(Math.min(SPARES, MAX_OPEN - running))
+  const refill = (): void => pool.fill(Math.min(MAX_SPARES, MAX_OPEN - running))
   const startIn = async (channel: ClientChannel, line: string, input?: Buffer): Promise<StartedCommand> => {
     try {
       return await new Promise<StartedCommand>((resolve, reject) => {
-        execIn(client, channel, line, (error) =>
+        execOnChannel(client, channel, line, (error) =>
           error ? reject(error) : resolve({ ...recordExit(channel), hasInput }),
         )
         const hasInput = input !== undefined && sendInputAhead(client, channel, input)
@@ -254,12 +257,12 @@ export const commandStarter = (client: Client, lost: () => string | undefined) =
  * the channel's `destroy`, which would lose the status.
  */
 const recordExit = (channel: ClientChannel): StartedCommand => {
-  let ending: Ending = { code: undefined, signal: undefined }
+  let status: ExitStatus = { code: undefined, signal: undefined }
   channel.on('exit', (code: number | null, signal?: string) => {
-    ending = { code: code ?? undefined, signal }
+    status = { code: code ?? undefined, signal }
   })
   // Node destroys a stream once both directions have ended, and ssh2 then closes the channel. The server
   // would then never send the exit status. So we close a channel only when we give up.
   channel.destroy = () => channel
-  return { channel, ending: () => ending }
+  return { channel, exitStatus: () => status }
 }

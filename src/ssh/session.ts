@@ -1,3 +1,5 @@
+/** Opens a `HostSession` to each host, through any jump hosts, and checks that the login can become root. */
+
 import { isDeepStrictEqual } from 'node:util'
 import { shell } from '../advised-command.js'
 import type { SshTarget, Member } from '../cluster/member.js'
@@ -7,19 +9,19 @@ import type { Credentials } from './agent.js'
 import { connectFailure } from './connect-failure.js'
 import { connect, type ConnectRequest, type Connection, ping } from './connect.js'
 import { batchWrites, type Dial, dialDirect, dialByCommand, type Proxy } from './dial.js'
-import { type Exchange, type ExecContext, runRemoteCommand, tryRemoteCommand } from './exec.js'
+import { type CommandOutcome, type ExecContext, runRemoteCommand, tryRemoteCommand } from './exec.js'
 import { openTcpOver } from './forward.js'
 import { holdCommand } from './hold.js'
 import { hostKeyPolicy, type HostKeyChecking, type OnAcceptedKey, pinFirstHostKey } from './host-key.js'
 import type { Keyring } from './keyring.js'
 import { formatTarget } from './known-hosts.js'
 import { createConnectionPool } from './pool.js'
-import { OpenFailure, type Command, type CommandResult, type HostSession } from './port.js'
+import { OpenFailure, type Command, type CommandResult, type HostSession } from './host-session.js'
 import { checkPrivateKey } from './private-key.js'
 import { explainSudo, sudoFailure } from './sudo-failure.js'
-import { FIND_RECORDED, recordedIn, type RecordedStreams } from './sudo-log.js'
+import { FIND_RECORDED, parseRecordedStreams, type RecordedStreams } from './sudo-log.js'
 import type { SudoLogins } from './sudo-password.js'
-import { TroubleError } from './failure-kinds.js'
+import { ConnectError } from './failure-kinds.js'
 import { readSshCertificate } from './wire.js'
 
 /** The jump hosts of a run, connected once and shared by all hosts. */
@@ -27,7 +29,7 @@ export interface JumpChain {
   /** Reaches a host from the last jump host, or from the runner if there is none. */
   readonly dial: Dial
   /** The route for messages: "through ops@bastion:22". Empty without jump hosts. */
-  readonly words: string
+  readonly description: string
   close(): Promise<void>
 }
 
@@ -56,8 +58,8 @@ export const openJumpChain = async (
       throw connectFailure(error, { what, where: formatTarget(target), target })
     }
   }
-  const words = jumps.length > 0 ? `through ${jumps.map(formatTarget).join(', ')}` : ''
-  return { dial, words, close }
+  const description = jumps.length > 0 ? `through ${jumps.map(formatTarget).join(', ')}` : ''
+  return { dial, description, close }
 }
 
 const dialThrough =
@@ -68,7 +70,7 @@ const dialThrough =
       // piece at once, it would overwrite that nonce in the middle of an inner packet.
       return batchWrites(await openTcpOver(connection, host, port, timeoutMs))
     } catch (error) {
-      if (error instanceof OpenFailure) throw new TroubleError({ kind: 'forward', failure: error, hop })
+      if (error instanceof OpenFailure) throw new ConnectError({ kind: 'forward', failure: error, hop })
       throw error
     }
   }
@@ -79,10 +81,10 @@ const VERIFY_MS = 15_000
 const LABEL = 'check whether the login runs commands'
 
 /** A short command that only reads, has no input, and will be the first one of a session. */
-export type FirstCommand = Omit<Command, 'stdin' | 'stdout' | 'mostBytes'>
+export type FirstCommand = Omit<Command, 'stdin' | 'stdout' | 'maxBytes'>
 
-/** What the check of a login has shown. */
-type LoginRights =
+/** The result of `checkLogin`. */
+type LoginCheck =
   | { readonly whyNotRoot: Failure }
   | { readonly sudoRecords: RecordedStreams; readonly prefetched: CommandResult | undefined }
 
@@ -91,27 +93,27 @@ type LoginRights =
  * quotes the host's output. Runs the command `first` in the same round trip, and returns its result if it
  * succeeded. Throws Failure if the connection fails or sudo rejects the password.
  */
-const checkLogin = async (context: ExecContext, user: string, first?: FirstCommand): Promise<LoginRights> => {
-  const outcome = await askUserId(context, first)
+const checkLogin = async (context: ExecContext, user: string, first?: FirstCommand): Promise<LoginCheck> => {
+  const outcome = await queryUserId(context, first)
   if (outcome.kind === 'answer') {
     const { code, stdout, stderr } = outcome.result
     const end = stdout.indexOf('\n') + 1
-    const [id, ...words] = stdout.slice(0, end).trimEnd().split(' ')
+    const [id, ...streams] = stdout.slice(0, end).trimEnd().split(' ')
     if (id !== '0') return { whyNotRoot: notRootFailure(context, user, stdout) }
     const prefetched = first && code === 0 ? { code, stdout: stdout.slice(end), stderr } : undefined
-    return { sudoRecords: recordedIn(words), prefetched }
+    return { sudoRecords: parseRecordedStreams(streams), prefetched }
   }
   // A second attempt without sudo shows whether sudo or the login causes the failure.
-  const plain = context.sudo ? await askUserId({ ...context, sudo: false }) : outcome
+  const plain = context.sudo ? await queryUserId({ ...context, sudo: false }) : outcome
   if (plain.kind === 'none') return { whyNotRoot: noCommandsFailure(context, user, plain) }
-  return { whyNotRoot: notRootFailure(context, user, outcome.said) }
+  return { whyNotRoot: notRootFailure(context, user, outcome.output) }
 }
 
 /**
  * Prints a line with the user ID on the host and the streams that sudo records. As root it then runs the
  * command `first`, which is ended after 2 s, so that it cannot make the check of the login time out.
  */
-const askUserId = (context: ExecContext, first?: FirstCommand): Promise<Exchange> =>
+const queryUserId = (context: ExecContext, first?: FirstCommand): Promise<CommandOutcome> =>
   tryRemoteCommand(context, {
     label: LABEL,
     script:
@@ -135,36 +137,36 @@ const notRootFailure = (context: ExecContext, user: string, output: string): Fai
 const noCommandsFailure = (
   context: ExecContext,
   user: string,
-  { why, said }: Extract<Exchange, { kind: 'none' }>,
+  { why, output }: Extract<CommandOutcome, { kind: 'none' }>,
 ): Failure => {
-  const quoted = withoutPeriod(visibleLine(said))
+  const quoted = withoutPeriod(visibleLine(output))
   return new Failure({
     what: 'the login works, but runs no commands',
     where: context.where,
     why: quoted === '' ? `${why}, and the host printed nothing` : `${why}; the host printed: ${quoted}`,
-    next: noCommandsAdvice(said, user),
+    next: noCommandsAdvice(output, user),
   })
 }
 
-/** `said` is the output of cloud-init, nologin, PAM or sshd. */
-const noCommandsAdvice = (said: string, user: string): string => {
-  const other = /please login as the user "?([\w.-]+)"? rather than/i.exec(said)?.[1]
+/** `output` comes from cloud-init, nologin, PAM or sshd. */
+const noCommandsAdvice = (output: string, user: string): string => {
+  const other = /please login as the user "?([\w.-]+)"? rather than/i.exec(output)?.[1]
   if (other !== undefined) {
     return (
       `set ssh-user to ${other}, which needs sudo there, or remove the command="..." in front of the key in ` +
       `~${user}/.ssh/authorized_keys`
     )
   }
-  if (/password.{0,80}(expired|change)|(expired|change).{0,80}password/is.test(said)) {
+  if (/password.{0,80}(expired|change)|(expired|change).{0,80}password/is.test(output)) {
     return `set a new password for ${user} there, or remove its expiry date: ${shell`chage -M -1 -d 1 ${user}`}`
   }
-  if (/account.{0,40}expired/is.test(said)) {
+  if (/account.{0,40}expired/is.test(output)) {
     return `remove the expiry date of the account ${user} there: ${shell`chage -E -1 ${user}`}`
   }
-  if (/account.{0,40}not available|nologin/is.test(said)) {
+  if (/account.{0,40}not available|nologin/is.test(output)) {
     return `set ssh-user to the login that you deploy with; if that is ${user}, give it a shell there: ${shell`usermod -s /bin/sh ${user}`}`
   }
-  if (/sftp/i.test(said)) {
+  if (/sftp/i.test(output)) {
     return `let ${user} run commands there: its sshd_config allows this login file transfers only (ForceCommand internal-sftp)`
   }
   return (
@@ -186,12 +188,12 @@ export const openSessionOver = async (
   target: SshTarget,
   request: SessionRequest,
 ): Promise<HostSession> => {
-  const { jumps, firstCommand, mayLackRoot, sudoLogins, ...how } = request
+  const { jumps, firstCommand, mayLackRoot, sudoLogins, ...connectOptions } = request
   const name = formatTarget(target)
-  const where = `${member} (${name}${jumps.words === '' ? '' : ` ${jumps.words}`})`
-  const hostKeys = pinFirstHostKey(how.hostKeys)
+  const where = `${member} (${name}${jumps.description === '' ? '' : ` ${jumps.description}`})`
+  const hostKeys = pinFirstHostKey(connectOptions.hostKeys)
   const logIn = (): Promise<Connection> =>
-    connect({ ...how, hostKeys, target, dial: jumps.dial }).catch((error: unknown) => {
+    connect({ ...connectOptions, hostKeys, target, dial: jumps.dial }).catch((error: unknown) => {
       throw connectFailure(error, { what: 'cannot connect over SSH', where, target })
     })
   let connection = await logIn()
@@ -210,7 +212,7 @@ export const openSessionOver = async (
     await close()
     throw error
   }
-  const rights = await checkLogin(context, target.user, firstCommand).catch(closeAndThrow)
+  const login = await checkLogin(context, target.user, firstCommand).catch(closeAndThrow)
   const forwarding: Omit<HostSession, 'run' | 'hold'> = {
     member,
     target: name,
@@ -224,16 +226,16 @@ export const openSessionOver = async (
     },
     close,
   }
-  if ('whyNotRoot' in rights) {
-    const refuse = (): Promise<never> => Promise.reject(rights.whyNotRoot)
+  if ('whyNotRoot' in login) {
+    const refuse = (): Promise<never> => Promise.reject(login.whyNotRoot)
     return mayLackRoot
-      ? { ...forwarding, ...rights, run: refuse, hold: refuse }
-      : closeAndThrow(rights.whyNotRoot)
+      ? { ...forwarding, ...login, run: refuse, hold: refuse }
+      : closeAndThrow(login.whyNotRoot)
   }
-  let { prefetched } = rights
+  let { prefetched } = login
   return {
     ...forwarding,
-    ...(rights.sudoRecords.length > 0 && { sudoRecords: rights.sudoRecords }),
+    ...(login.sudoRecords.length > 0 && { sudoRecords: login.sudoRecords }),
     run: async (command) => {
       const result = prefetched
       // After the first call, that result could be stale.
@@ -256,7 +258,7 @@ export interface SshAuth {
   readonly certificate?: string | undefined
   /** Usually the value of SSH_AUTH_SOCK. */
   readonly agentSocket?: string | undefined
-  /** Replaces all of these for the hosts that it has identities for. */
+  /** Takes precedence over the fields above, for the hosts that it has identities for. */
   readonly keyring?: Keyring | undefined
 }
 
@@ -276,15 +278,15 @@ export interface OpenOptions {
   readonly connectTimeoutMs?: number | undefined
   /** Runs together with the test of each login, so that the session answers it without a round trip. */
   readonly firstCommand?: FirstCommand | undefined
-  /** True if a login that cannot become root gives a session with `whyNotRoot`, instead of a failure. */
+  /** If true, a login that cannot become root gives a session with `whyNotRoot` instead of a failure. */
   readonly mayLackRoot?: boolean
   readonly onGreeting?: ConnectRequest['onGreeting']
-  /** ssh2's protocol log; holds no secrets and a lot of noise. */
+  /** Receives ssh2's protocol log, which is verbose but contains no secrets. */
   readonly debug?: ((line: string) => void) | undefined
 }
 
 /** Sessions to the hosts that could be reached, in the order of the members, and why others could not be. */
-export interface Opened {
+export interface OpenedSessions {
   readonly sessions: HostSession[]
   /** One error for each unreachable host: a Failure, unless something unexpected went wrong. */
   readonly failures: readonly unknown[]
@@ -294,11 +296,11 @@ export interface Opened {
  * Opens sessions to all members at once, and returns them with the failures. The jump hosts are disconnected
  * when the last session is closed. Throws Failure if a jump host or the private key is unusable.
  */
-export const openReachable = async (
+export const openReachableSessions = async (
   members: readonly Pick<Member, 'name' | 'ssh'>[],
   options: OpenOptions,
-): Promise<Opened> => {
-  const how = {
+): Promise<OpenedSessions> => {
+  const connectOptions = {
     credentials: { ...parseCredentials(options.auth), keyring: options.auth.keyring },
     hostKeys: hostKeyPolicy(options.knownHosts, options.hostKeyChecking, options.onAcceptedKey),
     timeoutMs: options.connectTimeoutMs ?? (options.proxy ? CONNECT_BY_COMMAND_MS : CONNECT_MS),
@@ -306,11 +308,11 @@ export const openReachable = async (
     debug: options.debug,
   }
   const dial = options.proxy ? dialByCommand(options.proxy) : dialDirect
-  const jumps = await openJumpChain(options.jumps, { ...how, dial })
+  const jumps = await openJumpChain(options.jumps, { ...connectOptions, dial })
   const { firstCommand, mayLackRoot = false, sudoLogins } = options
   const outcomes = await Promise.allSettled(
     members.map(({ name, ssh }) =>
-      openSessionOver(name, ssh, { ...how, jumps, firstCommand, mayLackRoot, sudoLogins }),
+      openSessionOver(name, ssh, { ...connectOptions, jumps, firstCommand, mayLackRoot, sudoLogins }),
     ),
   )
   const sessions = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
@@ -330,11 +332,11 @@ const withHost = (error: unknown, { name, ssh }: Pick<Member, 'name' | 'ssh'>): 
  * Opens a session for each member, in their order. If any fails, closes the others and throws one Failure
  * that names every host that failed.
  */
-export const openAll = async (
+export const openAllSessions = async (
   members: readonly Pick<Member, 'name' | 'ssh'>[],
   options: OpenOptions,
 ): Promise<HostSession[]> => {
-  const { sessions, failures } = await openReachable(members, options)
+  const { sessions, failures } = await openReachableSessions(members, options)
   if (failures.length === 0) return sessions
   await Promise.all(sessions.map((session) => session.close()))
   throw combineHostFailures(failures, members.length)
@@ -344,7 +346,7 @@ export const openAll = async (
 export const openSession = async (
   options: OpenOptions & { readonly member: string; readonly target: SshTarget },
 ): Promise<HostSession> => {
-  const [session] = await openAll([{ name: options.member, ssh: options.target }], options)
+  const [session] = await openAllSessions([{ name: options.member, ssh: options.target }], options)
   if (!session) throw new Error('unreachable: one member gives one session')
   return session
 }
@@ -363,14 +365,11 @@ const parseCredentials = ({
   throw new Failure({ what: 'cannot use ssh-private-key', why: check.problem, next: check.next })
 }
 
-/**
- * Combines the failures of several hosts into one Failure, and returns a single one as it is. `hosts` is the
- * number of all hosts, for the message.
- */
-export const combineHostFailures = (failures: readonly unknown[], hosts: number): unknown => {
+/** Combines the failures of several hosts into one Failure. A single failure is returned unchanged. */
+export const combineHostFailures = (failures: readonly unknown[], hostCount: number): unknown => {
   if (failures.length === 1) return failures[0]
   return new Failure({
-    what: `${failures.length} of ${hosts} hosts are unusable`,
+    what: `${failures.length} of ${hostCount} hosts are unusable`,
     each: failures.map(errorSentence),
     cause: new AggregateError(failures),
   })

@@ -1,6 +1,6 @@
 import { Failure } from '../failure.js'
 import type { Mark } from './frame.js'
-import type { Command } from './port.js'
+import type { Command } from './host-session.js'
 
 /**
  * The shell code that a host runs around each script. It decodes the command line, runs the script and frames
@@ -12,8 +12,8 @@ import type { Command } from './port.js'
  */
 
 /**
- * Decodes the arguments: the halves of the mark, then the encoded pieces. Leaves the script in `_c` and its
- * arguments in `$@`.
+ * Decodes the arguments: the halves of the mark, then the encoded pieces. Leaves the mark in `_m`, the script
+ * in `_c` and its arguments in `$@`.
  */
 const UNPACK =
   '_m=$1$2; shift 2; _s=; for _w; do _s=$_s$_w; done; eval "set -- $(printf %b "$_s")"; _c=$1; shift; exec 3>&1; '
@@ -72,12 +72,12 @@ const LINES =
   'while IFS= read -r _l || [ "$_l" ]; do printf "%s %s %s%s%s" $_m ${#_l} $_m "$_l" $_m; done'
 
 /**
- * Passes on stdout and stderr as they are printed, each like a STREAM. sshd tells a command nothing when its
- * client has left, so a second process writes `:MARK` to stderr every second, and ends the script when that
- * fails. The script must `exec` its program. This code has characters that a login shell would read, so it is
- * packed like a script, and gets the real one as its first argument.
+ * Passes on stdout and stderr as they are printed, each like a STREAM. sshd does not notify a command when
+ * its client has left, so a watchdog process writes `:MARK` to stderr every second, and kills the script when
+ * that fails. The script must `exec` its program. This code has characters that a login shell would
+ * interpret, so it is packed like a script, and gets the real script as its first argument.
  */
-const ATTENDANT = `_c=$1; shift
+const LIVE_WRAPPER = `_c=$1; shift
 printf "%s * %s" $_m $_m; printf "%s * %s" $_m $_m >&2
 exec 3<&0
 (eval "$_c") <&3 3<&- & _p=$!
@@ -86,10 +86,10 @@ wait $_p 2>/dev/null; _r=$?
 kill $_w 2>/dev/null
 printf :%s%s $_r $_m; printf :%s%s $_r $_m >&2`
 
-/** The form in which a command's output comes back. */
+/** How a command's output is framed. Each kind has a wrapper above. */
 export type FrameKind = 'answer' | 'counted' | 'stream' | 'lines' | 'live'
 
-export const BOOT: Readonly<Record<FrameKind, string>> = {
+export const WRAPPERS: Readonly<Record<FrameKind, string>> = {
   answer: ANSWER,
   counted: COUNTED,
   stream: STREAM,
@@ -155,11 +155,11 @@ export const packShellWords = (words: string): readonly string[] => {
   const pieces: string[] = []
   // Leaves room for the escape of a leading dash.
   const length = MAX_PIECE_LENGTH - octalEscape('-').length
-  for (let at = 0; at < text.length;) {
-    const slice = text.slice(at, at + length)
+  for (let offset = 0; offset < text.length;) {
+    const slice = text.slice(offset, offset + length)
     const piece = slice.endsWith('\\') ? slice.slice(0, -1) : slice
     pieces.push(piece.replace(/^-/, octalEscape))
-    at += piece.length
+    offset += piece.length
   }
   return pieces
 }
@@ -222,7 +222,7 @@ export interface LineOptions {
 }
 
 /**
- * Builds the line for a host's login shell: `env -i ... sh -c BOOT 'etcd-deploy: LABEL' MARK MARK WORDS...`.
+ * Builds the login shell's command line: `env -i ... sh -c WRAPPER 'etcd-deploy: LABEL' MARK MARK WORDS...`.
  * WORDS are the encoded script and arguments. This is the only place that quotes them.
  *
  * sudo comes first if the login is not root. `timeout` enforces the limit, so that a command cannot
@@ -235,10 +235,10 @@ export const commandLine = (
   command: Pick<Command, 'label' | 'script' | 'args'>,
   { sudo, mark, kind, limitMs }: LineOptions,
 ): string => {
-  const scripts = kind === 'live' ? [ATTENDANT, command.script] : [command.script]
+  const scripts = kind === 'live' ? [LIVE_WRAPPER, command.script] : [command.script]
   const packed = packShellWords([...scripts, ...(command.args ?? [])].map(quote).join(' '))
-  const boot = `${sudo === 'password' ? PRINT_STARTED : ''}${BOOT[kind]}`
-  const words = [boot, processName(command.label), ...mark.halves, ...packed]
+  const wrapper = `${sudo === 'password' ? PRINT_STARTED : ''}${WRAPPERS[kind]}`
+  const words = [wrapper, processName(command.label), ...mark.halves, ...packed]
   const environment = Object.entries(ENVIRONMENT).map(([name, value]) => `${name}=${value}`)
   const limit =
     limitMs === undefined ? '' : `timeout -k ${REMOTE_KILL_S} ${Math.ceil(limitMs / 1000) + REMOTE_GRACE_S} `

@@ -1,7 +1,7 @@
 /** Sends a stream to a command no faster than the connection carries it. */
 import type { Readable, Writable } from 'node:stream'
 
-/** The most that one stream queues ahead of other messages on its connection. */
+/** The most bytes that one stream queues ahead of other messages on its connection. */
 const PIECE_BYTES = 128 * 1024
 
 const drained = (socket: Writable): Promise<unknown> =>

@@ -50,11 +50,11 @@ export const explainSudo = (output: string, user: string, hasPassword = false): 
   const text = output.slice(0, MAX_SUDO_OUTPUT)
   const quoted = visibleLine(sudoLines(text)) || 'no message'
   const rule = `${user} ALL=(root) ${hasPassword ? '' : 'NOPASSWD: '}ALL`
-  const line = `put "${rule}" in /etc/sudoers.d/${user.replace(/[^\w-]/g, '_')} there`
+  const addRule = `put "${rule}" in /etc/sudoers.d/${user.replace(/[^\w-]/g, '_')} there`
   if (/sudo:? (command )?not found|no such file/i.test(text) || zshSaysSudoNotFound(text)) {
     return {
       why: `sudo is not installed there (${quoted})`,
-      next: `install sudo and ${line}, or log in as root`,
+      next: `install sudo and ${addRule}, or log in as root`,
     }
   }
   if (/must have a tty|askpass|terminal is required/i.test(text) && !/password/i.test(text)) {
@@ -64,7 +64,7 @@ export const explainSudo = (output: string, user: string, hasPassword = false): 
     }
   }
   if (isDeniedBySudoers(text)) {
-    return { why: `sudo does not allow it (${quoted})`, next: line }
+    return { why: `sudo does not allow it (${quoted})`, next: addRule }
   }
   if (hasPassword) {
     return {
@@ -75,13 +75,13 @@ export const explainSudo = (output: string, user: string, hasPassword = false): 
   if (/password|interactive authentication is required/i.test(text)) {
     return {
       why: `sudo asks for a password (${quoted})`,
-      next: `set sudo-password, or ${line}`,
+      next: `set sudo-password, or ${addRule}`,
       cause: new PasswordRequired(),
     }
   }
   return {
     why: `sudo failed (${quoted})`,
-    next: `set sudo-password if sudo asks for one, or ${line}, or log in as root`,
+    next: `set sudo-password if sudo asks for one, or ${addRule}, or log in as root`,
   }
 }
 

@@ -18,7 +18,7 @@ export interface SudoLogin {
   /** True once sudo has rejected the password. It is never sent again, because PAM would lock the account. */
   isRejected: boolean
   /** Calls `attempt` after all earlier attempts have ended. `attempt` must not reject. */
-  inTurn(attempt: (password: string) => Promise<void>): void
+  enqueue(attempt: (password: string) => Promise<void>): void
 }
 
 /** Returns the same SudoLogin for the same user, host and port. */
@@ -33,7 +33,7 @@ export const createSudoLogins = (password: string): SudoLogins | undefined => {
     const login = logins.get(formatTarget(target)) ?? {
       user: target.user,
       isRejected: false,
-      inTurn: (attempt) => void (last = last.then(() => attempt(password))),
+      enqueue: (attempt) => void (last = last.then(() => attempt(password))),
     }
     logins.set(formatTarget(target), login)
     return login
@@ -41,9 +41,9 @@ export const createSudoLogins = (password: string): SudoLogins | undefined => {
 }
 
 /** Independent of the command's own limit, which can be shorter than PAM's delay after a wrong password. */
-const AUTHENTICATION_MS = 30_000
+const AUTH_TIMEOUT_MS = 30_000
 
-/** The text in front of the prompt's mark (see `sudoPrefix` in shell.ts). */
+/** Matches the account name in front of the prompt's mark (see `sudoPrefix` in shell.ts). */
 const ACCOUNT = /<([\w.@$\\-]{1,256})>$/
 
 /**
@@ -96,7 +96,7 @@ export const authenticateToSudo = async (
       login.account ??= ACCOUNT.exec(text.slice(0, text.indexOf(prompt)))?.[1]
       if (state === 'answered') return finishAsRejected()
       state = 'asked'
-      login.inTurn(answer)
+      login.enqueue(answer)
     }
     const giveUp = (why: string): void =>
       finish(stalledSudoFailure(login.user, where, why, Buffer.from(messages, 'latin1').toString()))
@@ -108,8 +108,8 @@ export const authenticateToSudo = async (
       bytes += chunk.length
       if (bytes > MAX_NOISE) giveUp('the login printed too much output before sudo started the command')
     })
-    const late = `sudo did not start the command within ${formatDuration(AUTHENTICATION_MS)}`
-    timer = setTimeout(giveUp, AUTHENTICATION_MS, late)
+    const timeoutMessage = `sudo did not start the command within ${formatDuration(AUTH_TIMEOUT_MS)}`
+    timer = setTimeout(giveUp, AUTH_TIMEOUT_MS, timeoutMessage)
     ended.then(({ code }) => {
       if (state === 'done') return
       // With passwd_tries=1, and for some PAM errors, sudo exits instead of asking again. The wording varies.

@@ -1,8 +1,10 @@
+/** Tests a member's TLS port from its host: the served certificate, and whether it accepts a client's. */
+
 import { request } from 'node:https'
 import { isIP } from 'node:net'
 import { checkServerIdentity, connect, createSecureContext, type SecureContext } from 'node:tls'
 import { NoAnswer } from '../failure.js'
-import type { HostSession } from './port.js'
+import type { HostSession } from './host-session.js'
 import { withTrustAnchors } from './trust-anchors.js'
 
 /** The time limit for opening a connection, and again for the exchange on it. */
@@ -80,8 +82,8 @@ const contexts = new WeakMap<TlsMaterial, SecureContext>()
  * longer than a handshake.
  */
 export const cachedTlsContext = (material: TlsMaterial): SecureContext => {
-  const known = contexts.get(material)
-  if (known) return known
+  const cached = contexts.get(material)
+  if (cached) return cached
   const { ca, cert, key } = material
   const context = createSecureContext({ ca: typeof ca === 'string' ? withTrustAnchors(ca) : ca, cert, key })
   contexts.set(material, context)
@@ -113,8 +115,7 @@ export const servedSerial = async (
     )
     const peerSerial = (): string => socket.getPeerX509Certificate()?.serialNumber ?? ''
     const done = (serial: string): void => resolve(serial.toLowerCase().replace(/^0+/, ''))
-    // The serial is only compared, so no CA is needed. Loading Node's own CAs would take longer than the
-    // rest.
+    // The serial is only compared, so no CA is needed, and loading Node's own CAs would be slow.
     const socket = connect(
       { socket: stream, rejectUnauthorized: false, secureContext: cachedTlsContext(NO_TRUST) },
       () => {

@@ -1,3 +1,5 @@
+/** SSH's wire format for public keys and certificates. */
+
 import { createHash } from 'node:crypto'
 import type { ServerHostKeyAlgorithm } from 'ssh2'
 import { formatTimestamp } from '../time/format.js'
@@ -12,11 +14,11 @@ export const encodeSshString = (data: string | Uint8Array): Buffer => {
 
 /** Returns a reader for consecutive SSH wire fields. Its methods throw RangeError past the end. */
 export const fieldReader = (bytes: Buffer) => {
-  let at = 0
+  let offset = 0
   const take = (length: number): Buffer => {
-    if (at + length > bytes.length) throw new RangeError('cut off')
-    at += length
-    return bytes.subarray(at - length, at)
+    if (offset + length > bytes.length) throw new RangeError('cut off')
+    offset += length
+    return bytes.subarray(offset - length, offset)
   }
   const string = (): Buffer => take(take(4).readUInt32BE())
   return {
@@ -26,14 +28,14 @@ export const fieldReader = (bytes: Buffer) => {
     /** Reads all remaining fields as strings. */
     rest: (): readonly Buffer[] => {
       const all: Buffer[] = []
-      while (at < bytes.length) all.push(string())
+      while (offset < bytes.length) all.push(string())
       return all
     },
   }
 }
 
-/** A public key as people compare it. */
-export interface KeyName {
+/** The type and fingerprint by which users identify a public key. */
+export interface KeyId {
   /** `ssh-ed25519`, `ecdsa-sha2-nistp256`, `ssh-rsa`, ... */
   readonly type: string
   /** `SHA256:...` */
@@ -71,16 +73,16 @@ const FIELD_BYTES: Readonly<Record<string, readonly (number | undefined)[]>> = {
 /** Checks that a public key in SSH's wire format has all its fields and was not truncated. */
 export const isCompleteKey = (blob: Buffer): boolean => {
   const lengths: number[] = []
-  let at = 0
-  while (at + 4 <= blob.length) {
-    const length = blob.readUInt32BE(at)
+  let offset = 0
+  while (offset + 4 <= blob.length) {
+    const length = blob.readUInt32BE(offset)
     lengths.push(length)
-    at += 4 + length
+    offset += 4 + length
   }
   const [, ...fields] = lengths
   const expected = FIELD_BYTES[keyTypeOf(blob)]
   return (
-    at === blob.length &&
+    offset === blob.length &&
     fields.length > 0 &&
     (!expected ||
       (fields.length === expected.length &&
@@ -92,7 +94,7 @@ export const isCompleteKey = (blob: Buffer): boolean => {
 export const fingerprintOf = (blob: Uint8Array): string =>
   `SHA256:${createHash('sha256').update(blob).digest('base64').replaceAll('=', '')}`
 
-export const nameOfKey = (blob: Buffer): KeyName => ({
+export const keyIdOf = (blob: Buffer): KeyId => ({
   type: keyTypeOf(blob),
   fingerprint: fingerprintOf(blob),
 })
@@ -120,9 +122,9 @@ export interface SshCertificate {
   readonly validAfter: Date
   /** The expiry; undefined if the certificate never expires. */
   readonly validBefore: Date | undefined
-  /** Networks that it may be used from; undefined: any. */
-  readonly sources: string | undefined
-  readonly authority: KeyName
+  /** The networks from which the certificate may be used. Undefined if there is no restriction. */
+  readonly sourceAddresses: string | undefined
+  readonly authority: KeyId
 }
 
 /** The number of fields in the public key of each type. */
@@ -155,11 +157,11 @@ export const parseSshCertificate = (blob: Buffer): SshCertificate | undefined =>
 const decodeSshCertificate = (blob: Buffer): SshCertificate | undefined => {
   const reader = fieldReader(blob)
   const type = reader.string().toString('latin1')
-  const plain = type.endsWith(SUFFIX) ? type.slice(0, -SUFFIX.length) : ''
-  const count = Object.hasOwn(KEY_FIELDS, plain) ? KEY_FIELDS[plain] : undefined
+  const keyType = type.endsWith(SUFFIX) ? type.slice(0, -SUFFIX.length) : ''
+  const count = Object.hasOwn(KEY_FIELDS, keyType) ? KEY_FIELDS[keyType] : undefined
   if (count === undefined) return undefined
   reader.string() // nonce
-  const key = Buffer.concat([plain, ...Array.from({ length: count }, reader.string)].map(encodeSshString))
+  const key = Buffer.concat([keyType, ...Array.from({ length: count }, reader.string)].map(encodeSshString))
   reader.uint64() // serial
   const kind = reader.uint32()
   const id = reader.string().toString('utf8')
@@ -172,7 +174,9 @@ const decodeSshCertificate = (blob: Buffer): SshCertificate | undefined => {
   reader.string() // signature
   if (kind !== 1 && kind !== 2) return undefined
   // Names and values alternate.
-  const sources = options.find((_, at) => at % 2 === 1 && options[at - 1]?.toString() === 'source-address')
+  const sourceAddresses = options.find(
+    (_, offset) => offset % 2 === 1 && options[offset - 1]?.toString() === 'source-address',
+  )
   return {
     blob,
     key,
@@ -181,8 +185,8 @@ const decodeSshCertificate = (blob: Buffer): SshCertificate | undefined => {
     principals: principals.map((name) => name.toString('utf8')),
     validAfter: fromUnixSeconds(after < LAST_SECOND ? after : LAST_SECOND),
     validBefore: before < LAST_SECOND ? fromUnixSeconds(before) : undefined,
-    sources: sources && fieldReader(sources).string().toString('latin1'),
-    authority: nameOfKey(authority),
+    sourceAddresses: sourceAddresses && fieldReader(sourceAddresses).string().toString('latin1'),
+    authority: keyIdOf(authority),
   }
 }
 
@@ -193,8 +197,8 @@ const fromUnixSeconds = (seconds: bigint): Date => new Date(Number(seconds) * 10
  * it is malformed.
  */
 export const readSshCertificate = (text: string): SshCertificate | undefined => {
-  const [, code] = /(?:^|[\s"'])[a-z0-9-]+-cert-v01@openssh\.com\s+([A-Za-z0-9+/]+={0,2})/.exec(text) ?? []
-  return code === undefined ? undefined : parseSshCertificate(Buffer.from(code, 'base64'))
+  const [, base64] = /(?:^|[\s"'])[a-z0-9-]+-cert-v01@openssh\.com\s+([A-Za-z0-9+/]+={0,2})/.exec(text) ?? []
+  return base64 === undefined ? undefined : parseSshCertificate(Buffer.from(base64, 'base64'))
 }
 
 /**
@@ -211,10 +215,16 @@ export const whySshCertificateUnusable = (
 }
 
 /** Formats a certificate: `"deploy" for root, ops, by the CA SHA256:..., until 2025-11-23T10:00:00Z`. */
-export const describeCertificate = ({ id, principals, authority, validBefore, sources }: SshCertificate) =>
+export const describeCertificate = ({
+  id,
+  principals,
+  authority,
+  validBefore,
+  sourceAddresses,
+}: SshCertificate) =>
   [
     `"${id}" for ${principals.length > 0 ? principals.join(', ') : 'no principal'}`,
     `by the CA ${authority.fingerprint}`,
-    ...(sources === undefined ? [] : [`from ${sources} only`]),
+    ...(sourceAddresses === undefined ? [] : [`from ${sourceAddresses} only`]),
     ...(validBefore === undefined ? [] : [`until ${formatTimestamp(validBefore)}`]),
   ].join(', ')

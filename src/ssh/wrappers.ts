@@ -1,7 +1,7 @@
 import { Failure } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
-import type { HostSession, Command, CommandResult } from './port.js'
+import type { HostSession, Command, CommandResult } from './host-session.js'
 
 /** The time that a running command still gets when the run is cancelled. */
 const GRACE_MS = 2000
@@ -57,14 +57,14 @@ const MAX_LINE_LENGTH = 300
 
 /**
  * Wraps a session so that each command is logged with its label, arguments and exit status. Never logs stdin,
- * and logs output only if `isHarmless` says so: hosts hold keys and the cluster's data.
+ * and logs output only if `isSafeToLog` allows it, because hosts hold keys and the cluster's data.
  */
 export const withTranscript = (
   session: HostSession,
   log: (line: string) => void,
-  isHarmless: (command: Command) => boolean,
+  isSafeToLog: (command: Command) => boolean,
 ): HostSession => {
-  const say = (line: string): void => log(`${session.member}: ${stripControls(line)}`)
+  const logLine = (line: string): void => log(`${session.member}: ${stripControls(line)}`)
   return {
     ...session,
     run: async (command) => {
@@ -72,11 +72,11 @@ export const withTranscript = (
       const took = (): string => formatDuration(performance.now() - began)
       try {
         const result = await session.run(command)
-        say(`${describeCommand(command)}: exit ${result.code} after ${took()}`)
-        outputLines(result, isHarmless(command)).forEach(say)
+        logLine(`${describeCommand(command)}: exit ${result.code} after ${took()}`)
+        outputLines(result, isSafeToLog(command)).forEach(logLine)
         return result
       } catch (error) {
-        say(
+        logLine(
           `${describeCommand(command)}: ${error instanceof Error ? error.message : String(error)} (after ${took()})`,
         )
         throw error
@@ -84,9 +84,9 @@ export const withTranscript = (
     },
     hold: async (command) => {
       const held = await session.hold(command)
-      say(`${describeCommand(command)}: held`)
+      logLine(`${describeCommand(command)}: held`)
       void held.ended.then(
-        () => say(`${describeCommand(command)}: over`),
+        () => logLine(`${describeCommand(command)}: over`),
         () => {},
       )
       return held
@@ -106,16 +106,18 @@ const formatArgument = (text: string): string =>
   /^[\w./:=@%+,-]+$/.test(text) ? truncateTranscriptLine(text) : `'${truncateTranscriptLine(text)}'`
 
 const outputLines = ({ stdout, stderr }: CommandResult, isShown: boolean): readonly string[] =>
-  Object.entries({ '  > ': stdout, '  ! ': stderr }).flatMap(([mark, text]) =>
-    isShown || text === '' ? firstLines(text, mark) : [`${mark}${text.length} characters that are not shown`],
+  Object.entries({ '  > ': stdout, '  ! ': stderr }).flatMap(([prefix, text]) =>
+    isShown || text === ''
+      ? firstLines(text, prefix)
+      : [`${prefix}${text.length} characters that are not shown`],
   )
 
-const firstLines = (text: string, mark: string): readonly string[] => {
+const firstLines = (text: string, prefix: string): readonly string[] => {
   const lines = text.split('\n').filter((line) => line.trim() !== '')
   const left = lines.length - MAX_LINES
   return [
-    ...lines.slice(0, MAX_LINES).map((line) => `${mark}${truncateTranscriptLine(line)}`),
-    ...(left > 0 ? [`${mark}(${left} more lines)`] : []),
+    ...lines.slice(0, MAX_LINES).map((line) => `${prefix}${truncateTranscriptLine(line)}`),
+    ...(left > 0 ? [`${prefix}(${left} more lines)`] : []),
   ]
 }
 

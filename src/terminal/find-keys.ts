@@ -273,7 +273,7 @@ const findSshKeys = async (search: Search, hops: readonly Hop[]): Promise<Keyrin
     const keys = byLogin.get(formatTarget(target))
     if (keys?.locations.length !== 0) return keys?.current()
     const reasons = [...noSavedKey, ...keys.missingReasons].join('; ')
-    return { identities: [], account: `ssh-private-key is not set, and no key was found: ${reasons}` }
+    return { identities: [], keySummary: `ssh-private-key is not set, and no key was found: ${reasons}` }
   }
 }
 

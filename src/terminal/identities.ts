@@ -277,7 +277,11 @@ const arrangeKeys = ({
   const tried =
     locations.length > 0 ? `the server rejected the keys from ${locations.join(', ')}` : 'no key is left'
   const likely = identities[0]?.certificate ? undefined : configuredFiles.find(({ key }) => key)?.key
-  const forHost: HostIdentities = { identities, likely, account: [tried, ...missingReasons].join('; ') }
+  const forHost: HostIdentities = {
+    identities,
+    preferredKey: likely,
+    keySummary: [tried, ...missingReasons].join('; '),
+  }
   const unusable = unused.flatMap((file) =>
     configuredFiles.includes(file) && file.problem ? `${file.name} ${file.problem}` : [],
   )

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { startStoppedMembers } from '../../../src/apply/stages/start.js'
 import type { Observed, OfflineData } from '../../../src/cluster/observed.js'
-import type { Command } from '../../../src/ssh/port.js'
+import type { Command } from '../../../src/ssh/host-session.js'
 import * as w from '../../plan/world.js'
 import { type Answer, hostsThat } from '../context.fixture.js'
 

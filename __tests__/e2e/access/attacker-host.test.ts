@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult, start } from '../../../lab/runner.js'
 import { lastStartJournal, serviceJournal } from '../../../src/host/service.js'
-import { openAll } from '../../../src/ssh/session.js'
+import { openAllSessions } from '../../../src/ssh/session.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import { siteOf } from '../../host/site.js'
 import { finding, findingsOf } from '../support/findings.js'
@@ -189,7 +189,7 @@ test('journal entries that a local user forged are not shown as output of etcd o
     'mallory',
     'echo FORGED | systemd-cat -t etcd; logger -t systemd FORGED; logger -t etcd --id=1 FORGED',
   )
-  const [session] = await openAll([desiredOf({ addresses: [lab.hosts[0]!.address] }).members[0]!], {
+  const [session] = await openAllSessions([desiredOf({ addresses: [lab.hosts[0]!.address] }).members[0]!], {
     auth: { privateKey: await readFile(lab.ssh.keyFile, 'utf8') },
     knownHosts: await readFile(lab.ssh.knownHostsFile, 'utf8'),
     hostKeyChecking: 'strict',

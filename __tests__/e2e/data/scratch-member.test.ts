@@ -5,14 +5,14 @@ import { ALL_KEYS, lossLines } from '../../../src/cluster/keys/keys.js'
 import { parseWritten, putTransaction } from '../../../src/etcd/api/transactions.js'
 import {
   type ScratchRequest,
-  toolkitIn,
+  unprivilegedTools,
   withScratchEtcd,
   withScratchRelease,
 } from '../../../src/host/scratch-member.js'
 import { countRestoreLoss } from '../../../src/observe/compare-keys.js'
-import { clusterKeys, examineSnapshotEtcd, keysIn, type ScratchMember } from '../../../src/observe/keys.js'
+import { clusterKeys, examineSnapshotEtcd, scanKeys, type SnapshotServer } from '../../../src/observe/keys.js'
 import { createCa } from '../../../src/pki/new-ca.js'
-import type { HostSession } from '../../../src/ssh/port.js'
+import type { HostSession } from '../../../src/ssh/host-session.js'
 import { openSession } from '../../../src/ssh/session.js'
 import { siteOf } from '../../host/site.js'
 import { longUnless } from '../../long.js'
@@ -42,11 +42,11 @@ const leftovers = () => lab.on(1, `ls -A /var/lib /opt | grep etcd-deploy; pgrep
 const open = async <T>(
   session: HostSession,
   more: Partial<ScratchRequest>,
-  work: (member: ScratchMember) => T | Promise<T>,
+  work: (member: SnapshotServer) => T | Promise<T>,
 ): Promise<T> => {
   const { certificatePem, privateKeyPem } = await createCa(new Date(), 'root', 'ecdsa-p256')
   const pair = () => certificatePem + privateKeyPem()
-  const request = { path: '/root/good.db', toolkit: toolkitIn('/srv/bin'), pair, ...more }
+  const request = { path: '/root/good.db', clientTools: unprivilegedTools('/srv/bin'), pair, ...more }
   return withScratchEtcd(session, request, async (etcd) => work(await examineSnapshotEtcd(session, etcd)))
 }
 
@@ -109,7 +109,7 @@ etcdctl del --prefix /registry/pods/19; etcdctl put /registry/pods/100 new; etcd
           members: [{ id: '8e9e05c52164694d' }],
         })
         const found = []
-        for await (const { key, value } of keysIn(member.keys, { ranges: [ALL_KEYS], withValues: true }))
+        for await (const { key, value } of scanKeys(member.keys, { ranges: [ALL_KEYS], withValues: true }))
           found.push([key, value])
         expect(found).toEqual(saved)
         const loss = await countRestoreLoss(member, siteOf(session, { binDir: '/srv/bin' }), ACCESS)

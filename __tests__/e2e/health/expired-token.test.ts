@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { askEndpoint, hashAt, STATUS } from '../../../src/observe/ask.js'
+import { queryEndpoint, hashAt, STATUS } from '../../../src/observe/query.js'
 import { compareData, type DataQueries } from '../../../src/observe/data.js'
 import { tokenClient } from '../../../src/observe/token-client.js'
 import { VERSION } from '../support/lab.js'
@@ -39,12 +39,12 @@ const startCluster = async () => {
     return { run: () => Promise.reject(new Error('etcdctl was started')), access: { endpoint }, client }
   }
   const queries: DataQueries = {
-    statuses: (some) => Promise.all(some.map(({ name }) => askEndpoint(routeTo(name), STATUS))),
-    hashes: (some, at) => Promise.all(some.map(({ name }) => askEndpoint(routeTo(name), hashAt(at)))),
+    statuses: (some) => Promise.all(some.map(({ name }) => queryEndpoint(routeTo(name), STATUS))),
+    hashes: (some, at) => Promise.all(some.map(({ name }) => queryEndpoint(routeTo(name), hashAt(at)))),
   }
   const members = await Promise.all(
     NAMES.map(async (name) => {
-      const answer = await askEndpoint(routeTo(name), STATUS)
+      const answer = await queryEndpoint(routeTo(name), STATUS)
       if (!answer.ok) throw new Error(answer.reason)
       return { name, status: answer.value }
     }),

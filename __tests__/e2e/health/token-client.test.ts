@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { RunEtcdctl } from '../../../src/etcd/api/etcdctl.js'
 import { SLOW_LOGIN_ADVICE } from '../../../src/health/advice.js'
-import { judgeClusterHealth } from '../../../src/health/evaluate.js'
-import { ALARMS, askEndpoint, hashAt, HEALTH, MEMBERS, STATUS } from '../../../src/observe/ask.js'
+import { evaluateAnswers } from '../../../src/health/evaluate.js'
+import { ALARMS, queryEndpoint, hashAt, HEALTH, MEMBERS, STATUS } from '../../../src/observe/query.js'
 import { probeHealth } from '../../../src/observe/health/probe.js'
 import { tokenClient } from '../../../src/observe/token-client.js'
 import { runLocalEtcdctl } from '../../../src/runner/etcdctl.js'
@@ -48,11 +48,13 @@ for (const version of [OLD, VERSION, ...LATEST]) {
       const { as, byEtcdctl, etcdctl } = await startEtcd(version, '--quota-backend-bytes=1')
       await etcdctl('put raises NOSPACE')
       const route = as('root')
-      expect(await askEndpoint(route, HEALTH)).toMatchObject({ value: { error: 'Active Alarm(s): NOSPACE' } })
+      expect(await queryEndpoint(route, HEALTH)).toMatchObject({
+        value: { error: 'Active Alarm(s): NOSPACE' },
+      })
       // The alarm list only replaces a status that is denied, which etcd 3.4 never does.
       for (const question of [MEMBERS, ...(version === OLD ? [] : [ALARMS]), hashAt('1'), STATUS]) {
-        const expected = await askEndpoint<unknown>(byEtcdctl, question)
-        expect(await askEndpoint<unknown>(route, question)).toEqual({ ...expected, ok: true })
+        const expected = await queryEndpoint<unknown>(byEtcdctl, question)
+        expect(await queryEndpoint<unknown>(route, question)).toEqual({ ...expected, ok: true })
       }
     },
   )
@@ -62,15 +64,15 @@ for (const version of [OLD, VERSION, ...LATEST]) {
     await etcdctl(`user add monitor:${PASSWORD}`)
     await enableAuthentication()
     const [root, healthy] = [as('root'), { value: { healthy: true } }]
-    expect(await askEndpoint(root, HEALTH)).toMatchObject(healthy)
-    expect(await askEndpoint(as('monitor'), HEALTH)).toMatchObject(healthy)
-    expect(JSON.stringify(await askEndpoint(as('root', 'wrong'), HEALTH))).toContain(
+    expect(await queryEndpoint(root, HEALTH)).toMatchObject(healthy)
+    expect(await queryEndpoint(as('monitor'), HEALTH)).toMatchObject(healthy)
+    expect(JSON.stringify(await queryEndpoint(as('root', 'wrong'), HEALTH))).toContain(
       'invalid user ID or password',
     )
     // This invalidates all tokens.
     for (const line of [`--user=root:${PASSWORD} auth disable`, 'auth enable'])
       expect(await etcdctl(line)).toMatchObject({ code: 0 })
-    expect(await askEndpoint(root, hashAt('1'))).toMatchObject({ ok: true })
+    expect(await queryEndpoint(root, hashAt('1'))).toMatchObject({ ok: true })
   })
 }
 
@@ -78,8 +80,8 @@ test('health reports a login that takes longer than the timeout', async () => {
   const { as, endpoint, enableAuthentication } = await startEtcd(VERSION, '--bcrypt-cost=15')
   await enableAuthentication()
   const endpoints = [{ endpoint, name: '', client: as('root').client }]
-  const answers = await probeHealth({ endpoints, from: [noFallback], commandTimeoutMs: 700 })
-  const { findings } = judgeClusterHealth(answers, {
+  const answers = await probeHealth({ endpoints, runners: [noFallback], commandTimeoutMs: 700 })
+  const { findings } = evaluateAnswers(answers, {
     members: undefined,
     maxLatencyMs: undefined,
     clusterId: '',
@@ -94,9 +96,9 @@ for (const version of [OLD, VERSION]) {
     const endpoint = etcd.endpoint.replace('http:', 'https:')
     const answers = await probeHealth({
       endpoints: [{ endpoint, name: '', client: tokenClient(endpoint, {}) }],
-      from: [etcd.byEtcdctl.run],
+      runners: [etcd.byEtcdctl.run],
     })
     const expected = { members: undefined, maxLatencyMs: undefined, clusterId: '' }
-    expect(judgeClusterHealth(answers, expected).findings).toMatchObject([{ kind: 'tls' }])
+    expect(evaluateAnswers(answers, expected).findings).toMatchObject([{ kind: 'tls' }])
   })
 }

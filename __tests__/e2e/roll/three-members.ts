@@ -6,8 +6,8 @@ import { sshTurnMarkers } from '../../../src/apply/turn-markers.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { ClusterDriver } from '../../../src/engine/driver.js'
 import { uploadArchive } from '../../../src/host/release.js'
-import type { HostSession } from '../../../src/ssh/port.js'
-import { openAll } from '../../../src/ssh/session.js'
+import type { HostSession } from '../../../src/ssh/host-session.js'
+import { openAllSessions } from '../../../src/ssh/session.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import { siteOf } from '../../host/site.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
@@ -33,7 +33,7 @@ export const threeMembers = async (): Promise<ThreeMembers> => {
   if (deployed.exitCode !== 0) throw new Error(deployed.outputs['failure'])
   const desired = desiredOf({ addresses: HOSTS.map((host) => lab.hosts[host - 1]!.address) })
   const connect = async (hosts: readonly number[]): Promise<HostSession[]> =>
-    openAll(
+    openAllSessions(
       hosts.map((host) => desired.members[host - 1]!),
       {
         auth: { privateKey: await readFile(lab.ssh.keyFile, 'utf8') },

@@ -18,7 +18,7 @@ const facts = (text: string) =>
     layout: desired.layout,
     tempDir: '/tmp',
     snapshotDir: '/var/backups/etcd',
-    trip: { sentMs: 1000, gotMs: 1100 },
+    trip: { sentMs: 1000, receivedMs: 1100 },
     text,
   })
 

@@ -13,14 +13,14 @@ import { explainExecError } from '../../../src/host/etcdctl.js'
 import { parseLockHolder } from '../../../src/host/lock.js'
 import { parseEnvironment } from '../../../src/host/parse-facts.js'
 import { parseStorage } from '../../../src/host/parse-storage.js'
-import { commandFailure } from '../../../src/host/refusal.js'
+import { commandFailure } from '../../../src/host/run-script.js'
 import { parseRestoreTraces } from '../../../src/host/restore.js'
 import { parseAuditLine, parseServiceState } from '../../../src/host/service.js'
 import { parseMemberHistory } from '../../../src/host/start-history.js'
 import { parseHostSignals } from '../../../src/observe/health/host-signals.js'
 import { parseMemberJournal } from '../../../src/observe/health/journal.js'
 import { parseSelfReport } from '../../../src/observe/health/self-report.js'
-import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
+import { parseActivePeers, parseClusterVersion } from '../../../src/observe/metrics-client.js'
 import { diffLines } from '../../../src/plan/differences/text-diff.js'
 import {
   unfinishedBootstrapToken,
@@ -29,7 +29,7 @@ import {
   describeMarker,
   sameMarker,
 } from '../../../src/plan/state/bootstrap-marker.js'
-import type { HostSession } from '../../../src/ssh/port.js'
+import type { HostSession } from '../../../src/ssh/host-session.js'
 import { jsonFields } from '../../../src/text.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import { entry, journalOutput, powerLoss, stop } from '../../health/journal.fixture.js'
@@ -73,7 +73,7 @@ export const HOST: readonly Parser[] = [
         isInContainer: false,
         hasUnknownPaths: false,
         sentMs: 0,
-        gotMs: 1,
+        receivedMs: 1,
       }),
     samples: [
       'now\t1798629452\nunit\tActiveState=active\nunit\tNRestarts=2\nunit\tWantedBy=a.target\nrestarts\t2\nmissing\t/a\nread\tfiles',

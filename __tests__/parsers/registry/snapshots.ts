@@ -1,4 +1,4 @@
-import { parseOldFolders } from '../../../src/host/old-data.js'
+import { parseOldDirectories } from '../../../src/host/old-data.js'
 import { parseListedSnapshots } from '../../../src/host/stored-snapshots.js'
 import { parseRestoreFrom } from '../../../src/inputs/restore-from.js'
 import { ageIdentitiesIn } from '../../../src/inputs/restore.js'
@@ -17,8 +17,8 @@ export const SNAPSHOTS: readonly Parser[] = [
     ],
   },
   {
-    name: 'parseOldFolders',
-    read: parseOldFolders,
+    name: 'parseOldDirectories',
+    read: parseOldDirectories,
     samples: ['folder\tL2EvYg==\t12\tshared\nlog\tAAAA\n4096\tAAAA\nlast\t00000000000000025f\n'],
   },
   {

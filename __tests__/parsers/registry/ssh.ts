@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto'
 import { parseServerGreeting } from '../../../src/ssh/connect-failure.js'
 import { proxyCommandFor, unknownTokens } from '../../../src/ssh/dial.js'
-import { frameReader, newOutputDelimiter } from '../../../src/ssh/frame.js'
+import { frameReader, newMark } from '../../../src/ssh/frame.js'
 import {
   certAuthorityLineNumber,
   checkHostKey,
@@ -18,7 +18,7 @@ import {
   describeCertificate,
   isCompleteKey,
   keyTypeOf,
-  nameOfKey,
+  keyIdOf,
   parseSshCertificate,
   readSshCertificate,
   whySshCertificateUnusable,
@@ -44,7 +44,7 @@ const ATTEMPT = {
   certificates: [],
   partial: false,
 } as const
-const mark = newOutputDelimiter()
+const mark = newMark()
 const framed = (text: string): string =>
   `${mark.text} ${Buffer.byteLength(text)} ${mark.text}${text}${mark.text}`
 
@@ -160,10 +160,10 @@ export const SSH: readonly Parser[] = [
     share: 0.1,
   },
   {
-    name: 'keyTypeOf, isCompleteKey, nameOfKey',
+    name: 'keyTypeOf, isCompleteKey, keyIdOf',
     read: (text) => {
       const blob = Buffer.from(text, 'latin1')
-      return [keyTypeOf(blob), isCompleteKey(blob), nameOfKey(blob)]
+      return [keyTypeOf(blob), isCompleteKey(blob), keyIdOf(blob)]
     },
     samples: [BLOB.toString('latin1')],
     attacks: [['', '\0\0\0\0', '']],

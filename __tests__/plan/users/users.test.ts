@@ -4,7 +4,7 @@ import type { UserSeen, UsersSeen } from '../../../src/cluster/auth/users.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { renderMessage } from '../../../src/message.js'
-import { trialsOf } from '../../../src/observe/logins.js'
+import { accessChecksFor } from '../../../src/observe/logins.js'
 import { allStages, type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { planLines } from '../../../src/report/lines.js'
 import { decideNextStep } from '../../../src/run/deploy/decide.js'
@@ -37,7 +37,7 @@ const workOf = (plan: Plan): readonly string[] =>
   allStages(readyOf(plan)).flatMap((stage) =>
     stage.kind === 'users'
       ? stage.items.flatMap((item) =>
-          callsForUserChange(item, 'x').map(({ words }) => words.filter((word) => word !== '--').join(' ')),
+          callsForUserChange(item, 'x').map(({ args }) => args.filter((word) => word !== '--').join(' ')),
         )
       : stage.kind === 'verify'
         ? []
@@ -415,6 +415,8 @@ it.each([
 ])('the expected read and write tests verify the permissions of the users %j', (text, expected) => {
   const users = declared(text)
   expect(
-    trialsOf(users[0]!, users).map(({ isAllowed, what }) => `${isAllowed ? 'may' : 'not'} ${what}`),
+    accessChecksFor(users[0]!, users).map(
+      ({ isAllowed, action }) => `${isAllowed ? 'may' : 'not'} ${action}`,
+    ),
   ).toEqual(expected)
 })

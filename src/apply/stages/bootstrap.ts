@@ -11,7 +11,7 @@ import {
   writeBootstrapMarker,
   ensureUser,
 } from '../../host/files.js'
-import { finishBootstrap } from '../../host/loaded.js'
+import { finishBootstrap } from '../../host/loaded-files.js'
 import { activateRelease } from '../../host/release.js'
 import { enableAndStart } from '../../host/service.js'
 import { UNKNOWN_MEMBER_ID } from '../../plan/changes.js'

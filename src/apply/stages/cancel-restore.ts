@@ -5,8 +5,8 @@
 import { FINISH_COMMITTED_RESTORE, isRestoreUnfinished } from '../../cluster/data/restore-record.js'
 import { RESTORE_CANCELLED_ENTRY } from '../../cluster/roll/history.js'
 import { errorSentence, Failure, advisedRun, nextStepOf } from '../../failure.js'
-import { putOldDataBack, readRestoreTraces } from '../../host/restore.js'
-import { serviceState } from '../../host/service.js'
+import { rollBackRestore, readRestoreTraces } from '../../host/restore.js'
+import { readServiceState } from '../../host/service.js'
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
 import { layoutOfRestore } from '../../plan/restore/cancel.js'
 import type { StageItems } from '../../plan/stage.js'
@@ -82,7 +82,7 @@ const rollBackToOldCluster = async (context: ApplyContext, hosts: readonly Host[
   const inTurn = newStartQueue(context)
   await awaitAll(
     hosts.map(async (host) => {
-      await inTurn(host.site, () => putOldDataBack(host.site, host.former, { keepsRecord: true }))
+      await inTurn(host.site, () => rollBackRestore(host.site, host.former, { keepsRecord: true }))
       void context.audit(host, RESTORE_CANCELLED_ENTRY)
     }),
     { signal },
@@ -99,7 +99,7 @@ const rollBackToOldCluster = async (context: ApplyContext, hosts: readonly Host[
     })
   }
   await awaitAll(
-    hosts.map(async (host) => void (await putOldDataBack(host.site, { ...host.former, wasRunning: false }))),
+    hosts.map(async (host) => void (await rollBackRestore(host.site, { ...host.former, wasRunning: false }))),
     { signal },
   )
 }
@@ -113,7 +113,7 @@ const POLL_INTERVAL_MS = 200
  */
 const waitForOldMembers = async (context: ApplyContext, started: readonly Host[]): Promise<void> => {
   const isSettled = async (host: Host): Promise<boolean> => {
-    const { activeState, subState } = await serviceState(host.site)
+    const { activeState, subState } = await readServiceState(host.site)
     if (activeState === 'activating') return subState.startsWith('auto-restart')
     if (activeState !== 'active') return true
     return (await servingHosts(context, [{ ...host, member: host.currentMember }])).length > 0

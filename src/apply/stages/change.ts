@@ -12,11 +12,11 @@ import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { errorClause, Failure, errorSentence } from '../../failure.js'
 import { correctKeyAndEnableService, ensureDirectories, putUnit } from '../../host/files.js'
 import { pruneReleases, tryFlags } from '../../host/release.js'
-import { stageNext, type NextFiles } from '../../host/roll.js'
+import { stageNext, type StagedFiles } from '../../host/staged-files.js'
 import type { Site } from '../../host/site.js'
 import { endsStagedSettings } from '../../plan/release/staged-settings.js'
 import { membersIn, type Renewal, type StageItems } from '../../plan/stage.js'
-import { OpenFailure } from '../../ssh/port.js'
+import { OpenFailure } from '../../ssh/host-session.js'
 import { httpsStatus, type TlsClient, servedSerial, verifyServer } from '../../ssh/tls.js'
 import { type NewPairs, issueNewPairs, stageAdoptedPairs } from '../adopted-pairs.js'
 import {
@@ -321,7 +321,7 @@ const stageFiles = async (
   const pair = parts.includes('certificate') && !inPlace ? await materials.certificateFor(member) : undefined
   if (pair)
     await requireEtcdAcceptsNewPair(context, host, pair, { release, caPem: desired.certificates.caPem })
-  const next: NextFiles = {
+  const next: StagedFiles = {
     ...(release ? { release } : {}),
     ...(parts.includes('unit') ? { unit, config } : {}),
     ...(parts.includes('ca') ? { ca: desired.certificates.caPem } : {}),

@@ -1,5 +1,5 @@
 import { disposeOfData, shutDownMember } from '../../host/destroy.js'
-import { pastRevision } from '../../observe/past-revision.js'
+import { readPastRevision } from '../../observe/past-revision.js'
 import type { Item, StageItems } from '../../plan/stage.js'
 import type { Destruction } from '../../plan/stages/destroy.js'
 import { fileTimestamp } from '../../time/format.js'
@@ -39,7 +39,7 @@ export const shutDownMembers = (
     context,
     'some members may be stopped, this run has not touched any data',
     async ({ home }, { site }, id) => {
-      await shutDownMember(site, home, id, await pastRevision(site, { ...home, clusterId: id }))
+      await shutDownMember(site, home, id, await readPastRevision(site, { ...home, clusterId: id }))
       return `${home.serviceName}.service is stopped and disabled`
     },
   )

@@ -8,7 +8,7 @@ import { downgradeEnable } from '../../etcd/api/etcdctl.js'
 import { isDowngradeEnabledIn } from '../../etcd/storage/database.js'
 import { Failure, retryAfter } from '../../failure.js'
 import { readMemberRows } from '../../host/data.js'
-import { writeDowngradeNote } from '../../host/files.js'
+import { writeDowngradeMarker } from '../../host/files.js'
 import { downgradeTarget, isMinorDowngrade } from '../../plan/release/downgrade.js'
 import { type Item, membersIn } from '../../plan/stage.js'
 import { formatDuration } from '../../time/format.js'
@@ -51,7 +51,7 @@ export const lowerStorageVersion = async (items: readonly Item[], context: Apply
     return answer.ok ? 'it has no downgrade enabled' : `etcd rejects the downgrade: ${answer.reason}`
   }
   try {
-    if (!isByHand) await Promise.all(members.map(({ site }) => writeDowngradeNote(site)))
+    if (!isByHand) await Promise.all(members.map(({ site }) => writeDowngradeMarker(site)))
     await waitForEachMember(context, members, {
       what: `not every member has prepared its data for etcd ${minor}`,
       doing: `waiting for the storage version ${minor} on`,

@@ -17,7 +17,7 @@ import {
 } from '../../etcd/api/transactions.js'
 import { Failure, advisedRun } from '../../failure.js'
 import type { KeyStores } from '../../observe/compare-keys.js'
-import { keysIn, type KeyStore } from '../../observe/keys.js'
+import { scanKeys, type KeyStore } from '../../observe/keys.js'
 import type { KeysToWrite } from '../../plan/stages/keys.js'
 import { count, visibleLine } from '../../text.js'
 import { hostsOfItems, type VerifyingContext, withState } from '../context.js'
@@ -48,7 +48,7 @@ async function* readPutBatches(
     .map((survey) => [...survey.writes.keys()])
     .map((keys) => ({ from: keys[0]!, to: `${keys.at(-1)}\0` }))
   let [batch, bytes] = [[] as GuardedPut[], 0]
-  for await (const saved of keysIn(snapshot, { ranges, withValues: true })) {
+  for await (const saved of scanKeys(snapshot, { ranges, withValues: true })) {
     const ifRevision = writes.get(saved.key)
     if (ifRevision === undefined) continue
     const put = { ...saved, ifRevision }

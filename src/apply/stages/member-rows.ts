@@ -1,7 +1,7 @@
 import { sameMembers } from '../../cluster/status/raft-members.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import { Failure, advisedRun } from '../../failure.js'
-import { memberRowsOn } from '../../observe/raft-members.js'
+import { observeMemberRows } from '../../observe/raft-members.js'
 import type { StageItems } from '../../plan/stage.js'
 import { pollEach } from '../../time/poll.js'
 import { type ApplyContext, type HostContext, hostsOfItems, namesOfHosts } from '../context.js'
@@ -31,7 +31,7 @@ export const completeStoredMemberLists = async (
   })
   for (const member of listed) await membership.rewrite(member)
   const isComplete = async ({ site }: HostContext): Promise<boolean> => {
-    const { rows } = await memberRowsOn(site)
+    const { rows } = await observeMemberRows(site)
     // A database that cannot be read right now has received the same updates as the others.
     return rows.length === 0 || sameMembers(rows, listed)
   }

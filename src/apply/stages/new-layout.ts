@@ -1,6 +1,6 @@
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { ensureDirectories, ensureUser } from '../../host/files.js'
-import { stageHandOver } from '../../host/hand-over.js'
+import { stageUnitMigration } from '../../host/unit-migration.js'
 import { tryFlags } from '../../host/release.js'
 import type { StageItems } from '../../plan/stage.js'
 import { isAdopted } from '../../plan/state/adopted.js'
@@ -43,7 +43,7 @@ export const stageNewLayout = async (
   if (!isAdopted(host)) throw new Error(`${member.name} has no layout to leave`)
   const flags = (parseExecStart(unit().settled) ?? []).slice(1)
   await tryFlags(site, { binary: etcdBinary(layout), version: release.version, flags })
-  await stageHandOver(site, {
+  await stageUnitMigration(site, {
     from: host.adopted.layout,
 
     unit: unit().settled,

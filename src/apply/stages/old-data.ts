@@ -1,4 +1,4 @@
-import { removeOldFolder } from '../../host/old-data.js'
+import { removeOldDirectory } from '../../host/old-data.js'
 import type { OldDataRemoval } from '../../plan/stages/old-data.js'
 import { type ApplyContext, type HostContext, hostsOfItems, onAllHosts } from '../context.js'
 
@@ -7,7 +7,7 @@ export const removeOldData = (items: readonly OldDataRemoval[], context: ApplyCo
   const remove = async (host: HostContext): Promise<void> => {
     const { member, serviceName, paths } = items[hosts.indexOf(host)]!
     for (const path of paths) {
-      await removeOldFolder(host.site, { serviceName, path })
+      await removeOldDirectory(host.site, { serviceName, path })
       context.say(`${member}: deleted ${path}`)
       await context.audit(host, `deleted ${path}, because of remove-old-data`)
     }

@@ -12,7 +12,7 @@ import {
 import { RolloutFailure } from '../../engine/rollout-failure.js'
 import { Failure, kindsOf } from '../../failure.js'
 import type { RunLock } from '../../host/lock.js'
-import { closeTurn, forgetTurn, openTurn, thawService } from '../../host/restarts.js'
+import { closeTurn, deleteRestartMarker, openTurn, thawService } from '../../host/restarts.js'
 import { type AuditEntry, restartService } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { ofMember, renderMessage } from '../../message.js'
@@ -172,7 +172,7 @@ export const forgetTurns = (items: readonly Item[], context: RestartContext): Pr
   onAllHosts(
     hostsOfItems(context, items),
     'all members are done, and the cluster is healthy',
-    ({ site }) => forgetTurn(site, context.operation),
+    ({ site }) => deleteRestartMarker(site, context.operation),
     context.signal,
   )
 

@@ -15,15 +15,15 @@ import { toAnswer } from '../../etcd/api/replies.js'
 import { parseSnapshotStatus, snapshotTool } from '../../etcd/storage/data.js'
 import { parseExecStart, parseUnit } from '../../etcd/unit/parse-unit.js'
 import { errorSentence, Failure } from '../../failure.js'
-import { toolkitOf } from '../../host/as-member.js'
+import { clientToolsOf } from '../../host/as-member.js'
 import { ensureDirectories, ensureUser } from '../../host/files.js'
 import { releasePath, tryFlags } from '../../host/release.js'
 import {
   buildRestoredData,
   fenceForRestore,
-  openRestored,
-  putOldDataBack,
-  setOldDataAside,
+  activateRestoredData,
+  rollBackRestore,
+  moveOldDataAside,
   stopForRestore,
   writeRestoreRecord,
 } from '../../host/restore.js'
@@ -98,7 +98,7 @@ const restoreBinDirOn = async (context: RestoreContext, host: HostContext): Prom
 
 /** `tool` is the path of the binary that works on snapshot files. */
 const restoreBinariesOn = async (context: RestoreContext, host: HostContext) => {
-  const toolkit = toolkitOf(host.site)
+  const toolkit = clientToolsOf(host.site)
   if (toolkit) {
     const { etcd, etcdctl, etcdutl } = toolkit.programs
     return { etcd, etcdctl, tool: etcdutl || etcdctl }
@@ -219,7 +219,7 @@ export const moveAllOldDataAside: Executor = async (items, context) => {
   await awaitOnEachHost(context, hosts, async (host) => {
     const { member, site } = host
     const record = restoreRecordFor(context, member.name, 'begun')
-    const stdout = await setOldDataAside(
+    const stdout = await moveOldDataAside(
       site,
       record,
       (await restoreBinariesOn(context, host)).tool,
@@ -302,7 +302,7 @@ export const startRestoredMembers: Executor = async (items, context) => {
       : host.site.layout.adopted && opened.wasRunning
         ? 'start'
         : 'enable'
-    await inTurn(host.site, () => openRestored(host.site, opened, how))
+    await inTurn(host.site, () => activateRestoredData(host.site, opened, how))
     void context.audit(host, `${RESTORED_ENTRY} ${record.snapshot.name} as cluster ${record.clusterId}`)
   })
   // If members are missing, the plan has no health check, and the others may lack a quorum.
@@ -362,7 +362,7 @@ export const undoRestore = async (context: RestoreContext, error: unknown): Prom
   await Promise.all(
     cleanupSites.map((site) => {
       const { member: name } = site
-      const restoreOldData = () => putOldDataBack(site, restoreRecordFor(context, name, 'begun'))
+      const restoreOldData = () => rollBackRestore(site, restoreRecordFor(context, name, 'begun'))
       return (hasBegun ? inTurn(site, restoreOldData) : restoreOldData()).catch((reason: unknown) => {
         stuck.push(name)
         warn(errorSentence(reason))

@@ -13,7 +13,7 @@ import { toAnswer } from '../../etcd/api/replies.js'
 import { snapshotIndex, membersInSnapshot } from '../../etcd/storage/wal.js'
 import { errorClause, Failure, type FailureFacts, RETRY, retryAfter } from '../../failure.js'
 import { runEtcdctl } from '../../host/etcdctl.js'
-import { removeDowngradeNote, writeDowngradeNote } from '../../host/files.js'
+import { removeDowngradeMarker, writeDowngradeMarker } from '../../host/files.js'
 import { readRaftSnapshot } from '../../host/raft-members.js'
 import type { Site } from '../../host/site.js'
 import type { Item } from '../../plan/stage.js'
@@ -211,7 +211,7 @@ export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyCo
   await waitForClusterVersion(context, targets, before)
   let enabling = false
   try {
-    await Promise.all(targets.map(({ site }) => writeDowngradeNote(site)))
+    await Promise.all(targets.map(({ site }) => writeDowngradeMarker(site)))
     enabling = true
     await enableBriefly(targets[0]!, before)
     await waitForEachMember(context, targets, {
@@ -277,7 +277,7 @@ export const removeDowngradeMarkers = async (
   { signal }: ApplyContext,
   hosts: readonly Pick<QueriedMember, 'site'>[],
 ): Promise<void> => {
-  const done = Promise.all(hosts.map(({ site }) => removeDowngradeNote(site)))
+  const done = Promise.all(hosts.map(({ site }) => removeDowngradeMarker(site)))
   await (mustHurry(signal) ? waitAtMost(done, MARKERS_AFTER_CANCEL_MS) : done)
 }
 

@@ -8,7 +8,7 @@ import { renderMessage } from '../../message.js'
 import {
   answeringFirst,
   compareSnapshotSource,
-  memberQueriesAt,
+  memberQueries,
   queriesForUnreached,
 } from '../../observe/snapshot-source.js'
 import { membersIn, type StageItems } from '../../plan/stage.js'
@@ -51,7 +51,7 @@ const requireSameDataAsOthers = async (
   const witnesses = [
     ...hosts
       .filter(({ member }) => !joining.includes(member.name))
-      .map(({ currentMember, site }) => memberQueriesAt(currentMember, site)),
+      .map(({ currentMember, site }) => memberQueries(currentMember, site)),
     ...(cluster ? queriesForUnreached(cluster, reached, sourceSite) : []),
   ]
   const others = witnesses.filter((witness) => witness.name !== name)
@@ -156,7 +156,7 @@ const downloadSnapshot = async (
     size,
     onProgress,
     warn,
-    seal: isEncrypted ? encrypt : undefined,
+    encrypt: isEncrypted ? encrypt : undefined,
   })
   live.clear(PROGRESS_KEY)
   say(`copied to ${copy}${isEncrypted ? ', encrypted' : ''}`)

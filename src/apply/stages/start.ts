@@ -3,9 +3,9 @@ import { thenRunAgain } from '../../engine/rollout-failure.js'
 import { atAddressIn, unitSettings } from '../../etcd/settings/settings.js'
 import { Failure, errorSentence } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
-import { serviceState, type ServiceState, startStopped } from '../../host/service.js'
+import { readServiceState, type ServiceState, startStopped } from '../../host/service.js'
 import { ofMember } from '../../message.js'
-import { askEndpoint, HEALTH } from '../../observe/ask.js'
+import { queryEndpoint, HEALTH } from '../../observe/query.js'
 import { quorumShortfall } from '../../plan/recovery/stopped.js'
 import type { StageItems } from '../../plan/stage.js'
 import { hostOf } from '../../plan/state/hosts.js'
@@ -112,7 +112,7 @@ const waitUntilServing = async (
 
 const readStartState = async (host: HostContext, startError: string | undefined): Promise<StartState> => {
   if (startError !== undefined) return { host, state: 'ended', why: startError }
-  const service = await serviceState(host.site)
+  const service = await readServiceState(host.site)
   const { activeState, subState, result } = service
   return hasEnded(service)
     ? {
@@ -144,7 +144,7 @@ export const servingHosts = async (
         ? site
         : (all.find((host) => hostOf(observed, host.member).binaries.etcdctl)?.site ?? site)
       const access = { endpoint: member.clientUrl, commandTimeoutMs: ANSWER_MS }
-      const answer = await askEndpoint({ run: etcdctlOn(queryFrom), access }, HEALTH)
+      const answer = await queryEndpoint({ run: etcdctlOn(queryFrom), access }, HEALTH)
       return answer.ok && readSucceeded(answer.value)
     }),
   )

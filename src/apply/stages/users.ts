@@ -3,11 +3,11 @@ import { type Credential, roleOfUser } from '../../cluster/auth/users.js'
 import { etcdctlError, parseMemberList, toAnswer } from '../../etcd/api/replies.js'
 import { grantArgs, revokeArgs } from '../../etcd/api/users.js'
 import { errorClause, Failure, retryAfter, retryWithOtherInputs, listOfProblems } from '../../failure.js'
-import { removeUsersNote, writeUsersNote } from '../../host/files.js'
-import { describeHost } from '../../host/refusal.js'
-import { type Call, endSwitch, runEtcdctlCalls, switchOnWithTimer } from '../../host/users.js'
+import { removeUsersMarker, writeUsersMarker } from '../../host/files.js'
+import { describeHost } from '../../host/run-script.js'
+import { type EtcdctlCall, endAuthTimer, runEtcdctlCalls, enableAuthWithTimer } from '../../host/users.js'
 import { ofMember } from '../../message.js'
-import { tryLogins } from '../../observe/logins.js'
+import { testLogins } from '../../observe/logins.js'
 import { type Item, membersIn } from '../../plan/stage.js'
 import type { AuthenticationSwitch, UnprovenSwitch, UserChange } from '../../plan/stages/users.js'
 import { count } from '../../text.js'
@@ -28,43 +28,47 @@ export interface UsersContext extends VerifyingContext {
 }
 
 /** Returns the etcdctl calls that change a user. Each tolerates work that an interrupted run already did. */
-export const callsForUserChange = (change: UserChange, password: string): readonly Call[] => {
+export const callsForUserChange = (change: UserChange, password: string): readonly EtcdctlCall[] => {
   const { user, account, addsRole, grants, revokes, gains, loses } = change
   const role = roleOfUser(user)
-  const withPassword = (verb: string): Call => ({
-    words: ['user', verb, '--interactive=false', '--', user],
+  const withPassword = (verb: string): EtcdctlCall => ({
+    args: ['user', verb, '--interactive=false', '--', user],
     input: `${password}\n`,
-    harmless: 'already exists',
+    toleratedError: 'already exists',
   })
   const accountCalls = {
-    add: [{ words: ['user', 'add', '--no-password', '--', user], harmless: 'already exists' }],
+    add: [{ args: ['user', 'add', '--no-password', '--', user], toleratedError: 'already exists' }],
     'add-with-password': [withPassword('add')],
     password: [withPassword('passwd')],
     replace: [
-      { words: ['user', 'delete', '--', user], harmless: 'user name not found' },
+      { args: ['user', 'delete', '--', user], toleratedError: 'user name not found' },
       withPassword('add'),
     ],
   }
   return [
-    ...(addsRole ? [{ words: ['role', 'add', '--', role], harmless: 'already exists' }] : []),
-    ...grants.map((grant) => ({ words: grantArgs(role, grant) })),
+    ...(addsRole ? [{ args: ['role', 'add', '--', role], toleratedError: 'already exists' }] : []),
+    ...grants.map((grant) => ({ args: grantArgs(role, grant) })),
     ...(account ? accountCalls[account] : []),
-    ...gains.map((gained) => ({ words: ['user', 'grant-role', '--', user, gained] })),
-    ...revokes.map((range) => ({ words: revokeArgs(role, range), harmless: 'not granted' })),
-    ...loses.map((lost) => ({ words: ['user', 'revoke-role', '--', user, lost], harmless: 'not granted' })),
+    ...gains.map((gained) => ({ args: ['user', 'grant-role', '--', user, gained] })),
+    ...revokes.map((range) => ({ args: revokeArgs(role, range), toleratedError: 'not granted' })),
+    ...loses.map((lost) => ({
+      args: ['user', 'revoke-role', '--', user, lost],
+      toleratedError: 'not granted',
+    })),
   ]
 }
 
 const runUserCalls = async (
   { site, currentMember }: HostContext,
   label: string,
-  calls: readonly Call[],
+  calls: readonly EtcdctlCall[],
 ): Promise<void> => {
   const results = await runEtcdctlCalls(site, { label, endpoint: currentMember.clientUrl }, calls)
-  calls.forEach(({ words, harmless }, at) => {
+  calls.forEach(({ args, toleratedError }, at) => {
     const result = results[at]
-    if (result?.code === 0 || (harmless !== undefined && result?.stderr.includes(harmless))) return
-    const why = `etcdctl ${words.slice(0, 2).join(' ')}: ${result ? etcdctlError(result) : 'it did not run'}`
+    if (result?.code === 0 || (toleratedError !== undefined && result?.stderr.includes(toleratedError)))
+      return
+    const why = `etcdctl ${args.slice(0, 2).join(' ')}: ${result ? etcdctlError(result) : 'it did not run'}`
     throw new Failure({ what: `cannot ${label}`, where: describeHost(site), why })
   })
 }
@@ -89,7 +93,7 @@ export const changeUsers = async (items: readonly UserChange[], context: UsersCo
   }
   try {
     if (context.observed.users?.isOn && membersIn(context.plan.stages, 'logins').length > 0)
-      await writeUsersNote(host.site)
+      await writeUsersMarker(host.site)
     await runUserCalls(
       host,
       'change the users',
@@ -103,7 +107,7 @@ export const changeUsers = async (items: readonly UserChange[], context: UsersCo
   await context.audit(host, `set up users of etcd: ${names}`)
 }
 
-const DISABLE: Call = { words: ['auth', 'disable'] }
+const DISABLE: EtcdctlCall = { args: ['auth', 'disable'] }
 
 /** The time that the verification of the logins gets for each user, in addition to `health-timeout`. */
 const SECONDS_FOR_USER = 5
@@ -127,7 +131,7 @@ export const switchAuthentication = async (
   const [endpoint, seconds] = [host.currentMember.clientUrl, timerSeconds(context)]
   const clusterId = context.observed.cluster?.clusterId ?? (await readClusterId(host))
   try {
-    await switchOnWithTimer(host.site, { endpoint, clusterId, seconds })
+    await enableAuthWithTimer(host.site, { endpoint, clusterId, seconds })
   } catch (error) {
     throw withState(error, await rollBackAndDescribe(context, host))
   }
@@ -137,7 +141,7 @@ export const switchAuthentication = async (
 
 const readClusterId = async ({ site, currentMember }: HostContext): Promise<string> => {
   const where = { label: 'read the ID of the cluster', endpoint: currentMember.clientUrl }
-  const [result] = await runEtcdctlCalls(site, where, [{ words: ['member', 'list'] }])
+  const [result] = await runEtcdctlCalls(site, where, [{ args: ['member', 'list'] }])
   const answer = result && toAnswer(result, parseMemberList)
   if (answer?.ok) return answer.value.clusterId
   const state = 'authentication is still off'
@@ -151,7 +155,7 @@ const readClusterId = async ({ site, currentMember }: HostContext): Promise<stri
  */
 const rollBackAuthentication = async (context: UsersContext, host: HostContext): Promise<void> => {
   const { site } = withCleanupSite(context, host)
-  if (await endSwitch(site, 'undo')) return
+  if (await endAuthTimer(site, 'undo')) return
   await Promise.any(
     context.hosts.map((any) =>
       runUserCalls(withCleanupSite(context, any), 'disable authentication', [DISABLE]),
@@ -161,7 +165,7 @@ const rollBackAuthentication = async (context: UsersContext, host: HostContext):
       'bring the members back if they are down, and set etcd-user and etcd-password as the earlier run did'
     throw errors[0] instanceof Failure ? errors[0].withFacts({ next }) : (errors[0] as unknown)
   })
-  await endSwitch(site, 'forget')
+  await endAuthTimer(site, 'forget')
 }
 
 /**
@@ -180,7 +184,7 @@ export const rollBackUnverifiedAuthentication = async (
   context: UsersContext,
 ): Promise<void> => {
   for (const { item, host } of itemsWithHosts(context, items)) {
-    await (item.isOutdated ? endSwitch(host.site, 'forget') : rollBackAuthentication(context, host))
+    await (item.isOutdated ? endAuthTimer(host.site, 'forget') : rollBackAuthentication(context, host))
     if (!item.isOutdated)
       context.notice('authentication is off again: an earlier run did not verify the logins')
   }
@@ -200,7 +204,7 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
       let tries = 0
       // A second attempt covers a leader election.
       const result = await pollUntil(
-        () => tryLogins({ member, site }, credentials, caPem),
+        () => testLogins({ member, site }, credentials, caPem),
         ({ problems }) => problems.length === 0 || ++tries === 2,
         { timeoutMs: Infinity, everyMs: 1000, signal },
       )
@@ -208,8 +212,8 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
     }),
   )
   signal.throwIfAborted()
-  const bypassable = tried.flatMap(({ name, lendsName }) =>
-    lendsName ? { where: name, what: SERVES_WITHOUT_LOGIN } : [],
+  const bypassable = tried.flatMap(({ name, servesWithoutLogin }) =>
+    servesWithoutLogin ? { where: name, what: SERVES_WITHOUT_LOGIN } : [],
   )
   const failed = [
     ...tried.flatMap(({ name, problems }) => problems.map((what) => ({ where: name, what }))),
@@ -225,11 +229,11 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
       kinds: ['login-failed'],
     })
   }
-  const untried = tried.filter(({ gatewayUntried }) => gatewayUntried !== undefined)
+  const untried = tried.filter(({ gatewaySkipReason }) => gatewaySkipReason !== undefined)
   if (untried.length > 0) {
     const names = untried.map(({ name }) => name).join(', ')
     context.warn(
-      `passwords were not tested at the JSON gateway of ${names}, only over gRPC: ${untried[0]!.gatewayUntried}`,
+      `passwords were not tested at the JSON gateway of ${names}, only over gRPC: ${untried[0]!.gatewaySkipReason}`,
     )
   }
   const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ')
@@ -258,7 +262,7 @@ export const verifyLogins = async (items: readonly Item[], context: UsersContext
     ...observed.hosts.flatMap(({ member, unprovenUsers }) => (unprovenUsers ? member : [])),
     ...(timer ? [] : membersIn(plan.stages, 'users')),
   ]
-  await Promise.all(hostsIn(marked).map(({ site }) => removeUsersNote(site)))
+  await Promise.all(hostsIn(marked).map(({ site }) => removeUsersMarker(site)))
 }
 
 /**
@@ -266,9 +270,11 @@ export const verifyLogins = async (items: readonly Item[], context: UsersContext
  * has fired, or cannot be reached.
  */
 const confirmAuthentication = async (context: UsersContext, host: HostContext): Promise<void> => {
-  const isInTime = await endSwitch(withCleanupSite(context, host).site, 'confirm').catch((error: unknown) => {
-    throw withState(error, 'all logins work, but the timer may still disable authentication')
-  })
+  const isInTime = await endAuthTimer(withCleanupSite(context, host).site, 'confirm').catch(
+    (error: unknown) => {
+      throw withState(error, 'all logins work, but the timer may still disable authentication')
+    },
+  )
   if (isInTime) return context.audit(host, 'switched authentication on')
   throw new Failure({
     what: `the logins were not verified within ${formatDuration(timerSeconds(context) * 1000)}`,

@@ -1,19 +1,21 @@
+/** The rules that all endpoints belong to one cluster and agree on one leader. */
+
 import { groupBy } from '../../cluster/group-by.js'
 import type { EndpointAnswers } from '../../cluster/status/answers.js'
 import { advisedRun } from '../../failure.js'
-import { adviceOnNoLeader, diagnoseSlowness } from '../advice.js'
+import { noLeaderAdvice, slownessAdvice } from '../advice.js'
 import { type HealthFinding, memberCause } from '../finding.js'
 import {
   clusterErrors,
   clusterRule,
-  gapIfSilent,
+  gapIfNoneAnswers,
   NOT_AT_METRICS_PORT,
   ruleGap,
   type RuleInput,
 } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
-import { withoutStatus } from '../state.js'
-import { type ReportedState, describeEndpoint, whoAnswered } from '../verdict.js'
+import { describeStatusDenied } from '../state.js'
+import { type ReportedState, describeEndpoint, responderIds } from '../verdict.js'
 
 export const ONE_CLUSTER = clusterRule({
   kind: 'cluster',
@@ -22,33 +24,38 @@ export const ONE_CLUSTER = clusterRule({
   signal: (input) => {
     if (input.ports) return NOT_AT_METRICS_PORT
     // The member list also has the ID.
-    return (input.state.clusterId === '' && gapIfSilent(input)) || knownSignal(input.state.clusterId)
+    return (input.state.clusterId === '' && gapIfNoneAnswers(input)) || knownSignal(input.state.clusterId)
   },
   evaluate: (actual, input) => {
     const expected = input.expected.clusterId
-    const split = clusterSplit(input)
-    const ids = input.answers?.endpoints.map((from) => whoAnswered(from)?.clusterId) ?? []
+    const split = clusterIdConflicts(input)
+    const ids = input.answers?.endpoints.map((endpoint) => responderIds(endpoint)?.clusterId) ?? []
     const isWrong = expected !== '' && actual !== expected && !ids.includes(expected)
-    const wrong = actual
+    const wrongCluster = actual
       ? `this is cluster ${actual}, expected cluster ${expected}`
       : `no endpoint reports the expected cluster ${expected}`
     const strays = strayMembers(ids, input)
-    const errors = clusterErrors('cluster', [...split, ...(isWrong ? [wrong] : [])], {
+    const errors = clusterErrors('cluster', [...split, ...(isWrong ? [wrongCluster] : [])], {
       next: 'list the members of one cluster, and check expect-cluster-id',
-    }).map((error) => (strays.length === 0 ? error : { ...error, ...blameOnStrays(strays, input) }))
+    }).map((error) => (strays.length === 0 ? error : { ...error, ...strayMemberAdvice(strays, input) }))
     return [...errors, ...splitWithEqualIds(input)]
   },
 })
 
-/** One member that answers at several endpoints has the same name and client URLs in each of their lists. */
+/**
+ * Detects separate clusters that have the same IDs. If two endpoints really lead to the same member, both
+ * list the same name and client URLs for it.
+ */
 const splitWithEqualIds = ({ answers }: RuleInput): readonly HealthFinding[] => {
-  const causes = groupBy(answers?.endpoints ?? [], (from) => whoAnswered(from)?.memberId ?? '').flatMap(
-    (endpoints) =>
-      disagreement(
-        endpoints,
-        'are separate clusters with the same IDs, as they list one member differently',
-        ownListEntry,
-      ),
+  const causes = groupBy(
+    answers?.endpoints ?? [],
+    (endpoint) => responderIds(endpoint)?.memberId ?? '',
+  ).flatMap((endpoints) =>
+    describeDisagreement(
+      endpoints,
+      'are separate clusters with the same IDs, as they list one member differently',
+      ownListEntry,
+    ),
   )
   return clusterErrors('cluster', causes, {
     next: 'each of them was bootstrapped on its own, so take a snapshot of each (etcdctl snapshot save) and decide which data to keep; then stop the others, move their data directories aside, and add them as new members',
@@ -56,9 +63,9 @@ const splitWithEqualIds = ({ answers }: RuleInput): readonly HealthFinding[] => 
   }).map((error) => ({ ...error, explains: { kinds: ['members', 'peer-link'], members: [] } }))
 }
 
-const ownListEntry = (from: EndpointAnswers): string | undefined => {
-  const listed = from.ownList?.ok ? from.ownList.value.members : []
-  const entry = listed.find(({ id }) => id === whoAnswered(from)?.memberId)
+const ownListEntry = (endpoint: EndpointAnswers): string | undefined => {
+  const listed = endpoint.ownList?.ok ? endpoint.ownList.value.members : []
+  const entry = listed.find(({ id }) => id === responderIds(endpoint)?.memberId)
   return entry && `${entry.name} at ${entry.clientUrls.join(', ')}`
 }
 
@@ -67,14 +74,17 @@ const strayMembers = (
   ids: readonly (string | undefined)[],
   { members, expected }: RuleInput,
 ): readonly string[] => {
-  const main = ids.find((id) => ids.filter((other) => other === id).length > ids.length / 2)
-  if (!main || ![main, ''].includes(expected.clusterId)) return []
-  return members.flatMap(({ name }, index) => (ids[index] && ids[index] !== main ? name : []))
+  const majorityId = ids.find((id) => ids.filter((other) => other === id).length > ids.length / 2)
+  if (!majorityId || ![majorityId, ''].includes(expected.clusterId)) return []
+  return members.flatMap(({ name }, index) => (ids[index] && ids[index] !== majorityId ? name : []))
 }
 
-const blameOnStrays = (members: readonly string[], { from }: RuleInput): Partial<HealthFinding> => ({
+const strayMemberAdvice = (
+  members: readonly string[],
+  { from: endpoint }: RuleInput,
+): Partial<HealthFinding> => ({
   members,
-  next: `if ${members.join(', ')} should be in another cluster, correct ${from === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
+  next: `if ${members.join(', ')} should be in another cluster, correct ${endpoint === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
   nextRun: advisedRun('plan'),
   explains: { kinds: ['members', 'peer-link'], members: [] },
 })
@@ -84,29 +94,31 @@ export const ONE_LEADER = clusterRule({
   title: 'All agree on one leader',
   narrowerTitles: { metrics: 'Exactly one member leads' },
   subject: 'the leader',
-  signal: (input) => gapIfSilent(input) ?? knownSignal(input.state),
+  signal: (input) => gapIfNoneAnswers(input) ?? knownSignal(input.state),
   evaluate: (state, input) => {
     const { answers, members } = input
     if (!answers)
       return clusterErrors('leader', claimedLeaderProblems(state), {
         next: 'list all members of one cluster in hosts',
       })
-    const leaderless = answers.endpoints.flatMap((from, index): HealthFinding | [] =>
-      from.status.ok && from.status.value.leader === ''
+    const leaderless = answers.endpoints.flatMap((endpoint, index): HealthFinding | [] =>
+      endpoint.status.ok && endpoint.status.value.leader === ''
         ? {
             kind: 'leader',
             severity: 'error',
             members: [members[index]!.name],
-            ...memberCause(describeEndpoint(from), 'sees no leader'),
+            ...memberCause(describeEndpoint(endpoint), 'sees no leader'),
             symptom: 'no-leader',
-            next: adviceOnNoLeader(state.endpoints.some(({ isLeader }) => isLeader)),
+            next: noLeaderAdvice(state.endpoints.some(({ isLeader }) => isLeader)),
           }
         : [],
     )
     // Each cluster has its own leader and term.
     if (isSplit(input)) return leaderless
-    const differ = (what: string, field: 'leader' | 'raftTerm'): readonly string[] =>
-      disagreement(answers.endpoints, what, ({ status }) => (status.ok ? status.value[field] : undefined))
+    const disagreeOn = (what: string, field: 'leader' | 'raftTerm'): readonly string[] =>
+      describeDisagreement(answers.endpoints, what, ({ status }) =>
+        status.ok ? status.value[field] : undefined,
+      )
     const isUnlisted =
       state.leader !== '' && answers.members.ok && !state.members.some(({ id }) => id === state.leader)
     const unlisted = isUnlisted ? [`the leader ${state.leader} is not in the member list`] : []
@@ -114,37 +126,37 @@ export const ONE_LEADER = clusterRule({
       ...leaderless,
       ...clusterErrors(
         'leader',
-        [...differ('do not agree on a leader', 'leader'), ...unlisted],
-        diagnoseSlowness(),
+        [...disagreeOn('do not agree on a leader', 'leader'), ...unlisted],
+        slownessAdvice(),
       ),
-      ...clusterErrors('term', differ('disagree on the raft term', 'raftTerm'), diagnoseSlowness()),
+      ...clusterErrors('term', disagreeOn('disagree on the raft term', 'raftTerm'), slownessAdvice()),
     ]
   },
   gaps: (_, input) =>
     isSplit(input)
       ? [ruleGap({ kind: 'leader', subject: 'the leader' }, expectedGap('they belong to different clusters'))]
-      : withoutStatus(input.answers).map((whose) => ({
+      : describeStatusDenied(input.answers).map((names) => ({
           kind: 'leader',
-          text: `whether ${whose} agree on the leader and the raft term`,
+          text: `whether ${names} agree on the leader and the raft term`,
         })),
 })
 
 const isSplit = (input: RuleInput): boolean =>
-  clusterSplit(input).length > 0 || splitWithEqualIds(input).length > 0
+  clusterIdConflicts(input).length > 0 || splitWithEqualIds(input).length > 0
 
-const clusterSplit = ({ answers }: RuleInput): readonly string[] =>
-  disagreement(
+const clusterIdConflicts = ({ answers }: RuleInput): readonly string[] =>
+  describeDisagreement(
     answers?.endpoints ?? [],
     'do not belong to one cluster',
-    (from) => whoAnswered(from)?.clusterId,
+    (endpoint) => responderIds(endpoint)?.clusterId,
   )
 
-const disagreement = (
+const describeDisagreement = (
   endpoints: readonly EndpointAnswers[],
   what: string,
-  valueOf: (from: EndpointAnswers) => string | undefined,
+  valueOf: (endpoint: EndpointAnswers) => string | undefined,
 ): readonly string[] => {
-  const groups = groupBy(endpoints.filter(valueOf), (from) => valueOf(from) ?? '')
+  const groups = groupBy(endpoints.filter(valueOf), (endpoint) => valueOf(endpoint) ?? '')
   const sides = groups.map((group) => `${group.map(describeEndpoint).join(', ')}: ${valueOf(group[0])}`)
   return sides.length < 2 ? [] : [`the endpoints ${what} (${sides.join('; ')})`]
 }

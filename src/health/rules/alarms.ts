@@ -3,7 +3,7 @@ import { shortSize } from '../../cluster/sizes.js'
 import { alarmAdvice, describeAlarm, alarmStep } from '../../cluster/status/alarms.js'
 import type { MemberListed, AlarmEntry } from '../../cluster/status/answers.js'
 import type { HealthFinding } from '../finding.js'
-import { clusterRule, gapIfSilent, type RuleInput } from '../rule.js'
+import { clusterRule, gapIfNoneAnswers, type RuleInput } from '../rule.js'
 import { expectedGap, knownSignal, type Signal } from '../signal.js'
 import { smallQuotas } from './database.js'
 
@@ -14,7 +14,7 @@ const alarmsSignal = (input: RuleInput): Signal<readonly AlarmEntry[]> => {
     return knownSignal(state.alarms ?? [])
   const isTooOld = !answers && ports.every(({ check }) => check?.alarm === undefined)
   const reason = isTooOld ? 'the metrics port shows them since etcd 3.5' : 'no member lists them'
-  return gapIfSilent(input) ?? expectedGap(reason)
+  return gapIfNoneAnswers(input) ?? expectedGap(reason)
 }
 
 /** `endpoint health` checks alarms only since 3.5.0 (etcdctl/ctlv3/command/ep_command.go). */
@@ -34,15 +34,15 @@ export const NO_ALARM = clusterRule({
       alarm: entry.alarm,
       ...alarmStep(entry.alarm),
       ...(entry.alarm === 'NOSPACE' &&
-        isOfRemovedMember(entry, input.state.members) && {
+        isFromRemovedMember(entry, input.state.members) && {
           next: `if the remaining databases are below their quota, run ${shell`etcdctl alarm disarm`}; otherwise ${alarmAdvice(entry.alarm)}`,
         }),
-      ...(entry.alarm === 'NOSPACE' && blameOnSmallQuota(input)),
+      ...(entry.alarm === 'NOSPACE' && smallQuotaAdvice(input)),
     })),
 })
 
-/** The usual advice would delete the history, and might still not free enough for the small quota. */
-const blameOnSmallQuota = (input: RuleInput): Partial<HealthFinding> => {
+/** Replaces the usual advice, which would delete the history and might not free enough for a small quota. */
+const smallQuotaAdvice = (input: RuleInput): Partial<HealthFinding> => {
   const { small, largest } = smallQuotas(input)
   if (small.length === 0) return {}
   return {
@@ -53,13 +53,13 @@ const blameOnSmallQuota = (input: RuleInput): Partial<HealthFinding> => {
   }
 }
 
-/** etcd keeps an alarm when its member is removed. An empty list was not read. */
-const isOfRemovedMember = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): boolean =>
+/** etcd keeps an alarm after its member is removed. `listed` is empty if the member list was not read. */
+const isFromRemovedMember = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): boolean =>
   memberId !== '' && listed.length > 0 && !listed.some(({ id }) => id === memberId)
 
 const describeAlarmRaiser = (entry: AlarmEntry, listed: readonly MemberListed[]): string => {
   const { memberId } = entry
-  if (isOfRemovedMember(entry, listed)) return `the removed member ${memberId}`
+  if (isFromRemovedMember(entry, listed)) return `the removed member ${memberId}`
   return memberId === ''
     ? 'the cluster'
     : `member ${listed.find(({ id }) => id === memberId)?.name || memberId}`

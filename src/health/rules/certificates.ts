@@ -8,7 +8,7 @@ import { OUTAGE } from '../ranking.js'
 import { clusterRule, type HealthRule, memberRule } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
 
-/** A certificate for a day or less, which CAs backdate a little, is issued anew for each job. */
+/** A one-day certificate is reissued for each job. The extra half day allows for backdating by the CA. */
 const SHORT_LIVED_MS = 1.5 * DAY_MS
 
 export const VALID_CERTIFICATES: HealthRule = memberRule({
@@ -44,7 +44,7 @@ export const VALID_CERTIFICATES: HealthRule = memberRule({
   },
 })
 
-/** An expired `client-cert` is an input error, which would fail a scheduled check without notice. */
+/** Warns in advance, because an expired `client-cert` is an input error that fails a scheduled check. */
 export const VALID_CLIENT_CERTIFICATE: HealthRule = clusterRule({
   kind: 'certificates',
   title: 'client-cert is not due for renewal',
@@ -69,7 +69,7 @@ export const VALID_CLIENT_CERTIFICATE: HealthRule = clusterRule({
   },
 })
 
-/** Only explains an outage: a member that serves may be reached under another name. */
+/** Applies only to members that are down, because clients may reach a healthy member under another name. */
 export const CERTIFICATE_HAS_ADDRESS: HealthRule = memberRule({
   kind: 'certificates',
   title: 'No member is down because its certificate lacks its IP address',

@@ -1,7 +1,7 @@
 import { openClientPortAdvice } from '../../cluster/status/client-port.js'
 import { type HealthRule, memberRule } from '../rule.js'
 
-/** A firewall may admit only clients, so a closed port is suspicious only if another member's is open. */
+/** A firewall may admit only clients, so a closed port is reported only if another member's port is open. */
 export const REACHABLE_CLIENT_PORTS: HealthRule = memberRule({
   kind: 'client-port',
   title: 'Another host reaches each client port',

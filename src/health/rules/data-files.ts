@@ -20,11 +20,14 @@ export const DATA_FILES_IN_PLACE = memberRule({
           member.signal.find(({ kind }) => kind !== 'wal'),
           member.signal.find(({ kind }) => kind === 'wal'),
         ].filter((file) => file !== undefined)
-        const what = examples.map(({ kind }) => (kind === 'wal' ? 'WAL' : 'database')).join(' and ')
+        const fileKinds = examples.map(({ kind }) => (kind === 'wal' ? 'WAL' : 'database')).join(' and ')
         return {
           severity: 'error',
           members: [member.name],
-          ...memberCause(member.name, `is still running, but would not find its ${what} after a restart`),
+          ...memberCause(
+            member.name,
+            `is still running, but would not find its ${fileKinds} after a restart`,
+          ),
           evidence: examples.map(describeLostFile).join(', '),
           ...lostFilesAdvice(member, input),
           explains: OUTAGE,
@@ -41,15 +44,15 @@ const knownLostFiles = (member: CheckedMember): readonly LostFile[] => {
 }
 
 /**
- * The database is repaired before any backup of it, because older releases open the file by its path to send
- * a snapshot (bbolt tx.go, WriteTo).
+ * The advice repairs the database before it takes a backup, because older releases open the file by its path
+ * to send a snapshot (bbolt tx.go, WriteTo).
  */
 const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): NextStep => {
   const { name } = member
   const lost = knownLostFiles(member)
-  const keep = `do not stop or restart ${name}`
+  const keepRunning = `do not stop or restart ${name}`
   if (lost.every(({ movedTo }) => movedTo !== undefined))
-    return { next: `${keep} before you have moved the files back with mv`, nextRun: null }
+    return { next: `${keepRunning} before you have moved the files back with mv`, nextRun: null }
   const voters = members.filter(({ health }) => !health.isLearner)
   const serving = voters.filter(({ health }) => !health.down)
   const process = hostSignal(member, 'process')
@@ -60,7 +63,7 @@ const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): NextSte
     // The operation needs all members, and cannot inspect the files of a container.
     const isSupported = service !== undefined && serving.length === voters.length
     return {
-      next: `${keep}; run ${isSupported ? operation : 'etcdctl defrag against it'}, which writes the database file again`,
+      next: `${keepRunning}; run ${isSupported ? operation : 'etcdctl defrag against it'}, which writes the database file again`,
       nextRun: null,
     }
   }

@@ -1,12 +1,13 @@
 import { MIN_DEFRAG_THRESHOLD, isNearQuota, shortSize } from '../../cluster/sizes.js'
 import { advisedRun } from '../../failure.js'
-import { findingAmong } from '../metrics.js'
+import { combinedFinding } from '../metrics.js'
 import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
 import { expectedGap, knownSignal, type Signal } from '../signal.js'
 
 const MIB = 1024 * 1024
 
-export const RECOVER = 'run the defrag operation with recover-space: true, which deletes all history'
+export const RECOVER_SPACE_ADVICE =
+  'run the defrag operation with recover-space: true, which deletes all history'
 
 interface DatabaseSizes {
   readonly dbSize: number
@@ -70,10 +71,11 @@ export const ROOM_IN_DATABASE = memberRule({
 })
 
 /**
- * Checks whether a part of a member's file is worth a finding: a third of a file that has reached half of its
- * quota, or else half of it and at least 100 MiB or a tenth of the quota.
+ * Checks whether `bytes` is a large enough part of a database to report. If the database uses half of its
+ * quota, a third of the file is enough. Otherwise it takes half of the file, and at least 100 MiB or a tenth
+ * of the quota, whichever is smaller.
  */
-export const isWeighty = (
+export const isLargeShare = (
   bytes: number,
   { dbSize, quota }: { readonly dbSize: number; readonly quota?: number | undefined },
 ): boolean => {
@@ -89,25 +91,25 @@ export const FEW_FREE_PAGES = memberRule({
   subject: 'fragmentation',
   signal: (member, input) => member.metrics && databaseSizes(member, input),
   evaluate: (members, input) =>
-    findingAmong(
+    combinedFinding(
       members
         .map(({ name, signal }) => ({ name, ...signal }))
-        .filter((sizes) => sizes.freeBytes > MIB && isWeighty(sizes.freeBytes, sizes)),
+        .filter((sizes) => sizes.freeBytes > MIB && isLargeShare(sizes.freeBytes, sizes)),
       ({ freeBytes, dbSize }) => `${shortSize(freeBytes)} of ${shortSize(dbSize)} are free`,
-      (names, ill) => {
-        const meetsDefault = ill.every(
+      (names, affected) => {
+        const meetsDefaultThreshold = affected.every(
           ({ freeBytes, dbSize }) => freeBytes >= Math.max(100 * MIB, 0.4 * dbSize),
         )
         return {
           severity: 'warning' as const,
           cause: `free pages fill the database of ${names}: etcd never makes its file smaller`,
           ...(hasSpaceAlarm(input)
-            ? { next: RECOVER, nextRun: advisedRun('defrag', { 'recover-space': 'true' }) }
+            ? { next: RECOVER_SPACE_ADVICE, nextRun: advisedRun('defrag', { 'recover-space': 'true' }) }
             : {
-                next: `run the defrag operation${meetsDefault ? '' : ` with defrag-threshold: ${MIN_DEFRAG_THRESHOLD}`}`,
+                next: `run the defrag operation${meetsDefaultThreshold ? '' : ` with defrag-threshold: ${MIN_DEFRAG_THRESHOLD}`}`,
                 nextRun: advisedRun(
                   'defrag',
-                  meetsDefault ? {} : { 'defrag-threshold': MIN_DEFRAG_THRESHOLD },
+                  meetsDefaultThreshold ? {} : { 'defrag-threshold': MIN_DEFRAG_THRESHOLD },
                 ),
               }),
         }

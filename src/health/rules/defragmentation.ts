@@ -3,7 +3,7 @@ import { OUTAGE } from '../ranking.js'
 import { memberRule } from '../rule.js'
 import { describeEndpoint } from '../verdict.js'
 
-/** Only explains an outage. etcd blocks all reads and writes of a member while it rewrites the database. */
+/** Applies only to members that are down. etcd blocks reads and writes while it rewrites the database. */
 export const NOT_DEFRAGMENTING = memberRule({
   kind: 'down',
   title: 'No defragmentation blocks a member',

@@ -12,7 +12,7 @@ import { hasCrashed } from '../service-state.js'
 const MIN_FREE_BYTES = 128 * 1024 ** 2
 const MIN_FREE_INODES = 16
 
-/** An early warning needs both a low share and a low amount, because disks differ widely in size. */
+/** Disks differ widely in size, so a warning requires that free space is low both as a share and in total. */
 const LOW_SHARE = 0.1
 const LOW_BYTES = 2 * 1024 ** 3
 const LOW_INODES = 10_000
@@ -20,7 +20,7 @@ const LOW_INODES = 10_000
 interface DiskProblem extends NextStep {
   readonly condition: string
   readonly evidence: string
-  /** It can make etcd exit now. */
+  /** etcd may exit at any moment because of this problem. */
   readonly isFatal: boolean
 }
 
@@ -46,7 +46,7 @@ export const ROOM_ON_DISK = memberRule({
             ),
       )
       return distinct.map(({ condition, evidence, next, nextRun, isFatal }) => {
-        const crashed = isFatal ? crashedServiceOf(member) : undefined
+        const crashed = isFatal ? crashedServiceName(member) : undefined
         return {
           severity: crashed ? 'error' : 'warning',
           members: [member.name],
@@ -60,7 +60,7 @@ export const ROOM_ON_DISK = memberRule({
     }),
 })
 
-const crashedServiceOf = ({ health, host }: CheckedMember): string | undefined => {
+const crashedServiceName = ({ health, host }: CheckedMember): string | undefined => {
   if (!health.down || !host?.ok || !host.value.service.ok) return undefined
   const service = host.value.service.value
   return hasCrashed(service) ? service.name : undefined
@@ -75,11 +75,11 @@ const diskProblem = (disk: DiskSignals, member: CheckedMember): DiskProblem | un
       isFatal: true,
     }
   }
-  const problems = [lackOfBytes(disk, member), lackOfInodes(disk, member)]
+  const problems = [lowSpaceProblem(disk, member), lowInodesProblem(disk, member)]
   return problems.find((problem) => problem?.isFatal) ?? problems.find(Boolean)
 }
 
-const lackOfBytes = (
+const lowSpaceProblem = (
   { holds, path, freeBytes, totalBytes }: DiskSignals,
   { name, health }: CheckedMember,
 ): DiskProblem | undefined => {
@@ -96,7 +96,7 @@ const lackOfBytes = (
   }
 }
 
-const lackOfInodes = (
+const lowInodesProblem = (
   { path, freeInodes, totalInodes }: DiskSignals,
   { name }: CheckedMember,
 ): DiskProblem | undefined => {

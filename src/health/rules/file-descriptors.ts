@@ -1,11 +1,11 @@
 import { shell } from '../../advised-command.js'
-import { findingAmong, type MeasuredMember } from '../metrics.js'
+import { combinedFinding, type MeasuredMember } from '../metrics.js'
 import { OUTAGE } from '../ranking.js'
 import { type HealthRule, memberRule } from '../rule.js'
 import { expectedGap } from '../signal.js'
-import { withCommas } from '../wording.js'
+import { withCommas } from '../format.js'
 
-/** A client listener accepts this many connections fewer than the limit (etcd server/embed/etcd.go). */
+/** etcd keeps this many descriptors for itself, and limits clients to the rest (server/embed/etcd.go). */
 const RESERVED = 150
 
 /** etcd logs its own warning at this share (server/etcdserver/metrics.go, monitorFileDescriptor). */
@@ -23,7 +23,7 @@ export const FREE_DESCRIPTORS: HealthRule = memberRule({
       : metrics,
   evaluate: (members, { from }) => {
     const limited = members.filter(({ signal }) => signal.descriptors.limit > RESERVED)
-    // The metrics port has no such limit, so a read there says nothing about clients.
+    // The limit does not apply to the metrics port, so a successful read there says nothing about clients.
     const isExhausted = ({ health, signal: { descriptors } }: MeasuredMember): boolean =>
       descriptors.open >= descriptors.limit - RESERVED && (health.down || from === 'metrics')
     const isLow = ({
@@ -32,14 +32,14 @@ export const FREE_DESCRIPTORS: HealthRule = memberRule({
       },
     }: MeasuredMember): boolean => open >= Math.min(WARNING_SHARE * limit, limit - RESERVED)
     return [
-      ...findingAmong(limited.filter(isExhausted), describeDescriptors, (names) => ({
+      ...combinedFinding(limited.filter(isExhausted), describeDescriptors, (names) => ({
         severity: 'error' as const,
         explains: OUTAGE,
         cause: `no file descriptors are left for new clients on ${names}`,
         next: NEXT,
       })),
-      ...findingAmong(
-        limited.filter((one) => isLow(one) && !isExhausted(one)),
+      ...combinedFinding(
+        limited.filter((member) => isLow(member) && !isExhausted(member)),
         describeDescriptors,
         (names) => ({
           severity: 'warning' as const,

@@ -13,7 +13,7 @@ export const NOT_FROZEN = memberRule({
     members.flatMap(({ name, health, signal }) => {
       // Container runtimes freeze a cgroup for a moment while they update it.
       if (signal.frozen === undefined || !health.down) return []
-      const byHand = `${thawCommand(signal)} on ${name}`
+      const manualResume = `${thawCommand(signal)} on ${name}`
       return {
         severity: 'error',
         members: [name],
@@ -23,8 +23,8 @@ export const NOT_FROZEN = memberRule({
             ? 'suspended by a signal such as SIGSTOP'
             : 'suspended by the cgroup freezer',
         next: signal.serviceName
-          ? `run the restart operation, or resume the process with ${byHand}`
-          : `unpause or restart its container, or resume the process with ${byHand}`,
+          ? `run the restart operation, or resume the process with ${manualResume}`
+          : `unpause or restart its container, or resume the process with ${manualResume}`,
         nextRun: signal.serviceName ? advisedRun('restart') : undefined,
         explains: OUTAGE,
       }

@@ -1,16 +1,16 @@
-/** The rules on trouble that has ended. Other rules report whatever still lasts. */
+/** Reports outages that ended within the last hour. Other rules report those that are still going on. */
 import { lastFlag } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
 import { count } from '../../text.js'
 import { formatDuration, formatTimeOfDay } from '../../time/format.js'
 import type { HealthFinding } from '../finding.js'
-import { findingAmong, MINUTE_MS } from '../metrics.js'
+import { combinedFinding, MINUTE_MS } from '../metrics.js'
 import { type CheckedMember, type HealthRule, memberGaps, memberRule, type RuleInput } from '../rule.js'
 import { expectedGap, type Gap } from '../signal.js'
 import {
-  type Absence,
-  absencesIn,
-  eventsOfMember,
+  type Downtime,
+  findDowntimes,
+  eventsSinceJoin,
   isNewMember,
   overlaps,
   RECENT_OUTAGE_MINUTES,
@@ -21,8 +21,8 @@ import {
 /** An election with one split vote takes less than this. */
 const ELECTION_MS = 3000
 
-/** How long one absence may last without a finding, if the cluster keeps its quorum. */
-const TOLERATED_MS: Readonly<Record<Absence['reason'], number>> = {
+/** How long a member may be down without a finding, if the cluster keeps its quorum. */
+const TOLERATED_MS: Readonly<Record<Downtime['reason'], number>> = {
   'no-leader': 10_000,
   stop: MINUTE_MS,
   crash: MINUTE_MS,
@@ -31,7 +31,7 @@ const TOLERATED_MS: Readonly<Record<Absence['reason'], number>> = {
   'power-loss': -1,
 }
 
-const DESCRIPTIONS: Readonly<Record<Absence['reason'], string>> = {
+const DESCRIPTIONS: Readonly<Record<Downtime['reason'], string>> = {
   'no-leader': 'no leader',
   stop: 'stopped',
   crash: 'down after a crash',
@@ -42,33 +42,35 @@ const DESCRIPTIONS: Readonly<Record<Absence['reason'], string>> = {
 
 const timeOfDay = (at: number): string => formatTimeOfDay(new Date(at))
 
-const describeSpan = ({ from, to, earliest = from }: Span & Pick<Absence, 'earliest'>): string =>
+const describeSpan = ({ from, to, earliest = from }: Span & Pick<Downtime, 'earliest'>): string =>
   `from ${timeOfDay(earliest)} for ${earliest < from ? 'up to ' : ''}${formatDuration(to - earliest)}`
 
 const latestThree = (texts: readonly string[]): string =>
   `${texts.length > 3 ? `${texts.length - 3} earlier, then ` : ''}${texts.slice(-3).join(', ')}`
 
 const hasEnded = ({ to }: Span): boolean => to !== Infinity
-const isStop = ({ reason }: Absence): boolean => reason !== 'no-leader'
+const isStop = ({ reason }: Downtime): boolean => reason !== 'no-leader'
 
-/** journald drops lines under load, so the journal of a member that serves can lack the end of an absence. */
-const absencesOf = ({ journal, health }: CheckedMember): readonly Absence[] =>
-  journal?.ok ? absencesIn(journal.value).filter((absence) => hasEnded(absence) || health.down) : []
+/** journald drops lines under load, so a downtime without an end counts only if the member is still down. */
+const memberDowntimes = ({ journal, health }: CheckedMember): readonly Downtime[] =>
+  journal?.ok ? findDowntimes(journal.value).filter((downtime) => hasEnded(downtime) || health.down) : []
 
-/** A member that is started again needs an election, which may follow the end of its stop. */
-const isOwnWork = (span: Span, absences: readonly Absence[]): boolean => {
-  const stops = absences.filter((one) => isStop(one) && overlaps({ ...one, to: one.to + ELECTION_MS }, span))
-  return stops.length > 0 && stops.every(({ isOurs }) => isOurs)
+/** Each stop is extended by `ELECTION_MS`, because an election may follow the member's restart. */
+const isCausedByDeploy = (span: Span, downtimes: readonly Downtime[]): boolean => {
+  const stops = downtimes.filter(
+    (stop) => isStop(stop) && overlaps({ ...stop, to: stop.to + ELECTION_MS }, span),
+  )
+  return stops.length > 0 && stops.every(({ isByDeploy }) => isByDeploy)
 }
 
-/** Returns the times without a quorum or a leader that no run caused, except for ordinary elections. */
-const clusterOutages = (members: readonly (readonly Absence[])[]) => {
-  const stopped = timesWithoutQuorum(members.map((absences) => absences.filter(isStop)))
+/** Returns the periods without a quorum or leader, except ordinary elections and etcd-deploy's restarts. */
+const clusterOutages = (members: readonly (readonly Downtime[])[]) => {
+  const stopped = timesWithoutQuorum(members.map((downtimes) => downtimes.filter(isStop)))
   const certain = timesWithoutQuorum(members)
     .filter((span) => span.to - span.from >= ELECTION_MS || stopped.some((one) => overlaps(one, span)))
-    .filter((span) => hasEnded(span) && !isOwnWork(span, members.flat()))
-  const possible = members.map((absences) =>
-    absences.map(({ from, to, earliest }) => ({ from: earliest ?? from, to })),
+    .filter((span) => hasEnded(span) && !isCausedByDeploy(span, members.flat()))
+  const possible = members.map((downtimes) =>
+    downtimes.map(({ from, to, earliest }) => ({ from: earliest ?? from, to })),
   )
   return timesWithoutQuorum(possible).flatMap((span) => {
     const first = certain.find((one) => overlaps(one, span))
@@ -76,15 +78,15 @@ const clusterOutages = (members: readonly (readonly Absence[])[]) => {
   })
 }
 
-const reportedAbsences = (absences: readonly Absence[], outages: readonly Span[]): readonly Absence[] => {
-  const foreign = absences.filter((absence) => hasEnded(absence) && !absence.isOurs)
+const reportedDowntimes = (downtimes: readonly Downtime[], outages: readonly Span[]): readonly Downtime[] => {
+  const external = downtimes.filter((downtime) => hasEnded(downtime) && !downtime.isByDeploy)
   // The rule `restarts` counts crashes.
-  const orderly = foreign.filter(({ reason }) => reason === 'stop' || reason === 'reboot')
-  return foreign.filter((absence) =>
-    outages.some((outage) => overlaps(outage, absence))
-      ? isStop(absence)
-      : absence.to - absence.from > TOLERATED_MS[absence.reason] ||
-        (orderly.length > 1 && orderly.includes(absence)),
+  const cleanStops = external.filter(({ reason }) => reason === 'stop' || reason === 'reboot')
+  return external.filter((downtime) =>
+    outages.some((outage) => overlaps(outage, downtime))
+      ? isStop(downtime)
+      : downtime.to - downtime.from > TOLERATED_MS[downtime.reason] ||
+        (cleanStops.length > 1 && cleanStops.includes(downtime)),
   )
 }
 
@@ -93,9 +95,9 @@ const clearedAlarms = ({ members, state }: RuleInput): readonly string[] => {
   const events = members.flatMap((member) => {
     if (!member.journal?.ok) return []
     const { value } = member.journal
-    const stops = absencesOf(member).filter(isStop)
+    const stops = memberDowntimes(member).filter(isStop)
     const isReplayed = (at: number): boolean => stops.some((stop) => overlaps(stop, { from: at, to: at }))
-    return eventsOfMember(value).filter(({ alarm, at }) => alarm && at >= value.since && !isReplayed(at))
+    return eventsSinceJoin(value).filter(({ alarm, at }) => alarm && at >= value.since && !isReplayed(at))
   })
   const cleared = events.filter((event) => !state.alarms?.some(({ alarm }) => alarm === event.alarm))
   const byAlarm = groupBy(
@@ -119,22 +121,22 @@ const WARNING = {
 } as const
 
 const recentOutages = (input: RuleInput): readonly Omit<HealthFinding, 'kind'>[] => {
-  const members = input.members.map((member) => ({ name: member.name, absences: absencesOf(member) }))
-  const outages = clusterOutages(members.map(({ absences }) => absences))
-  const ofCluster = (cause: string, texts: readonly string[]) =>
+  const members = input.members.map((member) => ({ name: member.name, absences: memberDowntimes(member) }))
+  const outages = clusterOutages(members.map(({ absences: downtimes }) => downtimes))
+  const clusterWarning = (cause: string, texts: readonly string[]) =>
     texts.length > 0 ? [{ ...WARNING, members: [], cause, evidence: latestThree(texts) }] : []
   return [
-    ...ofCluster(
+    ...clusterWarning(
       'the cluster had no leader in the last hour, so it accepted no writes',
       outages.map(describeSpan),
     ),
-    ...ofCluster('an alarm blocked writes in the last hour', clearedAlarms(input)),
-    ...findingAmong(
+    ...clusterWarning('an alarm blocked writes in the last hour', clearedAlarms(input)),
+    ...combinedFinding(
       members,
-      ({ absences }) =>
+      ({ absences: downtimes }) =>
         latestThree(
-          reportedAbsences(absences, outages).map(
-            (one) => `${DESCRIPTIONS[one.reason]} ${describeSpan(one)}`,
+          reportedDowntimes(downtimes, outages).map(
+            (downtime) => `${DESCRIPTIONS[downtime.reason]} ${describeSpan(downtime)}`,
           ),
         ),
       (names) => ({
@@ -161,7 +163,7 @@ const logGap = ({ journal, settings = [] }: CheckedMember): Gap | undefined => {
 
 const SUBJECT = { kind: 'recent-outage', subject: 'outages and elections in the last hour' } as const
 
-const IN_JOURNALS = memberRule({
+const JOURNAL_RULE = memberRule({
   ...SUBJECT,
   title: 'The journals show no outage in the last hour',
   signal: ({ journal }) => journal,
@@ -169,26 +171,26 @@ const IN_JOURNALS = memberRule({
 })
 
 export const NO_RECENT_OUTAGE: HealthRule = {
-  ...IN_JOURNALS,
+  ...JOURNAL_RULE,
   check: (input) => {
-    const evaluation = IN_JOURNALS.check(input)
+    const evaluation = JOURNAL_RULE.check(input)
     const gaps = memberGaps(SUBJECT, input.members, input.members.map(logGap))
     return evaluation && { ...evaluation, gaps: [...evaluation.gaps, ...gaps] }
   },
 }
 
-/** Describes a burst of elections, or returns undefined. Transfers and the restarts of runs do not count. */
+/** Describes a burst of elections, if any. Ignores leadership transfers and restarts by etcd-deploy. */
 export const electionBurst = ({ members }: RuleInput): string | undefined => {
-  const absences = members.flatMap(absencesOf)
+  const downtimes = members.flatMap(memberDowntimes)
   const times = members
-    .flatMap(({ journal }) => (journal?.ok ? wonElections(eventsOfMember(journal.value)) : []))
-    .filter((at) => !isOwnWork({ from: at, to: at }, absences))
+    .flatMap(({ journal }) => (journal?.ok ? wonElections(eventsSinceJoin(journal.value)) : []))
+    .filter((at) => !isCausedByDeploy({ from: at, to: at }, downtimes))
     .sort((a, b) => a - b)
   if (times.length < 3) return undefined
   return `${count(times.length, 'election')} between ${timeOfDay(times[0]!)} and ${timeOfDay(times.at(-1)!)}`
 }
 
-const wonElections = (events: ReturnType<typeof eventsOfMember>): readonly number[] =>
+const wonElections = (events: ReturnType<typeof eventsSinceJoin>): readonly number[] =>
   events
     .filter(({ type }) => ['transfer', 'became-leader', 'found-leader'].includes(type))
     .flatMap(({ type, at }, index, all) =>

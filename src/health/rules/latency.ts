@@ -1,4 +1,4 @@
-import { diagnoseSlowness } from '../advice.js'
+import { slownessAdvice } from '../advice.js'
 import { memberCause } from '../finding.js'
 import { latencyOverhead } from '../latency.js'
 import { memberRule } from '../rule.js'
@@ -30,6 +30,6 @@ export const WITHIN_MAX_LATENCY = memberRule({
           describeEndpoint(health),
           `took ${describeLatency(health)}, longer than the limit of ${maxLatencyMs}ms`,
         ),
-        ...diagnoseSlowness(),
+        ...slownessAdvice(),
       })),
 })

@@ -1,27 +1,27 @@
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
-import { diagnoseSlowness } from '../advice.js'
-import { findingAmong, isFrequent, metricsRule, MINUTE_MS, type MeasuredMember } from '../metrics.js'
+import { slownessAdvice } from '../advice.js'
+import { combinedFinding, isFrequent, metricsRule, MINUTE_MS, type MeasuredMember } from '../metrics.js'
 import type { HealthRule } from '../rule.js'
 import { electionBurst } from './last-hour.js'
 
-/** etcd's metrics only count the changes. Times and reasons are in the lines of raft (raft.go). */
-export const ON_TRANSFERS =
+/** etcd's metrics only count leader changes. raft's log lines have the times and reasons (raft.go). */
+export const TRANSFER_HINT =
   'etcd also counts leadership transfers, as by a deploy, restart, reboot or defrag: in the journals, "became leader" has the time of each change, and "MsgTimeoutNow" just before it marks a transfer'
 
 const LEADER_CHANGES = 'the leader changes, and writes wait during each election'
 const LONGER_TIMEOUT = 'a longer --election-timeout in etcd-args outlasts short pauses'
 
-const ON_AVERAGE = 'On average since the members started, the leader rarely changes'
+const AVERAGE_TITLE = 'On average since the members started, the leader rarely changes'
 const THREE_A_DAY_MS = 8 * 60 * MINUTE_MS
 
-const BY_METRICS = metricsRule({
+const METRICS_RULE = metricsRule({
   kind: 'leader-changes',
   title: 'The leader rarely changes',
   subject: 'leader changes',
-  narrowerTitles: { metrics: ON_AVERAGE, endpoints: ON_AVERAGE },
+  narrowerTitles: { metrics: AVERAGE_TITLE, endpoints: AVERAGE_TITLE },
   evaluate: (members, { reportsPast }) =>
-    findingAmong(
+    combinedFinding(
       members,
       ({ signal }) => {
         const { window, sinceStart } = signal.speed.leaderChanges
@@ -34,18 +34,16 @@ const BY_METRICS = metricsRule({
           `${count(sinceStart, 'change')} in the ${formatAge(signal.speed.uptimeMs)} since its start${window > 0 ? `, ${window} of them just now` : ''}`
         )
       },
-      (names, ill) => ({
+      (names, affected) => ({
         severity: 'warning',
-        ...(members.some((other) => ill.every((one) => hasSeenFewer(other, one)))
+        ...(members.some((other) => affected.every((member) => isLeaderWithFewerChanges(other, member)))
           ? {
               cause: `${names} keeps losing contact with the leader, and other members do not`,
               next: 'check that host for pauses, and its network for packet loss and a wrong MTU',
             }
           : {
               cause: LEADER_CHANGES,
-              ...diagnoseSlowness(
-                (clause) => `${ON_TRANSFERS}; for the others, ${clause}; ${LONGER_TIMEOUT}`,
-              ),
+              ...slownessAdvice((clause) => `${TRANSFER_HINT}; for the others, ${clause}; ${LONGER_TIMEOUT}`),
             }),
       }),
     ),
@@ -53,9 +51,9 @@ const BY_METRICS = metricsRule({
 
 /** A long uptime hides a burst in the average of the metrics, so the journals take precedence. */
 export const STABLE_LEADER: HealthRule = {
-  ...BY_METRICS,
+  ...METRICS_RULE,
   check: (input) => {
-    const [evaluation, evidence] = [BY_METRICS.check(input), electionBurst(input)]
+    const [evaluation, evidence] = [METRICS_RULE.check(input), electionBurst(input)]
     if (evidence === undefined) return evaluation
     const finding = {
       kind: 'leader-changes',
@@ -63,18 +61,22 @@ export const STABLE_LEADER: HealthRule = {
       members: input.members.map(({ name }) => name),
       cause: LEADER_CHANGES,
       evidence,
-      ...diagnoseSlowness((clause) => `${clause}; ${LONGER_TIMEOUT}`),
+      ...slownessAdvice((clause) => `${clause}; ${LONGER_TIMEOUT}`),
     } as const
     return { findings: [finding], gaps: evaluation?.gaps ?? [] }
   },
 }
 
-/** etcd also counts a change when a member loses its leader and then finds the same one again. */
-const hasSeenFewer = (
+/**
+ * Checks whether the first member is the leader and has counted fewer changes than the second. etcd also
+ * counts a change when a member loses contact with the leader and then finds the same leader again.
+ */
+const isLeaderWithFewerChanges = (
   { health, signal: { speed } }: MeasuredMember,
-  { signal: { speed: than } }: MeasuredMember,
+  { signal: { speed: other } }: MeasuredMember,
 ): boolean =>
   health.isLeader &&
   speed.leaderChanges.window === 0 &&
-  (than.leaderChanges.window > 0 ||
-    (speed.uptimeMs >= than.uptimeMs && speed.leaderChanges.sinceStart + 2 <= than.leaderChanges.sinceStart))
+  (other.leaderChanges.window > 0 ||
+    (speed.uptimeMs >= other.uptimeMs &&
+      speed.leaderChanges.sinceStart + 2 <= other.leaderChanges.sinceStart))

@@ -5,7 +5,7 @@ import { clusterRule } from '../rule.js'
 import { knownSignal } from '../signal.js'
 import type { HealthVerdict } from '../verdict.js'
 
-/** What a run causes by taking members out of service. Damage, such as an alarm, is never part of that. */
+/** The findings that a run can cause by stopping members. Damage, such as an alarm, is never among them. */
 const DISRUPTION: Symptoms = {
   kinds: [
     ...OUTAGE.kinds,
@@ -23,8 +23,8 @@ const DISRUPTION: Symptoms = {
   ],
 }
 
-/** These lock the cluster, but leave every member in service. */
-const UNDISRUPTIVE = ['backup', 'restore-keys']
+/** These operations lock the cluster, but leave every member in service. */
+const NON_DISRUPTIVE_OPERATIONS = ['backup', 'restore-keys']
 
 export const NO_MAINTENANCE = clusterRule({
   kind: 'maintenance',
@@ -39,7 +39,7 @@ export const NO_MAINTENANCE = clusterRule({
       cause: 'another run of etcd-deploy has locked the cluster for maintenance',
       evidence: describeLockHolder(holder),
       next: 'let that run finish without changing anything by hand, and then check again',
-      ...(!UNDISRUPTIVE.includes(holder.operation ?? '') && { explains: DISRUPTION }),
+      ...(!NON_DISRUPTIVE_OPERATIONS.includes(holder.operation ?? '') && { explains: DISRUPTION }),
     },
   ],
 })
@@ -52,6 +52,6 @@ export const isOnlyMaintenance = ({ findings }: Pick<HealthVerdict, 'findings'>)
   findings.some(isDueToMaintenance) &&
   findings.every((finding) => finding.severity !== 'error' || isDueToMaintenance(finding))
 
-/** Checks whether another run is a reason for a failed check, so that nobody should repair anything yet. */
+/** Checks whether another run is a root cause of the failed check, so that no repair is advised yet. */
 export const isDisruptedByRun = (verdict: HealthVerdict | undefined): boolean =>
   verdict?.findings.some(({ kind, isRootCause }) => kind === 'maintenance' && isRootCause) === true

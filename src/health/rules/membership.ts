@@ -8,7 +8,7 @@ import type { MetricsAnswers } from '../metrics-port.js'
 import {
   clusterErrors,
   clusterRule,
-  gapIfSilent,
+  gapIfNoneAnswers,
   gapWithoutRoot,
   NOT_AT_METRICS_PORT,
   ruleGap,
@@ -16,7 +16,7 @@ import {
 } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
 import { endpointStatuses } from '../state.js'
-import { describeEndpoint, whoAnswered } from '../verdict.js'
+import { describeEndpoint, responderIds } from '../verdict.js'
 
 export const MEMBERSHIP = clusterRule({
   kind: 'members',
@@ -26,13 +26,13 @@ export const MEMBERSHIP = clusterRule({
   signal: (input) =>
     input.answers?.members.ok
       ? knownSignal(input)
-      : (gapIfSilent(input) ?? (input.ports ? knownSignal(input) : expectedGap('no member returns it'))),
+      : (gapIfNoneAnswers(input) ?? (input.ports ? knownSignal(input) : expectedGap('no member returns it'))),
   evaluate: ({ answers, ports = [], expected, members }) => {
     // A learner has a status, but rejects linearizable reads (etcd server/etcdserver/api/v3rpc/util.go).
     const learners = members.filter(({ health }) => health.isLearner).map(({ name }) => name)
     const errors = clusterErrors(
       'members',
-      answers ? membershipProblems(answers, expected.members) : reportedMemberProblems(ports),
+      answers ? membershipProblems(answers, expected.members) : membershipProblemsFromMetrics(ports),
       {
         next: 'if hosts lists the right members, the plan operation shows how a deploy repairs the member list',
         nextRun: advisedRun('plan'),
@@ -66,7 +66,7 @@ const gapsAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly RuleGap[
 
 const RAFT = { kind: 'raft', subject: 'whether raft uses the listed members' } as const
 
-/** Only a mismatch that exists now is an error. It may be why another member is down. */
+/** Only a current mismatch is an error. It may also be the reason why another member is down. */
 export const RAFT_MEMBERS = clusterRule({
   ...RAFT,
   title: 'Raft uses the listed members',
@@ -75,8 +75,8 @@ export const RAFT_MEMBERS = clusterRule({
     return from === 'hosts' ? undefined : gapWithoutRoot(from)
   },
   evaluate: (atOdds) =>
-    atOdds.flatMap(({ member, works, says }): HealthFinding | [] => {
-      const finding = { kind: 'raft', members: [member], ...memberCause(member, says) } as const
+    atOdds.flatMap(({ member, works, says: description }): HealthFinding | [] => {
+      const finding = { kind: 'raft', members: [member], ...memberCause(member, description) } as const
       if (works === 'no') return { ...finding, severity: 'error', ...OUTDATED_LIST_STEP }
       const next = 'to prevent that, run deploy before you restart it'
       return works === 'until-restart'
@@ -92,9 +92,9 @@ export const RAFT_MEMBERS = clusterRule({
 type ExpectedMembers = NonNullable<Expectations['members']>
 
 /**
- * Returns a sentence for each problem of the member list; none if the list is unread. All must be started
- * voters. With `expected`, names and peer URLs must match it exactly, and each must answer at its own
- * endpoint.
+ * Returns a sentence for each problem in the member list, if the list was read. Every member must be a voter
+ * that has started. With `expected`, the names and peer URLs must match exactly, and each member must answer
+ * at its own endpoint.
  */
 const membershipProblems = (
   answers: ClusterAnswers,
@@ -105,7 +105,7 @@ const membershipProblems = (
   return [
     ...(expected ? expectedMemberProblems(listed, expected) : []),
     ...listed.flatMap((member) => memberStateProblems(member, answers)),
-    ...(expected ? misplacedProblems(answers, listed, expected) : []),
+    ...(expected ? wrongEndpointProblems(answers, listed, expected) : []),
   ]
 }
 
@@ -115,12 +115,12 @@ const membershipProblems = (
  */
 export const membershipNotes = (answers: ClusterAnswers): string[] => {
   if (!answers.members.ok) return []
-  const checked = new Set(answers.endpoints.map((endpoint) => whoAnswered(endpoint)?.memberId))
+  const checked = new Set(answers.endpoints.map((endpoint) => responderIds(endpoint)?.memberId))
   return answers.members.value.members
     .filter((member) => isStarted(member) && !member.isLearner && !checked.has(member.id))
     .filter(
       ({ clientUrls }) =>
-        !answers.endpoints.some((one) => !whoAnswered(one) && clientUrls.includes(one.endpoint)),
+        !answers.endpoints.some((one) => !responderIds(one) && clientUrls.includes(one.endpoint)),
     )
     .map((member) => `${describeListedMember(member)} is not covered by any of the checked endpoints`)
 }
@@ -166,15 +166,15 @@ const memberStateProblems = (member: MemberListed, answers: ClusterAnswers): str
 }
 
 /** The wrong member can answer at an endpoint after an address was reassigned. */
-const misplacedProblems = (
+const wrongEndpointProblems = (
   answers: ClusterAnswers,
   listed: readonly MemberListed[],
   expected: ExpectedMembers,
 ): FindingCause[] =>
   endpointStatuses(answers).flatMap(({ from, status }) => {
     const wanted = expected.find(({ name }) => name === from.name)
-    const right = wanted && findExpected(listed, wanted)
-    if (!right || right.id === status.memberId) return []
+    const expectedEntry = wanted && findExpected(listed, wanted)
+    if (!expectedEntry || expectedEntry.id === status.memberId) return []
     const actual = listed.find(({ id }) => id === status.memberId)
     const who = actual
       ? describeListedMember(actual)
@@ -188,14 +188,16 @@ const isStarted = ({ name }: MemberListed): boolean => name !== ''
 const describeListedMember = ({ name, id, peerUrls }: MemberListed): string =>
   name === '' ? `the member ${id} at ${peerUrls.join(', ')}` : `member ${name} (${id})`
 
-const reportedMemberProblems = (members: readonly MetricsAnswers[]): readonly string[] => {
-  const seen = members.flatMap(({ name, report }) => (report.ok ? { name, ...report.value } : []))
-  const nameOf = (id: string): string | undefined => seen.find(({ memberId }) => memberId === id)?.name
-  // The ID of a member that does not answer is unknown, so it would pass for a stranger.
-  const peers = seen.length === members.length ? seen.flatMap((one) => one.peers) : []
+const membershipProblemsFromMetrics = (members: readonly MetricsAnswers[]): readonly string[] => {
+  const reports = members.flatMap(({ name, report }) => (report.ok ? { name, ...report.value } : []))
+  const nameOf = (id: string): string | undefined => reports.find(({ memberId }) => memberId === id)?.name
+  // If a member does not answer, its ID is unknown and would be mistaken for an unexpected member.
+  const peers = reports.length === members.length ? reports.flatMap((one) => one.peers) : []
   return [
-    ...seen.flatMap(({ name, isLearner }) => (isLearner ? `member ${name} is a learner, not a voter` : [])),
-    ...seen.flatMap(({ name, memberId }) =>
+    ...reports.flatMap(({ name, isLearner }) =>
+      isLearner ? `member ${name} is a learner, not a voter` : [],
+    ),
+    ...reports.flatMap(({ name, memberId }) =>
       nameOf(memberId) === name ? [] : `${nameOf(memberId)} and ${name} are the same member, ${memberId}`,
     ),
     ...[...new Set(peers)].flatMap((id) =>

@@ -12,8 +12,8 @@ import { describeEndpoint } from '../verdict.js'
 
 const LINKS = { kind: 'peer-link', subject: 'peer connections' } as const
 
-/** Returns the members that are not in `endpoints`, and to which no member that is has a connection. */
-const silentMembers = (
+/** Returns the members that are not in `endpoints` and have no connection from any checked member. */
+const disconnectedMembers = (
   links: readonly PeerReport[],
   { state, members }: RuleInput,
 ): readonly MemberListed[] => {
@@ -26,17 +26,17 @@ const silentMembers = (
     : state.members.filter(({ id }) => ids.includes(id) && !connected.flat().includes(id))
 }
 
-/** Two members that reach each other only through a third lose their quorum with it. */
+/** If two members are connected only through a third, the cluster loses its quorum when the third fails. */
 export const PEER_LINKS = clusterRule({
   ...LINKS,
   title: 'Every member is connected to every other one',
   signal: ({ links }) => links && knownSignal(links),
   evaluate: (links, input) => {
-    const silent = silentMembers(links, input)
-    const others = links.filter(({ memberId }) => !silent.some(({ id }) => id === memberId))
+    const disconnected = disconnectedMembers(links, input)
+    const others = links.filter(({ memberId }) => !disconnected.some(({ id }) => id === memberId))
     const observers = others.filter(({ peers }) => peers).map(({ name }) => name)
     return [
-      ...silent.map(({ name, clientUrls: [endpoint = name] }) => ({
+      ...disconnected.map(({ name, clientUrls: [endpoint = name] }) => ({
         members: [endpoint],
         cause: `${describeEndpoint({ name, endpoint })} may be down`,
         evidence: `${observers.join(', ')} ${observers.length === 1 ? 'has' : 'have'} no outgoing connection to it`,
@@ -74,7 +74,7 @@ export const NEW_PEER_CONNECTIONS = clusterRule({
     if (links === undefined || links.length === 1) return undefined
     if (from !== 'hosts') return gapWithoutRoot(from)
     if (peerPorts === undefined) return undefined
-    // The rule above reports that link, with the same kind and member.
+    // `PEER_LINKS` already reports that link, with the same kind and member.
     if (deadLinks(links).length > 0) return expectedGap('a connection between members is already missing')
     return peerPorts.length > 0
       ? knownSignal(peerPorts)

@@ -1,32 +1,34 @@
+/** The rules on slow and failed requests, from etcd's metrics. */
+
 import type { Watched } from '../../cluster/status/diagnosis.js'
-import { findingAmong, isFrequent, metricsRule, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
+import { combinedFinding, isFrequent, metricsRule, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
 import { type HealthRule, memberRule, type RuleInput } from '../rule.js'
 import { expectedGap } from '../signal.js'
 import type { MetricsSignal } from '../signals.js'
-import { withCommas } from '../wording.js'
+import { withCommas } from '../format.js'
 import { slowDiskEvidence } from './slow-disk.js'
 import { slowRoundTrips } from './slow-link.js'
 
-interface Share {
+interface ErrorRate {
   readonly bad: Watched<number>
   readonly all: Watched<number>
   readonly noun: string
   readonly verb: string
 }
 
-const slowApplies = ({ speed }: MetricsSignal): Share => ({
+const slowApplies = ({ speed }: MetricsSignal): ErrorRate => ({
   bad: speed.slowApplies,
   all: speed.requests,
   noun: 'requests',
   verb: 'took over 100 ms',
 })
-const failedProposals = (signal: MetricsSignal): Share => ({
+const failedProposals = (signal: MetricsSignal): ErrorRate => ({
   bad: signal.failedProposals,
   all: signal.proposals,
   noun: 'proposals',
   verb: 'failed',
 })
-const failedCalls = (signal: MetricsSignal): Share => ({
+const failedCalls = (signal: MetricsSignal): ErrorRate => ({
   bad: signal.failedCalls,
   all: signal.calls,
   noun: 'requests',
@@ -36,16 +38,19 @@ const failedCalls = (signal: MetricsSignal): Share => ({
 const MIN_EVENTS = { window: 10, sinceStart: 100 } as const
 
 /** Requests also fail during a restart or an election, so `health` reports only those in the window. */
-const shareEvidence = ({ bad, all, noun, verb }: Share, { reportsPast }: RuleInput): string | undefined => {
+const rateEvidence = (
+  { bad, all, noun, verb }: ErrorRate,
+  { reportsPast }: RuleInput,
+): string | undefined => {
   const spans = reportsPast ? (['window', 'sinceStart'] as const) : (['window'] as const)
-  const span = spans.find((one) => bad[one] >= Math.max(MIN_EVENTS[one], all[one] / 100))
+  const span = spans.find((name) => bad[name] >= Math.max(MIN_EVENTS[name], all[name] / 100))
   return (
     span &&
     `${withCommas(bad[span])} of about ${withCommas(Math.max(bad[span], all[span]))} ${noun} ${SPAN_TEXT[span]} ${verb}`
   )
 }
 
-/** Checks whether so many requests have failed or been slow since the start that it may still go on. */
+/** Checks whether slow or failed requests have been so frequent since the start that they may continue. */
 export const hasFrequentFailures = (signal: MetricsSignal): boolean =>
   [slowApplies(signal), failedProposals(signal), failedCalls(signal)].some(
     ({ bad, all }) =>
@@ -53,7 +58,7 @@ export const hasFrequentFailures = (signal: MetricsSignal): boolean =>
       isFrequent(bad.sinceStart, signal, MINUTE_MS),
   )
 
-/** The slower the requests, the fewer of them finish in a window. */
+/** True if the window has slow requests, but too few to report. The slower they are, the fewer finish. */
 export const hasTooFewSlowRequests = (signal: MetricsSignal): boolean => {
   const { bad, all } = slowApplies(signal)
   return bad.window >= Math.max(1, all.window / 100) && bad.window < MIN_EVENTS.window
@@ -67,15 +72,15 @@ export const FAST_REQUESTS: HealthRule = metricsRule({
   title: 'Few requests are slow',
   subject: 'slow requests',
   evaluate: (members, input) =>
-    findingAmong(
+    combinedFinding(
       // etcd also counts the reads that wait for a slow disk, a slow link or a leader.
       members.filter(
-        (one) =>
-          slowDiskEvidence(one, input) === undefined &&
-          one.signal.role !== 'no leader' &&
-          !isBehindSlowLinks(one.signal),
+        (member) =>
+          slowDiskEvidence(member, input) === undefined &&
+          member.signal.role !== 'no leader' &&
+          !isBehindSlowLinks(member.signal),
       ),
-      ({ signal }) => shareEvidence(slowApplies(signal), input),
+      ({ signal }) => rateEvidence(slowApplies(signal), input),
       (names) => ({
         severity: 'warning',
         cause: `requests are slow on ${names}, although its disk keeps up`,
@@ -91,7 +96,7 @@ export const WATCHERS_KEEP_UP: HealthRule = memberRule({
   subject: 'slow watchers',
   signal: ({ metrics }, { reportsPast }) => (reportsPast ? metrics : undefined),
   evaluate: (members) =>
-    findingAmong(
+    combinedFinding(
       members,
       ({ signal: { watchers } }) =>
         watchers.behind > 0 &&
@@ -109,9 +114,9 @@ export const PROPOSALS_SUCCEED: HealthRule = metricsRule({
   title: 'Few proposals fail',
   subject: 'failed proposals',
   evaluate: (members, input) =>
-    findingAmong(
+    combinedFinding(
       members.filter(({ health }) => !health.down),
-      ({ signal }) => shareEvidence(failedProposals(signal), input),
+      ({ signal }) => rateEvidence(failedProposals(signal), input),
       (names) => ({
         severity: 'warning',
         cause: `writes through ${names} time out or are dropped before they are committed`,
@@ -130,14 +135,14 @@ export const REQUESTS_SUCCEED: HealthRule = memberRule({
   signal: ({ metrics, health }, input) =>
     metrics?.ok &&
     COUNTS_ONE_LISTENER.test(health.version) &&
-    !shareEvidence(failedCalls(metrics.value), input)
+    !rateEvidence(failedCalls(metrics.value), input)
       ? expectedGap('etcd 3.6.0 to 3.6.5 counts the requests of only one client listener')
       : metrics,
   evaluate: (members, input) =>
-    findingAmong(
-      // An outage or an alarm already explains the failures, among which are those of this check.
+    combinedFinding(
+      // An outage or an alarm already explains the failures, which then include this check's own requests.
       members.filter(({ health }) => !health.down && input.state.alarms === undefined),
-      ({ signal }) => shareEvidence(failedCalls(signal), input),
+      ({ signal }) => rateEvidence(failedCalls(signal), input),
       (names) => ({
         severity: 'warning',
         cause: `client requests fail on ${names}`,

@@ -2,7 +2,7 @@ import { countVoters } from '../../cluster/status/answers.js'
 import { describeDivergence, DIVERGED, DIVERGED_STEP } from '../../cluster/status/divergence.js'
 import { clusterErrors, clusterRule, NOT_AT_METRICS_PORT, ruleGap, type RuleInput } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
-import { withoutStatus } from '../state.js'
+import { describeStatusDenied } from '../state.js'
 
 const DATA = { kind: 'data', subject: 'whether the members hold the same data' } as const
 
@@ -17,7 +17,7 @@ export const SAME_DATA = clusterRule({
     if (data.unknown === undefined) return knownSignal(data)
     // A single voter has nothing to differ from.
     if (countVoters(state.members) === 1) return undefined
-    if (withoutStatus(answers).length > 0) return DENIED
+    if (describeStatusDenied(answers).length > 0) return DENIED
     return { ok: false, reason: data.unknown, isUnexpected: data.isUnexpected === true }
   },
   evaluate: ({ divergence }) =>

@@ -28,14 +28,14 @@ export const SERVICE_RUNNING = memberRule({
       })),
 })
 
-/** Without a quorum, every start waits, and that is not the member's fault. */
+/** Without a quorum, every member waits during its start, so a member is stuck only if others are healthy. */
 const isStuckStarting = ({ activeState }: ServiceSignals, { members }: RuleInput): boolean =>
   activeState === 'activating' && members.some(({ health }) => health.healthy)
 
 /**
- * A manual start resets the counter, so any start with restarts on record follows a crash. `hasCrashed` needs
- * two restarts, so that a cold start of the cluster, in which members wait for a quorum, blames none of them.
- * This function only chooses the words for a member that is blamed already.
+ * Chooses the wording for a member that is already reported. A manual start resets the restart counter, so
+ * any recorded restart means a crash. `hasCrashed` is stricter and requires two restarts, so that it reports
+ * no member during a cold start of the cluster, in which all members wait for a quorum.
  */
 const isDownAfterCrash = (service: ServiceSignals): boolean =>
   hasCrashed(service) || (service.activeState === 'activating' && service.restarts > 0)
@@ -58,7 +58,7 @@ const stoppedCause = (member: string, service: ServiceSignals): string => {
 
 const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleInput): NextStep => {
   const { name, loadState } = service
-  // Started by hand, the etcd of a host that is not a member would only exit.
+  // If the host is not a member, a manually started etcd would exit again.
   const isUnlisted = state.members.length > 0 && !state.members.some((row) => row.name === member)
   if (loadState === 'not-found' || isUnlisted)
     return { next: 'the plan operation shows what a deploy would do', nextRun: advisedRun('plan') }
@@ -98,7 +98,7 @@ export const NO_RECENT_RESTARTS = memberRule({
           ...(lastExit.ended !== '' && { evidence: `the last process ${exitClause(lastExit)}` }),
           next: `check ${journals} on ${name}; this warning ends after ${RECENT_RESTART_MINUTES} minutes without a crash, or after the restart operation`,
           nextRun: advisedRun('restart'),
-          // A crash loop can be read between a start and the next crash.
+          // The check may observe a crash loop between a start and the next crash.
           ...(health.down &&
             !hasCrashed(service) &&
             health.memberId === '' && {
@@ -116,13 +116,13 @@ export const STARTS_AT_BOOT = memberRule({
   subject: 'start at boot',
   signal: (member) => hostSignal(member, 'boot'),
   evaluate: (members) =>
-    members.flatMap(({ name, health, signal: { service, missing, foreign, unreadable, shadowed } }) => {
+    members.flatMap(({ name, health, signal: { service, missing, unwritable, unreadable, shadowed } }) => {
       // The rule `stopped` already reports a missing or masked unit that is not running.
       if (['not-found', 'masked'].includes(service.loadState) && service.mainPid === 0) return []
       const obstacles = [
         ...unitObstacles(name, service),
         ...fileObstacles(name, missing),
-        ...ownerObstacles(name, foreign),
+        ...ownerObstacles(name, unwritable),
         ...unreadable.map(({ path, uid }): BootObstacle => [
           `another user owns ${path}, so etcd cannot read it`,
           `run ${shell`chown ${uid} ${path}`} on ${name}`,
@@ -171,7 +171,7 @@ const unitObstacles = (member: string, service: ServiceSignals): readonly BootOb
     ]
   if (unitFileState === 'transient')
     return [['it is a transient unit', `install and enable a unit file on ${member}`]]
-  // The links that pull in a unit which is enabled only at runtime are in /run.
+  // If a unit is enabled only at runtime, the links that pull it in are in /run, which a reboot clears.
   if (isEnabledAtBoot(service) || (pulledInBy.length > 0 && unitFileState !== 'enabled-runtime')) return []
   const enable = unitFileState === 'static' ? ['add-wants', 'multi-user.target'] : 'enable'
   return [
@@ -189,7 +189,7 @@ const fileObstacles = (member: string, missing: readonly string[]): readonly Boo
         ],
       ]
 
-const ownerObstacles = (member: string, foreign: BootSignals['foreign']): readonly BootObstacle[] =>
+const ownerObstacles = (member: string, foreign: BootSignals['unwritable']): readonly BootObstacle[] =>
   foreign.map(({ path, uid }) => [
     `another user owns ${path}, so etcd cannot write there and may crash at any time`,
     `run ${shell`chown -R ${uid} ${path}`} on ${member}`,

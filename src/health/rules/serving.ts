@@ -1,3 +1,5 @@
+/** The rules that every endpoint serves requests, and that the member list and alarms can be read. */
+
 import {
   type ClusterAnswers,
   type EndpointAnswers,
@@ -9,13 +11,19 @@ import {
   stepOnAuthenticationError,
 } from '../../cluster/status/answers.js'
 import type { Cause } from '../../failure.js'
-import { adviceOnDownMembers, adviceOnTls, SLOW_LOGIN, diagnoseSlowness, SLOW_LOGIN_STEP } from '../advice.js'
+import { downMembersAdvice, tlsAdvice, SLOW_LOGIN, slownessAdvice, SLOW_LOGIN_STEP } from '../advice.js'
 import { type HealthFinding, type HealthStep, memberCause } from '../finding.js'
 import type { HealthKind } from '../kind.js'
-import { areUnaskedDown, isUnasked, type MetricsAnswers, NO_FORWARDING, NO_SESSION } from '../metrics-port.js'
+import {
+  areInaccessibleDown,
+  isPortInaccessible,
+  type MetricsAnswers,
+  NO_FORWARDING,
+  NO_SESSION,
+} from '../metrics-port.js'
 import { clusterErrors, clusterRule, type RuleInput } from '../rule.js'
 import { knownSignal } from '../signal.js'
-import { ALARM_PREFIX, healthError, withoutStatus } from '../state.js'
+import { ALARM_PREFIX, healthError, describeStatusDenied } from '../state.js'
 import { describeEndpoint, type EndpointHealth, type HealthProblem, type Unchecked } from '../verdict.js'
 
 export const SERVING = clusterRule({
@@ -38,9 +46,9 @@ export const SERVING = clusterRule({
   },
   gaps: (_, { answers, ports }) => [
     ...(ports ? uncheckedAtMetricsPorts(ports) : []),
-    ...withoutStatus(answers).map((whose) => ({
+    ...describeStatusDenied(answers).map((names) => ({
       kind: 'status',
-      text: `the version and the database size of ${whose}: etcd denies their status to a user without the role root`,
+      text: `the version and the database size of ${names}: etcd denies their status to a user without the role root`,
     })),
   ],
 })
@@ -70,25 +78,25 @@ const withAdvice = (
   severity: 'error',
   members,
   cause: text,
-  ...(stepOnAuthenticationError(text) ?? adviceOnFailedQuery({ ...problem, text }, input)),
+  ...(stepOnAuthenticationError(text) ?? failedQueryAdvice({ ...problem, text }, input)),
 })
 
-const adviceOnFailedQuery = (problem: HealthProblem, { from, state }: RuleInput): HealthStep => {
-  const surroundings = {
-    askedFrom: from === 'endpoints' ? 'runner' : 'hosts',
+const failedQueryAdvice = (problem: HealthProblem, { from, state }: RuleInput): HealthStep => {
+  const context = {
+    queriedFrom: from === 'endpoints' ? 'runner' : 'hosts',
     endpoints: state.endpoints,
   } as const
-  if (problem.kind === 'tls') return { next: adviceOnTls(surroundings) }
+  if (problem.kind === 'tls') return { next: tlsAdvice(context) }
   if (problem.symptom === 'slow-login') return SLOW_LOGIN_STEP
   if (problem.kind === 'latency')
-    return diagnoseSlowness((clause) => `check the load on the hosts, and the MTU between them; ${clause}`)
+    return slownessAdvice((clause) => `check the load on the hosts, and the MTU between them; ${clause}`)
   if (problem.symptom === 'no-forwarding') return { next: 'let the login forward to the metrics port' }
   return problem.kind === 'down' || problem.symptom === 'host-unreachable'
-    ? adviceOnDownMembers([{ ...problem, kind: 'down' }], surroundings)
-    : diagnoseSlowness((clause) => `check the load on the hosts, and run again; ${clause}`)
+    ? downMembersAdvice([{ ...problem, kind: 'down' }], context)
+    : slownessAdvice((clause) => `check the load on the hosts, and run again; ${clause}`)
 }
 
-const textAbout = (endpoint: Pick<EndpointHealth, 'name' | 'endpoint'>, predicate: string): Cause => {
+const endpointCause = (endpoint: Pick<EndpointHealth, 'name' | 'endpoint'>, predicate: string): Cause => {
   const { cause: text, subject } = memberCause(describeEndpoint(endpoint), predicate)
   return { text, subject }
 }
@@ -99,12 +107,12 @@ const selfCheckProblems = (
   all: readonly MetricsAnswers[],
 ): readonly HealthProblem[] => {
   if (!health.down) return []
-  const state = isUnasked(health.error) ? 'cannot be checked' : 'is unhealthy'
-  const mayBeUp = [NO_SESSION, NO_FORWARDING].includes(health.error) && !areUnaskedDown(all)
+  const state = isPortInaccessible(health.error) ? 'cannot be checked' : 'is unhealthy'
+  const mayBeUp = [NO_SESSION, NO_FORWARDING].includes(health.error) && !areInaccessibleDown(all)
   return [
     {
       kind: mayBeUp ? 'status' : 'down',
-      ...textAbout(health, `${state}: ${health.error}`),
+      ...endpointCause(health, `${state}: ${health.error}`),
       ...(health.error === NO_SESSION && { symptom: 'host-unreachable' }),
       ...(health.error === NO_FORWARDING && { symptom: 'no-forwarding' }),
       ...(report.ok && !report.value.hasLeader && { symptom: 'no-leader' }),
@@ -113,34 +121,36 @@ const selfCheckProblems = (
 }
 
 const uncheckedAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly Unchecked[] => {
-  const unread = ports.filter(({ report, check }) => report.ok && check === undefined).map(({ name }) => name)
-  const quorum = `a read through ${unread.join(', ')}: before etcd 3.4.29 the metrics port only shows that there is a leader`
+  const withoutCheck = ports
+    .filter(({ report, check }) => report.ok && check === undefined)
+    .map(({ name }) => name)
+  const quorum = `a read through ${withoutCheck.join(', ')}: before etcd 3.4.29 the metrics port only shows that there is a leader`
   return [
-    ...(unread.length > 0 ? [{ kind: 'quorum', text: quorum }] : []),
+    ...(withoutCheck.length > 0 ? [{ kind: 'quorum', text: quorum }] : []),
     { kind: 'client-port', text: 'whether clients can connect: the client port and its TLS' },
     { kind: 'writes', text: 'whether a write succeeds: the metrics port only serves a read' },
   ]
 }
 
 /**
- * Returns at most one problem for an endpoint: it is unhealthy, or else its status is missing and nothing
- * stands in for it. Alarms are reported separately.
+ * Returns at most one problem for an endpoint: it is unhealthy, or it returned neither its status nor its
+ * identity. Alarms are reported separately.
  */
 const answerProblems = (
   answers: EndpointAnswers,
   alarms: readonly AlarmEntry[],
-  isResetTls: boolean,
+  isResetTlsError: boolean,
 ): readonly HealthProblem[] => {
   const { health } = answers
   const status = answers.identity ?? answers.status
   const ownError = healthError(health, [])
   if (isLoginSlow(answers))
-    return [{ kind: 'down', ...textAbout(answers, `${SLOW_LOGIN}: ${ownError}`), symptom: 'slow-login' }]
+    return [{ kind: 'down', ...endpointCause(answers, `${SLOW_LOGIN}: ${ownError}`), symptom: 'slow-login' }]
   if (ownError === NO_ALARM_LIST)
     return [
       {
         kind: 'latency',
-        ...textAbout(answers, `serves reads, but a write through it timed out: ${ownError}`),
+        ...endpointCause(answers, `serves reads, but a write through it timed out: ${ownError}`),
       },
     ]
   if (ownError !== '') {
@@ -150,8 +160,8 @@ const answerProblems = (
       ? []
       : [
           {
-            kind: problemKindOfError(message, 'down', isResetTls),
-            ...textAbout(
+            kind: problemKindOfError(message, 'down', isResetTlsError),
+            ...endpointCause(
               answers,
               `${isLockedOut(message) ? 'refuses the login' : 'is unhealthy'}: ${message}`,
             ),
@@ -164,8 +174,8 @@ const answerProblems = (
   const reason = isSlow ? `${SLOW_LOGIN}, so it ` : ''
   return [
     {
-      kind: problemKindOfError(status.reason, 'status', isResetTls),
-      ...textAbout(answers, `${reason}did not return its status: ${status.reason}`),
+      kind: problemKindOfError(status.reason, 'status', isResetTlsError),
+      ...endpointCause(answers, `${reason}did not return its status: ${status.reason}`),
       ...(isSlow && { symptom: 'slow-login' }),
     },
   ]
@@ -179,8 +189,8 @@ const isLoginSlow = ({ health, status }: EndpointAnswers): boolean => {
 }
 
 /**
- * etcdctl prints the bare error if its first login times out, and names getToken for the second one before
- * 3.6 (client/v3/maintenance.go). The error of the request itself begins with "Failed to get the status".
+ * etcdctl prints the bare error if its first login times out. Before 3.6, a timeout of its second login
+ * mentions getToken (client/v3/maintenance.go). The request's own error starts "Failed to get the status".
  */
 const isStatusLoginSlow = (reason: string): boolean =>
   reason === DEADLINE_EXCEEDED ||
@@ -192,7 +202,7 @@ const TLS_ERROR = /(?:tls|x509): /
 /** The kernel's error when etcd aborts a handshake, but also when etcd crashes. */
 const CONNECTION_RESET = 'connection reset by peer'
 
-/** A client certificate that is wrong for the cluster fails at every endpoint. */
+/** Checks for a TLS error at every endpoint, as a client certificate for the wrong cluster would cause. */
 const areAllRejected = ({ endpoints }: ClusterAnswers): boolean =>
   endpoints.every(
     ({ health }) =>
@@ -202,7 +212,13 @@ const areAllRejected = ({ endpoints }: ClusterAnswers): boolean =>
       ) === 'tls',
   )
 
-export const problemKindOfError = (message: string, otherwise: HealthKind, isResetTls = true): HealthKind => {
+export const problemKindOfError = (
+  message: string,
+  otherwise: HealthKind,
+  isResetTlsError = true,
+): HealthKind => {
   if (authenticationRefusal(message) !== undefined) return 'authentication'
-  return TLS_ERROR.test(message) || (isResetTls && message.includes(CONNECTION_RESET)) ? 'tls' : otherwise
+  return TLS_ERROR.test(message) || (isResetTlsError && message.includes(CONNECTION_RESET))
+    ? 'tls'
+    : otherwise
 }

@@ -5,7 +5,7 @@ import type { HealthFinding } from '../finding.js'
 import { clusterRule, type HealthRule, memberRule, NOT_AT_METRICS_PORT } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
 
-/** Returns one warning for each sentence, about all members that have it. */
+/** Returns one warning for each distinct risk, which lists all members that have that risk. */
 const sharedWarnings = (members: readonly { readonly name: string; readonly signal: readonly string[] }[]) =>
   groupBy(
     members.flatMap(({ name, signal }) => signal.map((risk) => ({ name, risk }))),
@@ -34,7 +34,7 @@ export const SETTING_ADVICE: HealthRule = memberRule({
 
 const isLoopbackUrl = (url: string): boolean => isLoopbackAddress(bareHost(urlHostname(url)))
 
-/** Loopback is right for a member that serves only its own host, which the check then reaches there too. */
+/** A loopback URL is accepted if the check also uses loopback, as the member then serves only its host. */
 export const ADVERTISES_OWN_ADDRESS = clusterRule({
   kind: 'settings',
   title: 'No member advertises only a loopback URL',
@@ -59,7 +59,7 @@ export const ADVERTISES_OWN_ADDRESS = clusterRule({
     }),
 })
 
-/** Listeners that are not advertised go unnoticed. */
+/** A fallback if the settings are unknown. It cannot detect listeners that are not advertised. */
 export const ADVERTISES_TLS = clusterRule({
   kind: 'no-tls',
   title: 'Every advertised client URL uses TLS',

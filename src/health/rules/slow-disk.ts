@@ -2,21 +2,24 @@ import { NO_ALARM_LIST } from '../../cluster/status/answers.js'
 import { type Latency, RECOMMENDED_MS, SLOW_MS } from '../../cluster/status/diagnosis.js'
 import { deadLinks } from '../../cluster/status/peer-links.js'
 import { formatAge } from '../../time/format.js'
-import { findingAmong, isFrequent, type MeasuredMember, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
+import { combinedFinding, isFrequent, type MeasuredMember, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
 import { OUTAGE } from '../ranking.js'
 import { type HealthRule, memberRule, type RuleInput } from '../rule.js'
 import { expectedGap } from '../signal.js'
 import type { MetricsSignal } from '../signals.js'
-import { commandFor, shortMs, withCommas } from '../wording.js'
+import { cliCommand, shortMs, withCommas } from '../format.js'
 import { slowRoundTrips } from './slow-link.js'
 
-export const DISK_WORK = { logSyncs: 'syncs of the log', databaseCommits: 'commits of the database' } as const
-const WORK = ['logSyncs', 'databaseCommits'] as const
+export const SYNC_LABELS = {
+  logSyncs: 'syncs of the log',
+  databaseCommits: 'commits of the database',
+} as const
+const SYNC_TYPES = ['logSyncs', 'databaseCommits'] as const
 
-type Work = keyof typeof DISK_WORK
+type SyncType = keyof typeof SYNC_LABELS
 type Span = keyof typeof SPAN_TEXT
 
-/** A p99 over etcd's recommendation is common on a busy host. This rule needs a threat to raft's timeouts. */
+/** Busy hosts often exceed etcd's recommended p99, so only syncs that threaten raft's timeouts count. */
 export const FAST_DISKS: HealthRule = memberRule({
   kind: 'slow-disk',
   title: 'Every disk keeps up',
@@ -24,10 +27,10 @@ export const FAST_DISKS: HealthRule = memberRule({
   signal: (member, input) => {
     const { metrics } = member
     if (!metrics?.ok || metrics.value.speed.logSyncs.window.samples > 0) return metrics
-    const isOpen =
+    const isInconclusive =
       slowSyncsSinceStart(metrics.value, false) &&
       !slowDiskEvidence({ ...member, signal: metrics.value }, input)
-    return isOpen
+    return isInconclusive
       ? expectedGap(
           'earlier syncs were slow, and nothing was written during the check; the diagnose operation shows them',
         )
@@ -35,17 +38,19 @@ export const FAST_DISKS: HealthRule = memberRule({
   },
   evaluate: (members, input) =>
     [true, false].flatMap((isOutage) =>
-      findingAmong(
+      combinedFinding(
         members.filter(
-          (one) => isOutage === (one.health.down && (one.signal.stalls.window > 0 || hangs(one, input))),
+          (member) =>
+            isOutage ===
+            (member.health.down && (member.signal.stalls.window > 0 || isSyncHanging(member, input))),
         ),
-        (one) => slowDiskEvidence(one, input),
-        (names, ill) => ({
+        (member) => slowDiskEvidence(member, input),
+        (names, slowMembers) => ({
           ...(isOutage
             ? ({ severity: 'error', explains: OUTAGE } as const)
             : ({ severity: 'warning' } as const)),
-          cause: `the disk of ${names} ${ill.some((one) => hangs(one, input) || slowSyncsNow(one.signal)) ? 'is' : 'has been'} too slow`,
-          next: adviceOnSlowDisks(ill, members, input),
+          cause: `the disk of ${names} ${slowMembers.some((member) => isSyncHanging(member, input) || slowSyncsNow(member.signal)) ? 'is' : 'has been'} too slow`,
+          next: slowDiskAdvice(slowMembers, members, input),
         }),
       ),
     ),
@@ -53,7 +58,7 @@ export const FAST_DISKS: HealthRule = memberRule({
 
 export const slowDiskEvidence = (member: MeasuredMember, input: RuleInput): string | undefined => {
   const { signal } = member
-  if (hangs(member, input))
+  if (isSyncHanging(member, input))
     return `a sync seems to hang: none finished in ${formatAge(signal.windowMs)}, while the member had a leader and requests were waiting`
   return slowSyncsNow(signal) ?? (input.reportsPast ? slowSyncsSinceStart(signal, true) : undefined)
 }
@@ -61,20 +66,22 @@ export const slowDiskEvidence = (member: MeasuredMember, input: RuleInput): stri
 /** The counters since the start are evidence only while the window has slow syncs too. */
 export const slowSyncsNow = (signal: MetricsSignal): string | undefined => {
   if (signal.stalls.window > 0) return describeStalls(signal, 'window')
-  const work = WORK.find((one) => harmfulSyncs(signal.speed[one].window, one) > 0)
-  if (work) return describeSyncs(signal, work, 'window')
+  const type = SYNC_TYPES.find(
+    (candidate) => countHarmfulSyncs(signal.speed[candidate].window, candidate) > 0,
+  )
+  if (type) return describeSyncs(signal, type, 'window')
   return hasSlowSyncsInWindow(signal) ? slowSyncsSinceStart(signal, false) : undefined
 }
 
 export const hasSlowSyncsInWindow = ({ speed }: MetricsSignal): boolean =>
-  WORK.some((work) => speed[work].window.overHeartbeat > 0 || hasSlowMedian(speed[work].window, work))
+  SYNC_TYPES.some((type) => speed[type].window.overHeartbeat > 0 || hasSlowMedian(speed[type].window, type))
 
 /**
- * etcd records a sync only when it ends. Until then it blocks the loop that serves reads and updates
- * `has_leader` (server/etcdserver/raft.go). A member that is only cut off reports that it has no leader
- * within two election timeouts.
+ * Infers that a sync is hanging, because etcd records a sync only when it ends. Until then, the sync blocks
+ * the loop that serves reads and updates `has_leader` (server/etcdserver/raft.go). In contrast, a partitioned
+ * member reports that it has no leader within two election timeouts.
  */
-const hangs = (member: MeasuredMember, input: RuleInput): boolean =>
+const isSyncHanging = (member: MeasuredMember, input: RuleInput): boolean =>
   seemsBlocked(member, input) && syncedNothingWithLeader(member.signal) && !hasOtherCause(member, input)
 
 const seemsBlocked = ({ health, signal }: MeasuredMember, { from }: RuleInput): boolean => {
@@ -100,54 +107,58 @@ export const slowSyncsSinceStart = (signal: MetricsSignal, reportsPast: boolean)
   const { sinceStart } = speed.logSyncs
   if (stalls.sinceStart >= sinceStart.samples / 100 && isFrequent(stalls.sinceStart, signal, 15 * MINUTE_MS))
     return describeStalls(signal, 'sinceStart')
-  const work = WORK.find((one) =>
-    isFrequent(harmfulSyncs(speed[one].sinceStart, one), signal, reportsPast ? Infinity : MINUTE_MS),
+  const type = SYNC_TYPES.find((candidate) =>
+    isFrequent(
+      countHarmfulSyncs(speed[candidate].sinceStart, candidate),
+      signal,
+      reportsPast ? Infinity : MINUTE_MS,
+    ),
   )
-  return work && describeSyncs(signal, work, 'sinceStart')
+  return type && describeSyncs(signal, type, 'sinceStart')
 }
 
 /** The median is the upper bound of a bucket, so only half of it is certain. */
-const hasSlowMedian = ({ medianMs = 0 }: Latency, work: Work): boolean => medianMs / 2 >= SLOW_MS[work]
+const hasSlowMedian = ({ medianMs = 0 }: Latency, type: SyncType): boolean => medianMs / 2 >= SLOW_MS[type]
 
-/** The slower the syncs, the fewer fit into a window. So their total time can stand in for their number. */
+/** Fewer syncs fit into a window when they are slow, so either their count or their total time is enough. */
 const ENOUGH_SYNCS = { count: 10, totalMs: 1000 } as const
 
 /** Returns the number of slow syncs, or 0 if they are too few to do harm. */
-const harmfulSyncs = (latency: Latency, work: Work): number => {
+const countHarmfulSyncs = (latency: Latency, type: SyncType): number => {
   const { samples, medianMs = 0, overHeartbeat } = latency
   const isEnough = samples >= ENOUGH_SYNCS.count || (samples * medianMs) / 2 >= ENOUGH_SYNCS.totalMs
-  if (isEnough && hasSlowMedian(latency, work)) return Math.max(samples / 2, overHeartbeat)
+  if (isEnough && hasSlowMedian(latency, type)) return Math.max(samples / 2, overHeartbeat)
   return overHeartbeat >= Math.max(ENOUGH_SYNCS.count, samples / 100) ? overHeartbeat : 0
 }
 
 const describeStalls = ({ stalls, speed, electionMs, knowsTimeouts }: MetricsSignal, span: Span): string =>
-  `${withCommas(stalls[span])} of ${withCommas(speed.logSyncs[span].samples)} ${DISK_WORK.logSyncs} ${SPAN_TEXT[span]} outlasted the ${knowsTimeouts ? '' : 'default '}election timeout of ${electionMs} ms`
+  `${withCommas(stalls[span])} of ${withCommas(speed.logSyncs[span].samples)} ${SYNC_LABELS.logSyncs} ${SPAN_TEXT[span]} outlasted the ${knowsTimeouts ? '' : 'default '}election timeout of ${electionMs} ms`
 
 const describeSyncs = (
   { speed, heartbeatMs, knowsTimeouts }: MetricsSignal,
-  work: Work,
+  type: SyncType,
   span: Span,
 ): string => {
-  const { samples, medianMs = 0, p99Ms = 0, overHeartbeat } = speed[work][span]
-  return `${withCommas(samples)} ${DISK_WORK[work]} ${SPAN_TEXT[span]} had a median of up to ${shortMs(medianMs)} and a p99 of up to ${shortMs(p99Ms)}, where etcd recommends ${RECOMMENDED_MS[work]} ms, and ${withCommas(overHeartbeat)} outlasted the ${knowsTimeouts ? '' : 'default '}heartbeat of ${heartbeatMs} ms`
+  const { samples, medianMs = 0, p99Ms = 0, overHeartbeat } = speed[type][span]
+  return `${withCommas(samples)} ${SYNC_LABELS[type]} ${SPAN_TEXT[span]} had a median of up to ${shortMs(medianMs)} and a p99 of up to ${shortMs(p99Ms)}, where etcd recommends ${RECOMMENDED_MS[type]} ms, and ${withCommas(overHeartbeat)} outlasted the ${knowsTimeouts ? '' : 'default '}heartbeat of ${heartbeatMs} ms`
 }
 
 /** Every write waits for the leader's disk, but only for a quorum of the others. */
-const adviceOnSlowDisks = (
-  ill: readonly MeasuredMember[],
+const slowDiskAdvice = (
+  slowMembers: readonly MeasuredMember[],
   members: readonly MeasuredMember[],
   input: RuleInput,
 ): string => {
   // A member that is down can neither transfer the leadership nor move its data.
-  if (ill.some(({ health }) => health.down))
-    return `check the disk of ${ill.map(({ name }) => name).join(', ')} for errors (dmesg), for throttling and for other writers (iostat -x 1); etcd recovers by itself once its syncs are fast again`
-  const cure =
+  if (slowMembers.some(({ health }) => health.down))
+    return `check the disk of ${slowMembers.map(({ name }) => name).join(', ')} for errors (dmesg), for throttling and for other writers (iostat -x 1); etcd recovers by itself once its syncs are fast again`
+  const fix =
     'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true; if iostat -x 1 shows a fast disk, etcd lacks CPU time, which also delays its syncs'
-  const leader = ill.find(({ signal }) => signal.role === 'leader')
-  if (leader === undefined) return cure
-  const fast = members.find((one) => one.signal.role === 'follower' && !slowDiskEvidence(one, input))
+  const leader = slowMembers.find(({ signal }) => signal.role === 'leader')
+  if (leader === undefined) return fix
+  const fast = members.find((member) => member.signal.role === 'follower' && !slowDiskEvidence(member, input))
   // A check without root does not know the client URLs.
   return fast && input.from !== 'metrics'
-    ? `first move the leadership to ${fast.name}, whose disk keeps up: ${commandFor(input, 'etcdctl', ['--', `--endpoints=${leader.health.endpoint}`, 'move-leader', fast.signal.id])}; then ${cure}`
-    : `${cure}; until then, a longer --heartbeat-interval and --election-timeout in etcd-args avoid elections`
+    ? `first move the leadership to ${fast.name}, whose disk keeps up: ${cliCommand(input, 'etcdctl', ['--', `--endpoints=${leader.health.endpoint}`, 'move-leader', fast.signal.id])}; then ${fix}`
+    : `${fix}; until then, a longer --heartbeat-interval and --election-timeout in etcd-args avoid elections`
 }

@@ -1,9 +1,9 @@
 import { roundTripLimitMs } from '../../cluster/status/diagnosis.js'
 import { type CheckedMember, type HealthRule, memberRule } from '../rule.js'
 import type { MetricsSignal } from '../signals.js'
-import { shortMs } from '../wording.js'
+import { shortMs } from '../format.js'
 
-/** Returns the round trips of a member that are too long: by the kernel, or else by most of etcd's probes. */
+/** Returns a member's slow round trips, as measured by the kernel or else by the median of etcd's probes. */
 export const slowRoundTrips = (
   signal: MetricsSignal,
 ): readonly { readonly to: string; readonly ms: number }[] =>

@@ -1,3 +1,5 @@
+/** The rules on unfinished upgrades, downgrades and restores. */
+
 import { shell } from '../../advised-command.js'
 import { minorOf } from '../../cluster/version.js'
 import { clusterRule } from '../rule.js'
@@ -21,16 +23,16 @@ export const CLUSTER_VERSION = clusterRule({
   },
   evaluate: ({ downgradeTo, heldAt, endpoints }) => {
     const ahead = endpoints.filter(({ version }) => version !== '' && minorOf(version) !== heldAt)
-    const held = `the cluster version is still ${heldAt}, but a newer release runs on ${ahead.map(({ name, endpoint }) => name || endpoint).join(', ')}`
+    const versionLag = `the cluster version is still ${heldAt}, but a newer release runs on ${ahead.map(({ name, endpoint }) => name || endpoint).join(', ')}`
     const finding = { kind: 'cluster-version', severity: 'warning', members: [] } as const
     if (downgradeTo !== undefined) {
-      const cause = `a downgrade to etcd ${downgradeTo} is enabled, and the cluster accepts no new members until it is finished${heldAt === undefined ? '' : `; ${held}`}`
+      const cause = `a downgrade to etcd ${downgradeTo} is enabled, and the cluster accepts no new members until it is finished${heldAt === undefined ? '' : `; ${versionLag}`}`
       const next = `to finish it, deploy that minor with allow-downgrade; to undo it, deploy the later one, after ${shell`etcdctl downgrade cancel`} if a person enabled it`
       return [{ ...finding, cause, next }]
     }
     const next =
       'deploy the version that all members should run; etcd raises the cluster version once all members are up and run the same minor release'
-    return heldAt === undefined ? [] : [{ ...finding, cause: held, next }]
+    return heldAt === undefined ? [] : [{ ...finding, cause: versionLag, next }]
   },
 })
 

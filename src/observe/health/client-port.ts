@@ -4,16 +4,16 @@ import { isIpAddress, type Member, portOf, urlHostname } from '../../cluster/mem
 import type { Answer } from '../../cluster/status/answers.js'
 import type { ClientPortReach } from '../../cluster/status/client-port.js'
 import { type PortAttempt, tryPortByForwarding, tryPortWithBash } from '../../host/try-port.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 
 type Target = Pick<Member, 'name' | 'address' | 'clientUrl'>
 type Connect = (from: HostSession, address: string, port: number) => Promise<PortAttempt>
 export type ClientPortProbe = (member: Target) => Promise<Answer<ClientPortReach>>
 
-/** With two, one host's own network trouble is not blamed on the member, and the cost stays linear. */
+/** Two hosts are enough not to blame a member for one host's network problem, and keep the cost linear. */
 const SOURCE_HOSTS = 2
 
-/** Returns the hosts that follow a member's own, from which its ports are tested. */
+/** Returns the hosts from which a member's ports are tested: the next ones after its own in the list. */
 export const sourceHosts = <Host extends HostSession>(name: string, hosts: readonly Host[]): Host[] => {
   const own = hosts.findIndex(({ member }) => member === name)
   return [...hosts.slice(own + 1), ...hosts.slice(0, Math.max(0, own))].slice(0, SOURCE_HOSTS)
@@ -36,10 +36,10 @@ const probeClientPort = async (
   const attempts = await Promise.race(
     pending.map((one) => one.then((attempt) => (attempt.outcome === 'open' ? [attempt] : all))),
   )
-  const made = attempts.filter(({ outcome }) => outcome !== 'unknown')
-  if (made.length === 0) return { ok: false, reason: attempts[0]!.reason }
-  const isOpen = made.some(({ outcome }) => outcome === 'open')
-  const evidence = isOpen ? '' : made.map(({ from, reason }) => `from ${from}: ${reason}`).join(', ')
+  const conclusive = attempts.filter(({ outcome }) => outcome !== 'unknown')
+  if (conclusive.length === 0) return { ok: false, reason: attempts[0]!.reason }
+  const isOpen = conclusive.some(({ outcome }) => outcome === 'open')
+  const evidence = isOpen ? '' : conclusive.map(({ from, reason }) => `from ${from}: ${reason}`).join(', ')
   return { ok: true, value: { address: `${urlHostname(clientUrl)}:${port}`, isOpen, evidence } }
 }
 
@@ -64,11 +64,11 @@ export const clientPortProbe =
     probeClientPort(member, sessions, connectWithFallback)
 
 /**
- * Starts to test all client ports for a health check, without running a command. Call the result after the
- * check's other reads, with the members that serve. It waits only if their ports differ, so a firewall that
- * drops packets on every host costs no time.
+ * Starts testing all client ports for a health check, without running a command. Call the returned function
+ * after the check's other reads, with the members that serve. It waits only if some port is open, so a
+ * firewall that drops packets on every host causes no delay.
  */
-export const startClientPortSurvey = (
+export const startClientPortChecks = (
   members: readonly Target[],
   sessions: readonly HostSession[],
 ): ((serving: readonly string[]) => Promise<readonly Answer<ClientPortReach>[]>) => {

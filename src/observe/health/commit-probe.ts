@@ -1,3 +1,5 @@
+/** Measures commit latency for the `commit-probe` input, by timing real writes of leased keys. */
+
 import { randomBytes } from 'node:crypto'
 import type { Agent } from 'node:http'
 import type { Duplex } from 'node:stream'
@@ -20,9 +22,7 @@ import { gatewayErrorMessage, gatewayWriter, type GatewayWriter, type LeasedWrit
 import { type Percentiles, percentilesOf } from './percentiles.js'
 import { PipelineRefused, timePipelined, type Timings } from './pipeline.js'
 
-/**
- * Connections to an endpoint with a client certificate, directly or through a host. The probe closes them.
- */
+/** Connections to an endpoint with a client certificate, direct or through a host. The probe closes them. */
 export interface GatewayRoute {
   readonly agent: Agent
   readonly connect: () => Promise<Duplex>
@@ -39,7 +39,7 @@ export interface CommitProbe {
   readonly count: number
   /** Absent if the runner has no client certificate. */
   readonly gateway?: GatewayRoute | undefined
-  /** etcdctl with its own client certificate, used if the gateway cannot be. */
+  /** etcdctl with its own client certificate, for use if the gateway is unavailable. */
   readonly fallback: {
     readonly run: RunEtcdctl
     readonly access: EtcdctlAccess
@@ -51,7 +51,7 @@ export interface CommitProbe {
   readonly signal?: AbortSignal | undefined
 }
 
-/** Latencies of real commits, milliseconds. */
+/** Latencies of real commits, in milliseconds. */
 export interface CommitLatencies extends Percentiles {
   readonly endpoint: string
   readonly method: 'gateway' | 'etcdctl'
@@ -136,7 +136,7 @@ const timeGatewayWrites = async (
   const keys = probeKeys(probe)
   // Some releases grant a lease without a login, so only a write is sure to get the token.
   if (probe.login) await writer.put(keys[0]!, 'x', lease)
-  const startsClock = { url: new URL('/version', probe.endpoint) }
+  const clockStartRequest = { url: new URL('/version', probe.endpoint) }
   const timeoutMs = consensusTimeoutMs(probe.requestMs ?? DEFAULT_REQUEST_MS)
   const timings: Timings[] = []
   const connection = await connect()
@@ -146,7 +146,7 @@ const timeGatewayWrites = async (
         .splice(0, Math.ceil(keys.length / trips))
         .map((key) => writer.putRequest(key, 'x', lease))
       timings.push(
-        await untilAborted(timePipelined(connection, [startsClock, ...puts], timeoutMs), probe.signal),
+        await untilAborted(timePipelined(connection, [clockStartRequest, ...puts], timeoutMs), probe.signal),
       )
     }
     return timings
@@ -166,10 +166,15 @@ const timeEtcdctlWrites = async (
   const timings: Timings[] = []
   for (const key of probeKeys(probe)) {
     probe.signal?.throwIfAborted()
-    const onHost = timings.at(-1)?.isUpperBound ? undefined : await probe.fallback.timeWrite?.(key, lease)
+    const hostTimedMs = timings.at(-1)?.isUpperBound
+      ? undefined
+      : await probe.fallback.timeWrite?.(key, lease)
     const began = performance.now()
-    if (onHost === undefined) await writer.put(key, 'x', lease)
-    timings.push({ samples: [onHost ?? performance.now() - began], isUpperBound: onHost === undefined })
+    if (hostTimedMs === undefined) await writer.put(key, 'x', lease)
+    timings.push({
+      samples: [hostTimedMs ?? performance.now() - began],
+      isUpperBound: hostTimedMs === undefined,
+    })
   }
   return timings
 }

@@ -19,7 +19,7 @@ export const unknownMember = ({ name }: Member, why: string): MemberExamined => 
   ...DEFAULT_TIMEOUTS,
 })
 
-const examinedByMetrics = ({
+const figuresFromMetrics = ({
   role,
   version = '',
   dbSize = 0,
@@ -37,8 +37,8 @@ const examinedByMetrics = ({
   speed,
 })
 
-/** Returns what a status says, for a member whose metrics cannot be read. */
-const examinedByStatus = (status: Answer<StatusEntry>) => {
+/** The fallback for a member whose metrics cannot be read. */
+const figuresFromStatus = (status: Answer<StatusEntry>) => {
   if (!status.ok) {
     if (authenticationRefusal(status.reason)) return { role: 'running' } as const
     return { role: 'unknown', why: `it reports neither metrics nor status: ${status.reason}` } as const
@@ -60,21 +60,23 @@ export const examineMember = (
   const retention = setting('auto-compaction-retention')
   const mode = setting('auto-compaction-mode') || 'periodic'
   // A bare number means hours.
-  const kept = mode === 'periodic' && Number(retention) ? `${retention}h` : retention
+  const retentionWithUnit = mode === 'periodic' && Number(retention) ? `${retention}h` : retention
   return {
     name: member.name,
     ...(quota !== undefined && { quota }),
-    ...(metrics?.ok ? examinedByMetrics(metrics.value) : examinedByStatus(status)),
+    ...(metrics?.ok ? figuresFromMetrics(metrics.value) : figuresFromStatus(status)),
     ...(freeBytes !== undefined && { diskFreeBytes: freeBytes }),
     ...timeoutsInSettings(settings ?? []),
-    ...(settings && { autoCompaction: /[1-9]/.test(retention) ? visibleLine(`${mode} ${kept}`, 40) : '' }),
+    ...(settings && {
+      autoCompaction: /[1-9]/.test(retention) ? visibleLine(`${mode} ${retentionWithUnit}`, 40) : '',
+    }),
   }
 }
 
-/** Stands in for the size of a database whose member does not tell it: the most that etcd recommends. */
+/** The assumed size of a database whose member does not report it: the maximum that etcd recommends. */
 const LARGE_DATABASE = 8 * 1024 ** 3
 
-/** Measures the keys in a member's database. `onRows` hears how many revisions are read. Never rejects. */
+/** Measures the keys in a member's database. `onRows` reports progress, in revisions read. Never rejects. */
 export const measureDatabase = async (
   site: Site,
   { dbSize = LARGE_DATABASE }: MemberExamined,

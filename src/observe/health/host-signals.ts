@@ -47,7 +47,7 @@ export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promi
     hasUnknownPaths:
       settings?.configFile?.isRead === false || (!discovery && settings?.value('data-dir') === ''),
     sentMs,
-    gotMs: Date.now(),
+    receivedMs: Date.now(),
   })
   const rows = signalRows(stdout)
   const [holder] = rows('locked')
@@ -70,7 +70,7 @@ export interface HostSignalContext {
   readonly hasUnknownPaths: boolean
   /** The runner's time before and after the command. */
   readonly sentMs: number
-  readonly gotMs: number
+  readonly receivedMs: number
 }
 
 /** Returns the fields of all rows with a key. */
@@ -85,70 +85,70 @@ const DISK_TIMED_OUT = unexpectedGap('the disk did not respond in time')
 
 export const parseHostSignals = (text: string, context: HostSignalContext): HostSignals => {
   const rows = signalRows(text)
-  const service = serviceInRows(rows, context)
+  const service = parseService(rows, context)
   const unknownPaths = context.hasUnknownPaths && expectedGap("etcd's data-dir setting could not be read")
   return {
     service,
-    restarts: service.ok ? restartsInRows(rows, service.value) : service,
-    boot: service.ok ? bootInRows(rows, service.value) : service,
-    process: processInRows(rows, context),
-    lostFiles: unknownPaths || lostFilesInRows(rows),
-    disks: unknownPaths || disksInRows(rows),
-    clock: clockInRows(rows, context),
+    restarts: service.ok ? parseRestarts(rows, service.value) : service,
+    boot: service.ok ? parseBoot(rows, service.value) : service,
+    process: parseProcess(rows, context),
+    lostFiles: unknownPaths || parseLostFiles(rows),
+    disks: unknownPaths || parseDisks(rows),
+    clock: parseClock(rows, context),
   }
 }
 
 const wasPartRead = (rows: SignalRows, part: string): boolean => rows('read').some(([name]) => name === part)
 
-const unitPropertyInRows = (rows: SignalRows, name: string): string | undefined =>
+const unitProperty = (rows: SignalRows, name: string): string | undefined =>
   rows('unit')
     .map(([line = '']) => splitOnce(line, '='))
     .find(([key]) => key === name)?.[1]
 
-const serviceInRows = (rows: SignalRows, { serviceName }: HostSignalContext): HostSignals['service'] => {
+const parseService = (rows: SignalRows, { serviceName }: HostSignalContext): HostSignals['service'] => {
   if (serviceName === undefined) return expectedGap('etcd is not a systemd service')
-  if (!unitPropertyInRows(rows, 'ActiveState')) return unexpectedGap('systemd did not respond')
+  if (!unitProperty(rows, 'ActiveState')) return unexpectedGap('systemd did not respond')
   return knownSignal({
     ...parseServiceState(rows('unit').map(([line = '']) => line)),
     name: serviceName,
     pulledInBy: ['WantedBy', 'RequiredBy', 'BoundBy', 'UpheldBy', 'TriggeredBy']
-      .flatMap((name) => unitPropertyInRows(rows, name)?.split(' ') ?? [])
+      .flatMap((name) => unitProperty(rows, name)?.split(' ') ?? [])
       .filter(Boolean),
     forcesNewClusterIn: rows('forces')[0]?.[0],
     lastExit: exitReasonInJournal(fromBase64(rows('journal')[0]?.[0])),
   })
 }
 
-const restartsInRows = (rows: SignalRows, service: ServiceSignals): HostSignals['restarts'] =>
-  unitPropertyInRows(rows, 'NRestarts') === undefined
+const parseRestarts = (rows: SignalRows, service: ServiceSignals): HostSignals['restarts'] =>
+  unitProperty(rows, 'NRestarts') === undefined
     ? expectedGap('this needs systemd 235 or later')
     : knownSignal({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 })
 
-const bootInRows = (rows: SignalRows, service: ServiceSignals): HostSignals['boot'] =>
+const parseBoot = (rows: SignalRows, service: ServiceSignals): HostSignals['boot'] =>
   wasPartRead(rows, 'files')
     ? knownSignal({
         service,
         missing: [...new Set(rows('missing').map(([path = '']) => path))],
-        foreign: foreignPaths(rows('foreign')),
-        unreadable: foreignPaths(rows('unreadable')),
+        unwritable: inaccessiblePaths(rows('foreign')),
+        unreadable: inaccessiblePaths(rows('unreadable')),
         shadowed: rows('shadowed').map(([variable = '']) => variable),
       })
     : DISK_TIMED_OUT
 
-/** Clients and peers can use the same file. */
-const foreignPaths = (rows: ReturnType<SignalRows>): BootSignals['foreign'] => [
+/** Removes duplicates, because clients and peers can use the same file. */
+const inaccessiblePaths = (rows: ReturnType<SignalRows>): BootSignals['unwritable'] => [
   ...new Map(rows.map(([path = '', uid]) => [path, { path, uid: Number(uid) }])).values(),
 ]
 
 const NOT_RUNNING = expectedGap('no etcd process was found')
 
-const processInRows = (
+const parseProcess = (
   rows: SignalRows,
   { serviceName, isInContainer }: HostSignalContext,
 ): HostSignals['process'] => {
   const pid = Number(rows('state')[0]?.[0])
   if (!(pid > 0)) return NOT_RUNNING
-  const frozen = freezeInRows(rows)
+  const frozen = parseFrozen(rows)
   return knownSignal({
     pid,
     ...(serviceName && !isInContainer && { serviceName }),
@@ -156,15 +156,15 @@ const processInRows = (
   })
 }
 
-const freezeInRows = (rows: SignalRows): ProcessSignals['frozen'] => {
+const parseFrozen = (rows: SignalRows): ProcessSignals['frozen'] => {
   const file = rows('freezer')[0]?.[0]
   if (file)
-    return unitPropertyInRows(rows, 'FreezerState') === 'frozen' ? { by: 'systemd' } : { by: 'cgroup', file }
+    return unitProperty(rows, 'FreezerState') === 'frozen' ? { by: 'systemd' } : { by: 'cgroup', file }
   // The state `t` does not count: a tracer causes it at every system call.
   return rows('state')[0]?.[1] === 'T' ? { by: 'signal' } : undefined
 }
 
-const lostFilesInRows = (rows: SignalRows): HostSignals['lostFiles'] => {
+const parseLostFiles = (rows: SignalRows): HostSignals['lostFiles'] => {
   if (rows('state').length === 0) return NOT_RUNNING
   if (!wasPartRead(rows, 'all')) return DISK_TIMED_OUT
   if (!wasPartRead(rows, 'data')) return expectedGap("etcd's open files could not be inspected")
@@ -177,7 +177,7 @@ const lostFilesInRows = (rows: SignalRows): HostSignals['lostFiles'] => {
   )
 }
 
-const disksInRows = (rows: SignalRows): HostSignals['disks'] => {
+const parseDisks = (rows: SignalRows): HostSignals['disks'] => {
   if (!wasPartRead(rows, 'disks')) return DISK_TIMED_OUT
   const disks = rows('disk').map(([holds, figures = '', path = '']): DiskSignals => {
     const [mode, ...numbers] = figures.split(' ')
@@ -198,12 +198,12 @@ const disksInRows = (rows: SignalRows): HostSignals['disks'] => {
     : expectedGap('the file system does not report its size')
 }
 
-/** The host prints whole seconds, at some moment of the command. */
-const clockInRows = (rows: SignalRows, { sentMs, gotMs }: HostSignalContext): HostSignals['clock'] => {
+/** The host prints its time in whole seconds, at an unknown moment while the command runs. */
+const parseClock = (rows: SignalRows, { sentMs, receivedMs }: HostSignalContext): HostSignals['clock'] => {
   const hostMs = Number(rows('now')[0]?.[0]) * 1000
   if (!(hostMs > 0)) return unexpectedGap('the host did not report its time')
   return knownSignal({
-    clockSkewMs: hostMs + 500 - (sentMs + gotMs) / 2,
-    clockErrorMs: 500 + Math.abs(gotMs - sentMs) / 2,
+    clockSkewMs: hostMs + 500 - (sentMs + receivedMs) / 2,
+    clockErrorMs: 500 + Math.abs(receivedMs - sentMs) / 2,
   })
 }

@@ -3,7 +3,7 @@ import { ALARM_DISARMED_ENTRY, ENTRIES_AFTER_STOP, ROLLED_BACK_ENTRY } from '../
 import { errorClause } from '../../failure.js'
 import { type JournalEvent, type MemberJournal, RECENT_OUTAGE_MINUTES } from '../../health/timeline.js'
 import { expectedGap, knownSignal, type Signal, unexpectedGap } from '../../health/signal.js'
-import { runScript } from '../../host/refusal.js'
+import { runScript } from '../../host/run-script.js'
 import { sh } from '../../host/scripts.js'
 import { parseAuditLine } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
@@ -46,7 +46,7 @@ export const parseMemberJournal = (output: string, serviceName: string): Signal<
     const type = result === 'failed' ? undefined : UNIT_EVENTS.get(id)
     return [
       ...(boot === previousBoot ? [] : [{ type: 'booted', at, aliveAt } as const]),
-      ...(type ? [{ type, at }] : ownEvents(message, at, serviceName)),
+      ...(type ? [{ type, at }] : deployEvents(message, at, serviceName)),
     ]
   })
   const logged = rows('line').flatMap((fields) => loggedEvents(fields.join('\t')))
@@ -66,7 +66,7 @@ const isTime = (ms: number): boolean => !Number.isNaN(new Date(ms).getTime())
 /** The rollback timer writes its line as soon as it has queued the restart (sh/roll/rollback.sh). */
 const QUEUED_RESTART_MS = 5000
 
-const ownEvents = (message: string, at: number, serviceName: string): readonly JournalEvent[] => {
+const deployEvents = (message: string, at: number, serviceName: string): readonly JournalEvent[] => {
   if (message.startsWith(`the change of ${serviceName} was not confirmed`))
     return [{ type: 'rolled-back', at: at + QUEUED_RESTART_MS }]
   const { what = '', service = serviceName } = parseAuditLine(message) ?? {}

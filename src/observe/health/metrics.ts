@@ -6,8 +6,8 @@ import type { Gap, Signal } from '../../health/signal.js'
 import { downloadMetrics, readPeerSockets } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'
 import { visibleLine } from '../../text.js'
-import type { AskLoopback, LoopbackReply, LoopbackRequest } from '../loopback.js'
-import { whyUnanswered } from './self-report.js'
+import type { MetricsGetter, MetricsReply, MetricsRequest } from '../metrics-client.js'
+import { noReplyReason } from './self-report.js'
 
 export interface MetricsReading {
   readonly text: string
@@ -15,11 +15,11 @@ export interface MetricsReading {
   readonly now: number
   /** `performance.now()` when the reply arrived. */
   readonly receivedAt: number
-  /** It took a process on the host. */
+  /** The host downloaded the metrics itself, which required starting a process there. */
   readonly wasReadOnHost?: true
 }
 
-export const ALL_METRICS: LoopbackRequest = { path: '/metrics', timeoutMs: 5000, compressed: true }
+export const ALL_METRICS: MetricsRequest = { path: '/metrics', timeoutMs: 5000, compressed: true }
 
 export const noMetrics = (why: string, { isUnexpected = false } = {}): Gap => ({
   ok: false,
@@ -27,9 +27,9 @@ export const noMetrics = (why: string, { isUnexpected = false } = {}): Gap => ({
   ...(isUnexpected && { isUnexpected }),
 })
 
-export const metricsInReply = (reply: LoopbackReply): Signal<MetricsReading> => {
+export const toMetricsReading = (reply: MetricsReply): Signal<MetricsReading> => {
   if (reply.kind !== 'answered')
-    return noMetrics(whyUnanswered(reply), {
+    return noMetrics(noReplyReason(reply), {
       isUnexpected: reply.kind === 'failed' && !reply.wasNotForwarded,
     })
   if (reply.status !== 200 || memberIdIn(reply.body) === '')
@@ -42,10 +42,10 @@ export const metricsInReply = (reply: LoopbackReply): Signal<MetricsReading> => 
 export const readMetricsAsRoot = async (
   site: Site,
   { clientUrl }: Member,
-  ask: AskLoopback,
+  ask: MetricsGetter,
 ): Promise<Signal<MetricsReading>> => {
   const reply = await ask(ALL_METRICS)
-  const forwarded = metricsInReply(reply)
+  const forwarded = toMetricsReading(reply)
   // A second attempt would only wait for a silent member again.
   if (forwarded.ok || reply.kind === 'failed') return forwarded
   const atPort =
@@ -58,15 +58,15 @@ export const readMetricsAsRoot = async (
 
 const readOnHost = async (site: Site, url: string): Promise<Signal<MetricsReading>> => {
   try {
-    const { text, complaint } = await downloadMetrics(site, url, METRICS_PATTERN)
+    const { text, lastError } = await downloadMetrics(site, url, METRICS_PATTERN)
     const date = text.startsWith('Date: ') ? text.slice('Date: '.length, text.indexOf('\n')) : undefined
-    const reading = metricsInReply({ kind: 'answered', status: 200, body: text, date })
+    const reading = toMetricsReading({ kind: 'answered', status: 200, body: text, date })
     if (reading.ok) return { ok: true, value: { ...reading.value, wasReadOnHost: true } }
     // bash prints the error's text, and openssl its number.
-    if (complaint.includes('Connection refused') || complaint.includes('errno=111'))
+    if (lastError.includes('Connection refused') || lastError.includes('errno=111'))
       return noMetrics('the member refuses connections')
     return noMetrics(
-      `the host could not download them${complaint ? `: ${visibleLine(complaint, 160)}` : ''}; that takes bash for http, and openssl for https or else an http URL in --listen-metrics-urls`,
+      `the host could not download them${lastError ? `: ${visibleLine(lastError, 160)}` : ''}; that takes bash for http, and openssl for https or else an http URL in --listen-metrics-urls`,
     )
   } catch (error) {
     return noMetrics(errorClause(error), { isUnexpected: true })

@@ -1,6 +1,6 @@
 /**
- * Tests whether the members' hosts can open new connections to the peer ports. Connections that are open
- * survive a stateful firewall or a failed name server, so the metrics show neither until a member restarts.
+ * Tests whether the members' hosts can open new connections to the peer ports. Existing connections survive a
+ * new firewall rule or a failed name server, so the metrics show neither problem until a member restarts.
  */
 import { isLoopbackAddress, peerAddressOf } from '../../cluster/addresses.js'
 import { type Member, portOf } from '../../cluster/member.js'
@@ -12,7 +12,10 @@ import { connectWithFallback, sourceHosts } from './client-port.js'
 /** The errors of getaddrinfo(3) in glibc. */
 const UNRESOLVED = /name or service not known|failure in name resolution|no address associated/i
 
-const resultOf = ({ outcome, reason }: PortAttempt, { discovery }: Site): PeerPortAttempt['result'] => {
+const classifyAttempt = (
+  { outcome, reason }: PortAttempt,
+  { discovery }: Site,
+): PeerPortAttempt['result'] => {
   if (outcome === 'open') return 'open'
   // A container may resolve names that its host does not know.
   const isUnresolved = UNRESOLVED.test(reason) && !discovery?.process?.container
@@ -28,14 +31,14 @@ const startAttempt = (site: Site, member: Pick<Member, 'name' | 'peerUrl'>) => {
       return { ...route, result: 'untested', reason: 'a peer URL is a loopback address' }
     if (!serving.includes(route.from) || !serving.includes(route.to))
       return { ...route, result: 'untested', reason: 'a member is down' }
-    // The member may have been starting. bash times its attempt on the host, so slow SSH cannot fail it.
+    // The member may have been starting. bash times the retry on the host, so slow SSH cannot fail it.
     const last = (await first).outcome === 'open' ? await first : await tryPortWithBash(site, address, port)
-    return { ...route, result: resultOf(last, site), reason: last.reason }
+    return { ...route, result: classifyAttempt(last, site), reason: last.reason }
   }
 }
 
-/** Starts the attempts now. Call the result with the members that serve. It never rejects. */
-export const startPeerPortSurvey = (
+/** Starts the attempts now. Call the returned function with the members that serve. It never rejects. */
+export const startPeerPortChecks = (
   members: readonly Pick<Member, 'name' | 'peerUrl'>[],
   sites: readonly Site[],
 ): ((serving: readonly string[]) => Promise<readonly PeerPortAttempt[]>) => {

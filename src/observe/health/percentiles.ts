@@ -5,9 +5,7 @@ export interface Percentiles {
   readonly max: number
 }
 
-/**
- * Returns p50, p99 and the maximum of the samples, by nearest rank. Throws RangeError if there is no sample.
- */
+/** Throws RangeError if there is no sample. */
 export const percentilesOf = (samples: readonly number[]): Percentiles => {
   const sorted = [...samples].sort((a, b) => a - b)
   const max = sorted.at(-1)

@@ -8,7 +8,7 @@ import type { Duplex } from 'node:stream'
 export interface PipelinedRequest {
   readonly url: URL
   readonly headers?: Readonly<Record<string, string>>
-  /** Makes it a POST. */
+  /** If set, the request is a POST. */
   readonly body?: string
 }
 
@@ -27,7 +27,7 @@ export interface Arrival {
 
 const MIN_TIMED_RESPONSES = 3
 
-const responsesIn = (arrivals: readonly Arrival[]): number =>
+const countResponses = (arrivals: readonly Arrival[]): number =>
   arrivals.reduce((sum, { responses }) => sum + responses, 0)
 
 /**
@@ -35,12 +35,12 @@ const responsesIn = (arrivals: readonly Arrival[]): number =>
  * deliver them together. Such a batch gives one sample, its mean, instead of one long interval and many
  * zeros.
  */
-export const timingsOf = (arrivals: readonly Arrival[]): Timings => {
+export const toTimings = (arrivals: readonly Arrival[]): Timings => {
   const last = arrivals.at(-1)!
   // A final batch may have been held back long after the server had finished.
   const timed = arrivals.slice(1, last.responses > 1 ? -1 : undefined)
-  if (responsesIn(timed) < MIN_TIMED_RESPONSES)
-    return { samples: [last.atMs / (responsesIn(arrivals) - 1)], isUpperBound: true }
+  if (countResponses(timed) < MIN_TIMED_RESPONSES)
+    return { samples: [last.atMs / (countResponses(arrivals) - 1)], isUpperBound: true }
   const samples = timed.map(({ atMs, responses }, before) => (atMs - arrivals[before]!.atMs) / responses)
   return { samples, isUpperBound: false }
 }
@@ -55,7 +55,7 @@ export class PipelineRefused extends Error {
   }
 }
 
-/** No body of the timed requests contains this. */
+/** Finds the start of a response. None of the response bodies contains this pattern. */
 const STATUS_LINE = /HTTP\/1\.[01] (\d{3})/g
 const STATUS_LINE_LENGTH = 'HTTP/1.1 200'.length
 
@@ -74,21 +74,21 @@ export const timePipelined = (
     if (connection.destroyed) return closed()
     const timer = setTimeout(() => reject(new Error(`no answer within ${timeoutMs / 1000} s`)), timeoutMs)
     const arrivals: Arrival[] = []
-    let [missing, rest, isSameTurn] = [requests.length, '', false]
-    const outgoing = requests.map(pipelinedText).join('')
+    let [missing, rest, isSameTick] = [requests.length, '', false]
+    const outgoing = requests.map(formatRequest).join('')
     const began = performance.now()
     const receive = (piece: Buffer): void => {
       const now = performance.now()
       const text = rest + piece.toString('latin1')
       rest = text.slice(1 - STATUS_LINE_LENGTH)
       for (const { 1: status = '', index } of text.matchAll(STATUS_LINE)) {
-        if (status !== '200') return reject(new PipelineRefused(status, jsonLineIn(text.slice(index))))
-        // Pieces in one turn of the event loop were waiting in the same buffer.
-        const { atMs, responses } = isSameTurn ? arrivals.pop()! : { atMs: now - began, responses: 0 }
+        if (status !== '200') return reject(new PipelineRefused(status, extractJsonBody(text.slice(index))))
+        // Pieces that arrive in one iteration of the event loop were waiting in the same buffer.
+        const { atMs, responses } = isSameTick ? arrivals.pop()! : { atMs: now - began, responses: 0 }
         arrivals.push({ atMs, responses: responses + 1 })
-        if (!isSameTurn) setImmediate(() => (isSameTurn = false))
-        isSameTurn = true
-        if (--missing === 0) return resolve(timingsOf(arrivals))
+        if (!isSameTick) setImmediate(() => (isSameTick = false))
+        isSameTick = true
+        if (--missing === 0) return resolve(toTimings(arrivals))
         timer.refresh()
       }
     }
@@ -100,13 +100,13 @@ export const timePipelined = (
   }).finally(() => stopListening())
 }
 
-const jsonLineIn = (response: string): string =>
+const extractJsonBody = (response: string): string =>
   response
     .split('HTTP/1.')[1]
     ?.split('\n')
     .find((line) => line.startsWith('{')) ?? ''
 
-const pipelinedText = ({ url, headers = {}, body }: PipelinedRequest): string =>
+const formatRequest = ({ url, headers = {}, body }: PipelinedRequest): string =>
   [
     `${body === undefined ? 'GET' : 'POST'} ${url.pathname}${url.search} HTTP/1.1`,
     `Host: ${url.host}`,

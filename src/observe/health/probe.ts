@@ -1,3 +1,5 @@
+/** Queries the endpoints for a health check, and waits for the cluster to become healthy. */
+
 import { parseAlarms } from '../../cluster/status/alarms.js'
 import {
   type AlarmEntry,
@@ -9,91 +11,91 @@ import {
   NO_ALARM_LIST,
 } from '../../cluster/status/answers.js'
 import type { EtcdctlCommand, RunEtcdctl } from '../../etcd/api/etcdctl.js'
-import { type EndpointHealth, type HealthVerdict, problemTexts, whoAnswered } from '../../health/verdict.js'
+import { type EndpointHealth, type HealthVerdict, problemTexts, responderIds } from '../../health/verdict.js'
 import { pause, untilAborted } from '../../time/abort.js'
 import {
   ALARMS,
-  askEndpoint,
+  queryEndpoint,
   COMMIT,
   type EndpointRoute,
   hashAt,
   HEALTH,
   MEMBERS,
-  type Question,
+  type Query,
   STATUS,
-} from '../ask.js'
+} from '../query.js'
 import type { DataQueries, DataMember } from '../data.js'
 import { connectionError, type TokenClient } from '../token-client.js'
 
-/** A client URL, with the name of the expected member (empty: any). */
+/** A client URL, with the name of the expected member. An empty name accepts any member. */
 interface ProbedEndpoint {
   readonly endpoint: string
   readonly name: string
-  /** The index in `from` of the runner on the member's own host. Absent: another runner asks. */
-  readonly own?: number
+  /** The index in `runners` of the runner on the member's own host. If absent, another runner is used. */
+  readonly ownRunner?: number
   readonly client?: TokenClient | undefined
 }
 
 export interface HealthProbe {
   /** In the order of the verdict. */
   readonly endpoints: readonly ProbedEndpoint[]
-  /** etcdctl runners: on hosts of the cluster, or the one on the CI runner. */
-  readonly from: readonly RunEtcdctl[]
-  /**
-   * Returns a variant of the runner with this index that fetches all `commands` in one trip. Absent: a trip
-   * for each.
-   */
+  /** Functions that run etcdctl: one for each host of the cluster, or a single one on the CI machine. */
+  readonly runners: readonly RunEtcdctl[]
+  /** Returns a variant of the runner with this index that fetches all `commands` in one round trip. */
   readonly prefetch?: (runner: number, commands: readonly EtcdctlCommand[]) => RunEtcdctl
-  /** The limit for each question, and so for the wait for a dead endpoint. Absent: etcdctl's own. */
+  /** The timeout of each query, which also limits the wait for a dead endpoint. Defaults to etcdctl's. */
   readonly commandTimeoutMs?: number | undefined
-  /** True if etcd may deny the status. The member list and the alarm list then tell what they can. */
-  readonly mayLackRights?: boolean
-  /** True if etcdctl need not be of the member's release. */
+  /** True if etcd may deny the status request. The member list and the alarm list are then used instead. */
+  readonly mayLackPermissions?: boolean
+  /** True if etcdctl may be from an older release than the member. */
   readonly mayHaveOldEtcdctl?: boolean
 }
 
 /**
- * Collects health, status and alarms of every endpoint, and the member list. A query that is slow is never
- * repeated, because that would add load to an overloaded member. Failed queries are answers, not thrown.
- * `attempt` counts the earlier probes, so that each one picks another host if a member's own cannot ask.
+ * Collects the health, status and alarms of every endpoint, and the member list. A slow query is never
+ * repeated, because that would add load to an overloaded member. Failed queries are returned, not thrown.
+ * `attempt` counts the earlier probes, so that each probe falls back to a different host.
  */
 export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<ClusterAnswers> => {
-  const { endpoints, from, prefetch } = probe
+  const { endpoints, runners: from, prefetch } = probe
   if (from.length === 0) return noAnswers(endpoints)
-  const runners = from.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run)
-  const checks = endpoints.map((target) => checkEndpoint({ ...probe, from: runners }, target, attempt))
-  const row = async ({ endpoint, name, own }: ProbedEndpoint, index: number): Promise<EndpointAnswers> => {
+  const prefetching = from.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run)
+  const checks = endpoints.map((target) => checkEndpoint({ ...probe, runners: prefetching }, target, attempt))
+  const collectAnswers = async (
+    { endpoint, name, ownRunner }: ProbedEndpoint,
+    index: number,
+  ): Promise<EndpointAnswers> => {
     const check = await checks[index]!
     const { runner } = check
-    const status = await askIfReached(check, STATUS)
+    const status = await queryIfReached(check, STATUS)
     const mayLackWriteTest = probe.mayHaveOldEtcdctl || (status.ok && status.value.version.startsWith('3.4.'))
     const health = mayLackWriteTest ? await withWriteTested(check) : check.health
     const isDenied = !status.ok && authenticationRefusal(status.reason)?.cause === 'no-role'
-    const identity = isDenied && probe.mayLackRights && (await askIfReached(check, MEMBERS))
+    const identity = isDenied && probe.mayLackPermissions && (await queryIfReached(check, MEMBERS))
     return {
       endpoint,
       name,
       health,
       status,
       ...(identity && { identity }),
-      ...(runner !== own && { askedBy: runner }),
+      ...(runner !== ownRunner && { askedBy: runner }),
     }
   }
   const checked = Promise.all(checks)
   const listed = checked.then((all) =>
-    askIfReached(
+    queryIfReached(
       all.find(({ health }) => isHealthy(health)) ?? all.find(({ health }) => isReached(health)) ?? all[0]!,
       MEMBERS,
     ),
   )
-  const [members, ...rows] = await Promise.all([listed, ...endpoints.map(row)])
+  const [members, ...rows] = await Promise.all([listed, ...endpoints.map(collectAnswers)])
   const inStatuses = alarmsFromStatuses(rows)
-  const denying = (await checked).find((_, index) => rows[index]!.identity?.ok)
-  const alarms = inStatuses.ok || !denying ? inStatuses : await askIfReached(denying, ALARMS)
+  const statusDenied = (await checked).find((_, index) => rows[index]!.identity?.ok)
+  const alarms = inStatuses.ok || !statusDenied ? inStatuses : await queryIfReached(statusDenied, ALARMS)
   return { endpoints: await withOwnLists(rows, await checked), members, alarms }
 }
 
-/** A member that another tool installed is queried with the files of a running etcd. */
+/** The result if no host can run etcdctl. An adopted member's TLS files are known only while etcd runs. */
 const noAnswers = (endpoints: readonly ProbedEndpoint[]): ClusterAnswers => {
   const none = { ok: false, reason: 'etcd runs on no host that was reached' } as const
   return {
@@ -106,15 +108,15 @@ const noAnswers = (endpoints: readonly ProbedEndpoint[]): ClusterAnswers => {
 /** `endpoint health` commits a request only since etcdctl 3.5.0 (etcdctl/ctlv3/command/ep_command.go). */
 const withWriteTested = async ({ health, route }: EndpointCheck): Promise<Answer<HealthEntry>> => {
   if (!health.ok || !health.value.healthy) return health
-  const commit = await askEndpoint(route, COMMIT)
+  const commit = await queryEndpoint(route, COMMIT)
   if (commit.ok) return health
   const error = authenticationRefusal(commit.reason) ? commit.reason : NO_ALARM_LIST
   return { ok: true, value: { ...health.value, healthy: false, error } }
 }
 
 /**
- * Asks the endpoints that share a member ID for their own member lists. etcd derives its IDs from the peer
- * URLs and the token, so separate clusters have the same ones if they were started with the defaults
+ * Queries the endpoints that share a member ID for their own member lists. etcd derives its IDs from the peer
+ * URLs and the token, so separate clusters have the same IDs if they were started with the defaults
  * (server/etcdserver/api/membership/member.go).
  */
 const withOwnLists = (
@@ -123,9 +125,9 @@ const withOwnLists = (
 ): Promise<readonly EndpointAnswers[]> =>
   Promise.all(
     rows.map(async (row, index) => {
-      const id = whoAnswered(row)?.memberId
-      const isShared = id && rows.some((other) => other !== row && whoAnswered(other)?.memberId === id)
-      return isShared ? { ...row, ownList: await askIfReached(checks[index]!, MEMBERS) } : row
+      const id = responderIds(row)?.memberId
+      const isShared = id && rows.some((other) => other !== row && responderIds(other)?.memberId === id)
+      return isShared ? { ...row, ownList: await queryIfReached(checks[index]!, MEMBERS) } : row
     }),
   )
 
@@ -136,17 +138,17 @@ interface EndpointCheck {
 }
 
 const routeVia = (
-  { from, commandTimeoutMs }: HealthProbe,
+  { runners, commandTimeoutMs }: HealthProbe,
   { endpoint, client }: ProbedEndpoint,
   runner: number,
-): EndpointRoute => ({ run: from[runner]!, access: { endpoint, commandTimeoutMs }, client })
+): EndpointRoute => ({ run: runners[runner]!, access: { endpoint, commandTimeoutMs }, client })
 
-/** A member that its own host cannot connect to is almost always down, so a second host waits briefly. */
+/** A member that its own host cannot reach is almost always down, so a second host waits only briefly. */
 const SECOND_HOST_MS = 2000
 
 /**
- * Asks for an endpoint's health from its own host. If that host cannot run etcdctl or cannot connect, the
- * next host that can run etcdctl asks.
+ * Queries an endpoint's health from its own host. If that host cannot run etcdctl or cannot connect, the
+ * next host that can run etcdctl is used.
  */
 const checkEndpoint = async (
   probe: HealthProbe,
@@ -158,22 +160,22 @@ const checkEndpoint = async (
     commandTimeoutMs = probe.commandTimeoutMs,
   ): Promise<EndpointCheck> => {
     const route = routeVia({ ...probe, commandTimeoutMs }, target, runner)
-    return { health: await withCause(await askEndpoint(route, HEALTH), route), route, runner }
+    return { health: await withCause(await queryEndpoint(route, HEALTH), route), route, runner }
   }
-  const own = target.own === undefined ? undefined : await checkFrom(target.own)
+  const own = target.ownRunner === undefined ? undefined : await checkFrom(target.ownRunner)
   if (own && isReached(own.health)) return own
-  const others = [...probe.from.keys()].filter((runner) => runner !== target.own)
+  const others = [...probe.runners.keys()].filter((runner) => runner !== target.ownRunner)
   let failed = own
-  for (const turn of others.keys()) {
-    const runner = others[(attempt + turn) % others.length]!
+  for (const offset of others.keys()) {
+    const runner = others[(attempt + offset) % others.length]!
     const other = await checkFrom(runner, own?.health.ok ? SECOND_HOST_MS : undefined)
     failed ??= other
     if (!other.health.ok) continue
-    // An endpoint without a name is asked from the CI runner.
+    // An endpoint without a name is queried from the CI runner.
     if (other.health.value.healthy || target.name === '') return other
     const ownHealth = own?.health
     if (ownHealth?.ok) break
-    return { ...other, health: withFirewallNamed(other.health.value, ownHealth?.reason) }
+    return { ...other, health: withFirewallHint(other.health.value, ownHealth?.reason) }
   }
   return failed!
 }
@@ -191,21 +193,18 @@ const isReached = (health: Answer<HealthEntry>): boolean =>
   health.ok && health.value.failedAt !== 'connection'
 
 /** Skips an endpoint that accepts no connection, because each query would wait for its whole timeout. */
-const askIfReached = async <T>(
-  { health, route }: EndpointCheck,
-  question: Question<T>,
-): Promise<Answer<T>> => {
+const queryIfReached = async <T>({ health, route }: EndpointCheck, query: Query<T>): Promise<Answer<T>> => {
   if (!health.ok) return health
   const { error, cause } = health.value
   return isReached(health)
-    ? askEndpoint(route, question)
+    ? queryEndpoint(route, query)
     : { ok: false, reason: cause === '' ? error : `${error} (${cause})` }
 }
 
 const HOST_MAY_BE_OFF = 'a firewall may close its client port to the other hosts, or the host is off'
 
-/** Adds to what another host found of an unhealthy endpoint that a firewall may be all that it has met. */
-const withFirewallNamed = (entry: HealthEntry, ownReason: string | undefined): Answer<HealthEntry> => {
+/** Adds that a firewall may explain why another host could not reach an endpoint. */
+const withFirewallHint = (entry: HealthEntry, ownReason: string | undefined): Answer<HealthEntry> => {
   const own = `its own host could not query it${ownReason === undefined ? '' : `: ${ownReason}`}`
   const causes = [entry.cause, own, HOST_MAY_BE_OFF]
   return {
@@ -222,11 +221,11 @@ const commandsIfHealthy = (
   { endpoints, commandTimeoutMs, mayHaveOldEtcdctl }: HealthProbe,
   runner: number,
 ): readonly EtcdctlCommand[] => {
-  const target = endpoints.find(({ own }) => own === runner)
+  const target = endpoints.find(({ ownRunner }) => ownRunner === runner)
   if (target === undefined) return []
   const reads = target === endpoints[0] ? [HEALTH, STATUS, MEMBERS] : [HEALTH, STATUS]
-  const questions = mayHaveOldEtcdctl ? [...reads, COMMIT] : reads
-  return questions.map(({ command }) => command({ endpoint: target.endpoint, commandTimeoutMs }))
+  const queries = mayHaveOldEtcdctl ? [...reads, COMMIT] : reads
+  return queries.map(({ command }) => command({ endpoint: target.endpoint, commandTimeoutMs }))
 }
 
 /**
@@ -244,20 +243,20 @@ export const comparableMembers = ({ endpoints, members }: ClusterAnswers): reado
 
 /** Returns the status and hash queries for comparing the members' data, on the routes that gave `answers`. */
 export const dataQueries = (probe: HealthProbe, answers: ClusterAnswers): DataQueries => {
-  const askAll = <T>(members: readonly DataMember[], question: Question<T>): Promise<readonly Answer<T>[]> =>
+  const queryAll = <T>(members: readonly DataMember[], query: Query<T>): Promise<readonly Answer<T>[]> =>
     Promise.all(
       members.map(({ status }) => {
         const index = probe.endpoints.findIndex(({ endpoint }) => endpoint === status.endpoint)
         const target = probe.endpoints[index]!
-        return askEndpoint(
-          routeVia(probe, target, answers.endpoints[index]!.askedBy ?? target.own!),
-          question,
+        return queryEndpoint(
+          routeVia(probe, target, answers.endpoints[index]!.askedBy ?? target.ownRunner!),
+          query,
         )
       }),
     )
   return {
-    statuses: (members) => askAll(members, STATUS),
-    hashes: (members, revision) => askAll(members, hashAt(revision)),
+    statuses: (members) => queryAll(members, STATUS),
+    hashes: (members, revision) => queryAll(members, hashAt(revision)),
   }
 }
 
@@ -276,7 +275,7 @@ const alarmsFromStatuses = (rows: readonly EndpointAnswers[]): Answer<readonly A
   return { ok: false, reason }
 }
 
-export interface WaitHealthy {
+export interface WaitHealthyOptions {
   /** Queries the cluster and evaluates its health once. */
   readonly observe: () => Promise<HealthVerdict>
   /** Time limit for becoming healthy. The last check may end after it. */
@@ -285,15 +284,15 @@ export interface WaitHealthy {
   readonly everyMs: number
   /** Called with the problems at the first unhealthy verdict, and whenever they change. */
   readonly onWaiting: (text: string) => void
-  /** Checks after an unhealthy verdict whether waiting is of no use. */
+  /** Called after an unhealthy verdict. Returns true to stop waiting, because the cluster cannot recover. */
   readonly isHopeless?: (verdict: HealthVerdict) => Promise<boolean>
   readonly signal?: AbortSignal | undefined
 }
 
 /**
- * Repeats the health check until it passes, `isHopeless` accepts its verdict, or the time is up. Returns the
- * last verdict, and checks at least once, or more often if an election may be the cause. An abort rejects
- * with the signal's reason.
+ * Repeats the health check until it passes, `isHopeless` returns true, or the time is up. Returns the last
+ * verdict. Even after the timeout, it checks up to three times if an election may be the cause. An abort
+ * rejects with the signal's reason.
  */
 export const waitHealthy = async ({
   observe,
@@ -302,7 +301,7 @@ export const waitHealthy = async ({
   onWaiting,
   isHopeless,
   signal,
-}: WaitHealthy): Promise<HealthVerdict> => {
+}: WaitHealthyOptions): Promise<HealthVerdict> => {
   let reported = ''
   const report = ({ problems }: HealthVerdict): void => {
     const text = problemTexts(problems).join('; ')
@@ -331,12 +330,12 @@ const checksToRuleOutElection = ({ endpoints, problems }: HealthVerdict): number
   if (endpoints.length < 2 || !endpoints.every(isRunning)) return 1
   const kinds = problems.map(({ kind }) => kind)
   // A dropped write shows as `latency` of an unhealthy endpoint.
-  const dropped = [
+  const droppedRequestKinds = [
     'down',
     'status',
     'unread',
     ...(endpoints.every(({ healthy }) => healthy) ? [] : ['latency']),
   ]
-  if (!kinds.every((kind) => ['leader', 'term', ...dropped].includes(kind))) return 1
+  if (!kinds.every((kind) => ['leader', 'term', ...droppedRequestKinds].includes(kind))) return 1
   return kinds.includes('leader') || kinds.includes('term') ? 3 : 2
 }

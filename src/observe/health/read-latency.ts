@@ -1,3 +1,5 @@
+/** Measures the latency of linearizable reads through a member's HTTP health endpoints. */
+
 import type { Duplex } from 'node:stream'
 import { parseVersion } from '../../cluster/version.js'
 import { COMMAND_TIMEOUT_MS } from '../../etcd/api/etcdctl.js'
@@ -13,7 +15,7 @@ export interface ReadRoute {
   readonly connect: () => Promise<Duplex>
 }
 
-export interface ServingMember {
+export interface ProbedMember {
   /** Empty if etcd has denied the status. */
   readonly version: string
   /** The duration of its health check, if there was one. */
@@ -41,13 +43,13 @@ const linearizableReadPath = (version: string, { isClientPort }: ReadRoute): str
 /** Times several linearizable reads. Returns undefined unless all of them succeed. Never rejects. */
 export const measureReadLatency = async (
   route: ReadRoute,
-  { version, tookMs = ASSUMED_READ_MS }: ServingMember,
+  { version, tookMs = ASSUMED_READ_MS }: ProbedMember,
 ): Promise<ReadLatency | undefined> => {
-  const length = Math.min(MAX_READS, Math.floor(BUDGET_MS / tookMs))
-  if (length < MIN_READS) return undefined
+  const readCount = Math.min(MAX_READS, Math.floor(BUDGET_MS / tookMs))
+  if (readCount < MIN_READS) return undefined
   try {
     const url = new URL(linearizableReadPath(version, route), route.url)
-    const requests = Array.from({ length }, () => ({ url }))
+    const requests = Array.from({ length: readCount }, () => ({ url }))
     const connection = await route.connect()
     const { samples, isUpperBound } = await rejectIfLate(
       timePipelined(connection, requests, BUDGET_MS),
@@ -78,7 +80,7 @@ const MIN_STALL_MS = 100
  */
 export const watchReadLatency = async (
   route: ReadRoute,
-  { version }: ServingMember,
+  { version }: ProbedMember,
   measured: ReadLatency | undefined,
 ): Promise<ReadLatency | undefined> => {
   let connection: Duplex | undefined
@@ -102,9 +104,9 @@ export const watchReadLatency = async (
 }
 
 /**
- * `durations` are those of consecutive reads, with the path from the runner. Their median would hide stalls,
- * because hundreds of fast reads fit between two slow ones. So each read is weighted by the time that it
- * covers, and the figure is the duration that was reached for a quarter of that time.
+ * Adds stalls to the `measured` latency. `durations` are those of consecutive reads, including the network
+ * path from the runner. Their median would hide stalls, because hundreds of fast reads fit between two slow
+ * ones. So each read is weighted by its duration, and the result is the time-weighted 75th percentile.
  */
 export const withStalls = (measured: ReadLatency | undefined, durations: readonly number[]): ReadLatency => {
   const sorted = [...durations].sort((a, b) => b - a)

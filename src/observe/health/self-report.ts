@@ -1,4 +1,4 @@
-/** Asks a member's metrics port about the member itself, which needs only a forwarded connection. */
+/** Queries a member's metrics port for the member's own state, which needs only a forwarded connection. */
 import type { Answer } from '../../cluster/status/answers.js'
 import { compareMinors, parseVersion } from '../../cluster/version.js'
 import { activeLabel, metricValue } from '../../etcd/api/metrics.js'
@@ -6,12 +6,17 @@ import { memberIdIn } from '../../etcd/api/vital-signs.js'
 import {
   type MetricsAnswers,
   NO_FORWARDING,
-  NOBODY_LISTENS,
+  METRICS_PORT_CLOSED,
   type SelfCheck,
   type SelfReport,
 } from '../../health/metrics-port.js'
 import { jsonFields, visibleLine } from '../../text.js'
-import { type AskLoopback, type LoopbackReply, parseActivePeers, parseClusterVersion } from '../loopback.js'
+import {
+  type MetricsGetter,
+  type MetricsReply,
+  parseActivePeers,
+  parseClusterVersion,
+} from '../metrics-client.js'
 
 /** Parses a member's metrics (etcd server/etcdserver/metrics.go). Undefined if they are not etcd's. */
 export const parseSelfReport = (metrics: string): SelfReport | undefined => {
@@ -33,47 +38,47 @@ export const parseSelfReport = (metrics: string): SelfReport | undefined => {
   }
 }
 
-/** Reads a member's metrics, and has it check itself. Never rejects. */
-export const askMemberItself = async (
-  ask: AskLoopback,
+/** Reads a member's metrics, and runs its own health check. Never rejects. */
+export const querySelfReport = async (
+  get: MetricsGetter,
   timeoutMs: number,
 ): Promise<Pick<MetricsAnswers, 'report' | 'check'>> => {
-  const report = reportIn(await ask({ path: '/metrics', timeoutMs, compressed: true }))
-  return { report, check: report.ok ? await runSelfCheck(ask, report.value.version, timeoutMs) : undefined }
+  const report = toSelfReport(await get({ path: '/metrics', timeoutMs, compressed: true }))
+  return { report, check: report.ok ? await runSelfCheck(get, report.value.version, timeoutMs) : undefined }
 }
 
-const reportIn = (reply: LoopbackReply): Answer<SelfReport> => {
-  if (reply.kind !== 'answered') return { ok: false, reason: whyUnanswered(reply) }
+const toSelfReport = (reply: MetricsReply): Answer<SelfReport> => {
+  if (reply.kind !== 'answered') return { ok: false, reason: noReplyReason(reply) }
   const value = reply.status === 200 ? parseSelfReport(reply.body) : undefined
   return value
     ? { ok: true, value }
     : { ok: false, reason: `its answer (HTTP ${reply.status}) is not the metrics of an etcd member` }
 }
 
-export const whyUnanswered = (reply: Exclude<LoopbackReply, { kind: 'answered' }>): string => {
+export const noReplyReason = (reply: Exclude<MetricsReply, { kind: 'answered' }>): string => {
   if (reply.kind === 'failed') return visibleLine(reply.reason)
-  return reply.kind === 'nobody' ? NOBODY_LISTENS : NO_FORWARDING
+  return reply.kind === 'nobody' ? METRICS_PORT_CLOSED : NO_FORWARDING
 }
 
 /**
- * Has a member do a linearizable read. Since 3.5 that is `/health`, which alone also shows the alarm NOSPACE
- * (etcd server/etcdserver/api/etcdhttp/health.go). On 3.4 it would harm the log (see `isReady`), so
- * `/readyz` is asked there. Returns undefined for a release that lacks it.
+ * Makes a member perform a linearizable read. Since 3.5 this uses `/health`, the only endpoint that also
+ * shows the NOSPACE alarm (etcd server/etcdserver/api/etcdhttp/health.go). On 3.4 that would damage the log
+ * (see `isReady`), so `/readyz` is used instead. Returns undefined for a release without `/readyz`.
  */
 const runSelfCheck = async (
-  ask: AskLoopback,
+  get: MetricsGetter,
   version: string,
   timeoutMs: number,
 ): Promise<SelfCheck | undefined> => {
   const hasHealth = parseVersion(version) !== undefined && compareMinors(version, '3.5.0') >= 0
   const began = performance.now()
-  const reply = await ask({ path: hasHealth ? '/health' : '/readyz', timeoutMs })
+  const reply = await get({ path: hasHealth ? '/health' : '/readyz', timeoutMs })
   const tookMs = Math.round((performance.now() - began) * 1000) / 1000
   if (reply.kind !== 'answered')
-    return { tookMs, error: whyUnanswered(reply), alarm: hasHealth ? '' : undefined }
+    return { tookMs, error: noReplyReason(reply), alarm: hasHealth ? '' : undefined }
   if (!hasHealth && reply.status === 404) return undefined
-  const said = jsonFields(reply.body)['reason']
-  const reason = visibleLine(typeof said === 'string' ? said : reply.body)
+  const jsonReason = jsonFields(reply.body)['reason']
+  const reason = visibleLine(typeof jsonReason === 'string' ? jsonReason : reply.body)
   const alarm = reason.startsWith(ALARM_REASON) ? reason.slice(ALARM_REASON.length) : ''
   const error = reply.status === 200 || alarm !== '' ? '' : reason || `HTTP ${reply.status}`
   return { tookMs, error, alarm: hasHealth ? alarm : undefined }

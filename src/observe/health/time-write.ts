@@ -4,7 +4,7 @@ import { runTimedTransaction } from '../../host/etcdctl.js'
 import type { Site } from '../../host/site.js'
 
 const EXIT_NO_PIPE = 22
-/** No write is this fast. Some versions of date(1) read the clock only once. */
+/** No real write is this fast. Shorter times come from versions of date(1) that read the clock only once. */
 const MIN_WRITE_MS = 0.05
 
 /**

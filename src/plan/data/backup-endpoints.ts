@@ -7,7 +7,7 @@ import {
   type Expectations,
 } from '../../cluster/status/answers.js'
 import { healthAdvice } from '../../health/advice.js'
-import { judgeClusterHealth } from '../../health/evaluate.js'
+import { evaluateAnswers } from '../../health/evaluate.js'
 import { describeEndpoint, type EndpointHealth, type HealthVerdict } from '../../health/verdict.js'
 import { refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
@@ -28,7 +28,7 @@ export const evaluateEndpoints = (
   answers: ClusterAnswers,
   clusterId: Expectations['clusterId'],
 ): EndpointsObserved => {
-  const health = judgeClusterHealth(answers, { members: undefined, maxLatencyMs: undefined, clusterId })
+  const health = evaluateAnswers(answers, { members: undefined, maxLatencyMs: undefined, clusterId })
   const endpoints = health.endpoints.map((one) => ({ ...one, name: one.name || one.endpoint }))
   const statuses = answers.endpoints.flatMap(({ status }, index) => {
     if (!status.ok) return []
@@ -114,7 +114,7 @@ const endpointFindings = (
     problem,
     next,
   })
-  const advice = healthAdvice(verdict, { askedFrom: 'runner' })
+  const advice = healthAdvice(verdict, { queriedFrom: 'runner' })
   return [
     ...verdict.problems.flatMap(({ kind, text }) => {
       if (kind === 'cluster')

@@ -6,7 +6,7 @@ import type { Site } from '../../host/site.js'
 import {
   answeringFirst,
   compareSnapshotSource,
-  memberQueriesAt,
+  memberQueries,
   queriesForUnreached,
 } from '../../observe/snapshot-source.js'
 import { agreeingMajority } from '../../plan/data/backup.js'
@@ -70,7 +70,7 @@ const withSourceCompared = async (
   if (agreeing && cluster.divergence?.shownBy === 'hashes')
     return { ...observed, source: { kind: 'same', members: agreeing } }
   const others = [
-    ...reached.filter((one) => one !== source).map(({ member, site }) => memberQueriesAt(member, site)),
+    ...reached.filter((one) => one !== source).map(({ member, site }) => memberQueries(member, site)),
     ...queriesForUnreached(
       cluster,
       reached.map(({ member }) => member),
@@ -78,7 +78,7 @@ const withSourceCompared = async (
     ),
   ].filter((other) => agreeing?.includes(other.name) ?? true)
   const compared = await compareSnapshotSource(
-    memberQueriesAt(source.member, source.site),
+    memberQueries(source.member, source.site),
     answeringFirst(others, cluster),
     { voters: countVoters(cluster.members) },
   )

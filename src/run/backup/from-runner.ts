@@ -17,10 +17,10 @@ import { isBigEndianSnapshot, snapshotFileProblem } from '../../etcd/storage/sna
 import { errorClause, Failure, RETRY } from '../../failure.js'
 import type { EndpointHealth } from '../../health/verdict.js'
 import { requireRunnerSpace, storeOnRunner } from '../../host/snapshot.js'
-import { askEndpoint, NEWEST, probeRootAccess, runAndParse, STATUS } from '../../observe/ask.js'
+import { queryEndpoint, LATEST_REVISION, probeRootAccess, runAndParse, STATUS } from '../../observe/query.js'
 import { compareData } from '../../observe/data.js'
 import { comparableMembers, dataQueries, probeHealth } from '../../observe/health/probe.js'
-import { compareSnapshotSource, type DataSource } from '../../observe/snapshot-source.js'
+import { compareSnapshotSource, type MemberQueries } from '../../observe/snapshot-source.js'
 import {
   type BackupAtEndpoints,
   endpointsWithData,
@@ -67,7 +67,7 @@ const observeEndpoints = async (
   { inputs: { desired } }: Run,
   run: RunEtcdctl,
 ): Promise<BackupAtEndpoints> => {
-  const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), from: [run] }
+  const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), runners: [run] }
   const answers = await probeHealth(probe)
   const first = evaluateEndpoints(answers, desired.health.expectClusterId)
   const { endpoint } = sourceEndpoint(first) ?? {}
@@ -92,9 +92,9 @@ const observeEndpoints = async (
   return { ...seen, cluster, ...(members && { source: { kind: 'same', members } }) }
 }
 
-const dataSourceAt = (run: RunEtcdctl, { name, endpoint }: EndpointHealth): DataSource => ({
+const dataSourceAt = (run: RunEtcdctl, { name, endpoint }: EndpointHealth): MemberQueries => ({
   name,
-  status: () => askEndpoint({ run, access: { endpoint } }, STATUS),
+  status: () => queryEndpoint({ run, access: { endpoint } }, STATUS),
   hash: (revision, { dbSize }) =>
     runAndParse(
       run,
@@ -191,7 +191,8 @@ const streamSnapshot = async (
   const age = await checkSnapshotRevision(revision, {
     before: cluster.statuses!.find(({ member }) => member === name)!.revision!,
     after: after.revision,
-    compacted: async () => (await valueOrThrow(NOT_COMPARED, witness.hash(NEWEST, after))).compactRevision,
+    compacted: async () =>
+      (await valueOrThrow(NOT_COMPARED, witness.hash(LATEST_REVISION, after))).compactRevision,
   })
   if (typeof age === 'object') throw fail('the snapshot does not match the data of its member', age.wrong)
 
@@ -244,7 +245,7 @@ const storeSnapshot = async (
         to,
         sha256,
         size,
-        seal: isEncrypted ? (plain) => encryptStream(encryptTo, plain) : undefined,
+        encrypt: isEncrypted ? (plain) => encryptStream(encryptTo, plain) : undefined,
         warn: (message) => ci.warning(message),
         onProgress: (bytes) => live.set(`writing ${to}: ${formatByteProgress(bytes, size)}`),
       },

@@ -10,7 +10,7 @@ import {
   requireRecentSnapshot,
   storedSnapshot,
 } from '../../plan/restore/choose-snapshot.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 import { undefinedIfLate } from '../../time/abort.js'
 import { formatAge } from '../../time/format.js'
 import type { Run } from '../run.js'

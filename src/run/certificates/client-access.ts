@@ -9,7 +9,7 @@ import { canQuery } from '../../host/as-member.js'
 import { readRunningFacts } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
 import { memberSites } from '../../observe/gateway.js'
-import { type AskCalls, askOnHost, queryAccounts, queryIsEnabled } from '../../observe/users.js'
+import { type CallRunner, callRunnerOn, queryAccounts, queryAuthEnabled } from '../../observe/users.js'
 import { when } from '../../plan/findings.js'
 import { checkClientAccess } from '../../plan/users/client-access.js'
 import {
@@ -26,11 +26,11 @@ export type ClientAccess = ClusterAuth | { readonly unread: string } | undefined
 
 const readClientAccess = async (
   { certificates: { clients = [] } }: Desired,
-  runCalls: AskCalls,
+  runCalls: CallRunner,
   readAuthConfigs: () => Promise<readonly ClientAuthConfig[]>,
 ): Promise<ClientAccess> => {
   try {
-    if (clients.length === 0 || !(await queryIsEnabled(runCalls))) return undefined
+    if (clients.length === 0 || !(await queryAuthEnabled(runCalls))) return undefined
     const authConfigs = await readAuthConfigs()
     const names = [...authConfigs.map(({ gatewayUser }) => gatewayUser), ...clients.map(({ name }) => name)]
     const accounts = await queryAccounts(runCalls, [...new Set(names)].filter(Boolean))
@@ -58,7 +58,7 @@ export const startClientAccess = (
   const [first] = memberSites(desired, sites.filter(canQuery))
   const read = async (): Promise<ClientAccess> =>
     first
-      ? readClientAccess(desired, askOnHost(first), () => Promise.all(sites.map(readAuthConfig)))
+      ? readClientAccess(desired, callRunnerOn(first), () => Promise.all(sites.map(readAuthConfig)))
       : { unread: 'no host has etcdctl' }
   const early = read()
   return () => early.then((access) => (access && 'unread' in access ? read() : access))
@@ -70,10 +70,10 @@ export const clientAccessFromRunner = (
   { etcdctl, etcdctlAs, served }: RunnerTools,
 ): Promise<ClientAccess> => {
   const access = { endpoint: desired.endpoints.join() }
-  const runCalls: AskCalls = (calls) =>
+  const runCalls: CallRunner = (calls) =>
     Promise.all(
-      calls.map(({ words, login }) => {
-        const { argv, timeoutMs } = etcdctlCall(access, words)
+      calls.map(({ args, login }) => {
+        const { argv, timeoutMs } = etcdctlCall(access, args)
         return (login ? etcdctlAs(login) : etcdctl)(argv, timeoutMs)
       }),
     )

@@ -19,7 +19,7 @@ import { errorSentence, type StateFacts } from '../../failure.js'
 import { writeAuditEntry } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { openGateways } from '../../observe/gateway.js'
-import { keptLoopback } from '../../observe/loopback.js'
+import { keepAliveClient } from '../../observe/metrics-client.js'
 import type { PlannedUnit, ReadyPlan } from '../../plan/plan.js'
 import { membersIn } from '../../plan/stage.js'
 import { describePhase } from '../../report/phases.js'
@@ -170,7 +170,7 @@ export const runEngine = async <T>(
   const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member))
   const tls = await clientTls(run, memberCas, all)
   const gateways = openGateways(desired, cleanupSites, tls)
-  const loopbacks = new Map(cleanupSites.map((site) => [site.member, keptLoopback(site)]))
+  const loopbacks = new Map(cleanupSites.map((site) => [site.member, keepAliveClient(site)]))
   const probe = prepared ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, places }))
   const writeProbe = probe?.writeProbe
   const recorder = rolloutListener(run, writeProbe, task)

@@ -3,7 +3,7 @@ import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { type Member, portOf } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { errorClause } from '../../failure.js'
-import { type ClientsSeen, readConnectedClients } from '../../host/network.js'
+import { type ConnectedClients, readConnectedClients } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
 import { memberSites } from '../../observe/gateway.js'
 import { allStages, type ReadyPlan, stepsIn } from '../../plan/plan.js'
@@ -52,7 +52,7 @@ export const logConnectedClients = async (
 }
 
 /** Lists a member's clients other than members: remote ones by address, local ones by program name. */
-const describeClients = ({ addresses, programs }: ClientsSeen, members: readonly Member[]): string => {
+const describeClients = ({ addresses, programs }: ConnectedClients, members: readonly Member[]): string => {
   const own = [...members.flatMap(allAddressesOf), '127.0.0.1', '::1']
   const others = addresses.filter((address) => !own.includes(address))
   const here = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`)

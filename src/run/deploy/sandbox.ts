@@ -1,4 +1,4 @@
-import { rateSandbox } from '../../host/hand-over.js'
+import { rateSandbox } from '../../host/unit-migration.js'
 import type { Site } from '../../host/site.js'
 import { membersInNewLayout, type Stage } from '../../plan/stage.js'
 import type { Run } from '../run.js'

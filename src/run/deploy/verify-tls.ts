@@ -8,11 +8,11 @@ import { isEveryAddress, socketsIn, socketsOf } from '../../etcd/settings/in-for
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { Failure } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
-import { askWithoutTls } from '../../host/connections.js'
+import { probePlainHttp } from '../../host/connections.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import type { Site } from '../../host/site.js'
 import { ofMember } from '../../message.js'
-import { askEndpoint, STATUS } from '../../observe/ask.js'
+import { queryEndpoint, STATUS } from '../../observe/query.js'
 import { memberSites } from '../../observe/gateway.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { mergeSentences } from '../../report/plan-steps.js'
@@ -47,7 +47,7 @@ const socketsThatNeedTls = ({ etcd }: Desired, member: Member, host: HostObserve
 /** Tries plain HTTP at each of the sockets, from the member's own host. */
 const checkPlainHttpRefused = async (site: Site, sockets: readonly Socket[]): Promise<TlsCheck> => {
   const targets = sockets.map(({ address, port }) => ({ address: applyDetours(site.detours, address), port }))
-  const answers = await askWithoutTls(site, targets)
+  const answers = await probePlainHttp(site, targets)
   const where = (answer: string): readonly string[] =>
     sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`)
   return {
@@ -61,7 +61,7 @@ const checkTlsServed = async (site: Site, { clientUrl }: Member): Promise<TlsChe
   if (!isPlainUrl(clientUrl)) return { faults: [], unchecked: [] }
   const endpoint = withScheme(clientUrl, 'https')
   if (!canQuery(site)) return { faults: [], unchecked: [`whether it serves at ${endpoint}`] }
-  const status = await askEndpoint({ run: etcdctlOn(site), access: { endpoint } }, STATUS)
+  const status = await queryEndpoint({ run: etcdctlOn(site), access: { endpoint } }, STATUS)
   return { faults: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] }
 }
 

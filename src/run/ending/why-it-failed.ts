@@ -15,7 +15,7 @@ import {
   walDirectoryExists,
   lastCrashJournal,
   lastStartJournal,
-  serviceState,
+  readServiceState,
   serviceJournal,
   serviceStatus,
 } from '../../host/service.js'
@@ -54,7 +54,7 @@ export const downMembers = async (sites: readonly Site[]): Promise<readonly Down
 const whyServiceIsDown = async (site: Site): Promise<DownMember | undefined> => {
   const { member, layout, discovery } = site
   const { serviceName } = layout
-  const state = await serviceState(site)
+  const state = await readServiceState(site)
   if (state.activeState === 'active') return undefined
   // A deploy does not start containers, so a container is always `other`, which does not advise a deploy.
   if (discovery && discovery.serviceName === undefined) {

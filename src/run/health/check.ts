@@ -4,9 +4,9 @@
  */
 import { OPERATIONS, type Operation } from '../../cluster/operations.js'
 import { databaseQuota } from '../../etcd/flags/flags.js'
-import { cannotBeJudged, healthAdvice, alarmWarnings } from '../../health/advice.js'
-import { attemptOf, withAttempts } from '../../health/attempts.js'
-import { withChecksLeftOut, evaluateHealth } from '../../health/evaluate.js'
+import { isBlockedByAuthentication, healthAdvice, alarmWarnings } from '../../health/advice.js'
+import { toAttempt, withAttempts } from '../../health/attempts.js'
+import { withSkippedChecks, evaluateHealth } from '../../health/evaluate.js'
 import { findingMessage, type HealthFinding } from '../../health/finding.js'
 import type {
   DetailSignals,
@@ -75,7 +75,7 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
       const began = performance.now()
       last = await probeOnce(collector, context, first === undefined)
       first ??= last
-      attempts.push(attemptOf(began, performance.now(), last.verdict))
+      attempts.push(toAttempt(began, performance.now(), last.verdict))
       return last.verdict
     },
     isHopeless: async (verdict) => {
@@ -115,7 +115,7 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
   })
   const signals = { ...context, ...last.probed, ...details, members, reads }
   const verdict = withAttempts(evaluateHealth(signals), attempts, run.progress.changed)
-  return { signals, verdict: withChecksLeftOut(verdict, run.progress.leftOut), isStopped }
+  return { signals, verdict: withSkippedChecks(verdict, run.progress.leftOut), isStopped }
 }
 
 interface ProbeAttempt {
@@ -185,7 +185,7 @@ const collectDetails = (collector: Collector, probeResult: ProbeResult): Promise
 
 /** Waiting cannot fix a denied login, missing permissions, or the wrong cluster. */
 const isWaitingPointless = (verdict: HealthVerdict, { expected }: RuleContext): boolean =>
-  cannotBeJudged(verdict) ||
+  isBlockedByAuthentication(verdict) ||
   (expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId)
 
 const ruleContext = (
@@ -231,7 +231,7 @@ export const requireHealthy = (run: Run, collector: Collector): Promise<void> =>
   )
 
 export const verdictWarnings = (verdict: HealthVerdict): readonly string[] => [
-  ...alarmWarnings(verdict, healthAdvice(verdict, { askedFrom: 'hosts' })),
+  ...alarmWarnings(verdict, healthAdvice(verdict, { queriedFrom: 'hosts' })),
   ...verdict.findings.filter(({ severity }) => severity === 'warning').map(findingMessage),
 ]
 

@@ -10,15 +10,15 @@ import type { Collector } from './check.js'
 
 const POLL_INTERVAL_MS = 250
 
-/** Returns a probe that queries each endpoint from its own host, with the etcdctl and certificate there. */
+/** Returns a probe that queries each endpoint from its ownRunner host, with the etcdctl and certificate there. */
 export const probeFromHosts = ({ inputs: { desired } }: Run, sites: readonly Site[]): HealthProbe => {
   const usable = sites.filter(canQuery)
   return {
     endpoints: desired.members.map(({ name, clientUrl }) => {
-      const own = usable.findIndex(({ member }) => member === name)
-      return { name, endpoint: clientUrl, ...(own >= 0 && { own }) }
+      const ownRunner = usable.findIndex(({ member }) => member === name)
+      return { name, endpoint: clientUrl, ...(ownRunner >= 0 && { ownRunner }) }
     }),
-    from: usable.map(etcdctlOn),
+    runners: usable.map(etcdctlOn),
     mayHaveOldEtcdctl: usable.some(({ discovery }) => discovery !== undefined),
     prefetch: (runner, commands) => prefetchingEtcdctl(usable[runner]!, commands),
   }

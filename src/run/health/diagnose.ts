@@ -5,8 +5,8 @@ import { Failure, advisedRun, listOfProblems } from '../../failure.js'
 import { allFindings, findCauses } from '../../health/causes.js'
 import type { HealthSignals } from '../../health/signals.js'
 import { type HealthVerdict, uncheckedItems } from '../../health/verdict.js'
-import { withCommas } from '../../health/wording.js'
-import { dataDirAt, type Site } from '../../host/site.js'
+import { withCommas } from '../../health/format.js'
+import { siteDataDir, type Site } from '../../host/site.js'
 import { readClusterId } from '../../observe/cluster-id.js'
 import { measureDatabase, examineMember, unknownMember } from '../../observe/health/examine.js'
 import { blockedFailure } from '../../plan/blocked.js'
@@ -131,7 +131,7 @@ const readOneDatabase = async (
     (a, b) => ROLE_PREFERENCE.indexOf(a.role) - ROLE_PREFERENCE.indexOf(b.role) || syncMs(a) - syncMs(b),
   )
   for (const member of ranked) {
-    const site = sites.find((one) => one.member === member.name && dataDirAt(one) !== '')
+    const site = sites.find((one) => one.member === member.name && siteDataDir(one) !== '')
     if (site === undefined) continue
     const answer = await measureDatabase(site, member, (rows) =>
       run.live.set(`${member.name}: ${withCommas(rows)} revisions read`),

@@ -26,7 +26,7 @@ export const endpointCollector = (run: Run, { etcdctl, clients, served }: Runner
   })
   const collector = clientCollector(
     run,
-    { endpoints, from: [etcdctl], mayLackRights: true, mayHaveOldEtcdctl: true },
+    { endpoints, runners: [etcdctl], mayLackPermissions: true, mayHaveOldEtcdctl: true },
     {
       details: async () => ({ members: (await served).map(signalsOf) }),
     },

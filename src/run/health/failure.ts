@@ -1,10 +1,10 @@
 import { CANNOT_BE_CHECKED } from '../../cluster/status/answers.js'
 import { Failure, kindsOf, type NamedHost } from '../../failure.js'
 import {
-  cannotBeJudged,
+  isBlockedByAuthentication,
   distinctProblems,
   memberToBlame,
-  worksWithOldMembers,
+  hasOutdatedRaftConfig,
   healthNextStep,
 } from '../../health/advice.js'
 import { causeWithEvidence, findingMessage, isError } from '../../health/finding.js'
@@ -25,7 +25,7 @@ export const unhealthyFailure = (
   const isIncomplete =
     serving === endpoints.length && problems.every(({ kind }) => kind === 'status' || kind === 'unread')
   const what = isIncomplete ? 'the health check is incomplete' : 'the cluster is not healthy'
-  const hasOutdatedMembership = worksWithOldMembers(verdict)
+  const hasOutdatedMembership = hasOutdatedRaftConfig(verdict)
   const hasWaited = desired.health.timeoutMs > 0 && elapsedMs >= desired.health.timeoutMs
   const causes = [
     // A warning is not among the problems, but can be their cause.
@@ -49,7 +49,7 @@ export const unhealthyFailure = (
         : hasOutdatedMembership
           ? `${healthyCount}; while members disagree on who votes, acknowledged writes can be lost`
           : healthyCount,
-    ...healthNextStep(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
+    ...healthNextStep(verdict, { queriedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
     kinds: kindsOf(problems),
     // Setting `member` adds its journal and the advice to start it.
     member: isDisruptedByRun(verdict) ? undefined : memberToBlame(verdict),
@@ -66,7 +66,7 @@ export const unhealthyFailure = (
       next: `check ${desired.endpoints.length > 0 ? 'endpoints' : 'hosts'}, or correct expect-cluster-id`,
     })
   }
-  return cannotBeJudged(verdict)
+  return isBlockedByAuthentication(verdict)
     ? failure.withFacts({ what: CANNOT_BE_CHECKED, state: 'it may still serve its own clients' })
     : failure
 }

@@ -1,6 +1,6 @@
 import type { Site } from '../../host/site.js'
-import { startClientPortSurvey } from '../../observe/health/client-port.js'
-import { startPeerPortSurvey } from '../../observe/health/peer-ports.js'
+import { startClientPortChecks } from '../../observe/health/client-port.js'
+import { startPeerPortChecks } from '../../observe/health/peer-ports.js'
 import { waitAtMost } from '../../time/abort.js'
 import { findUnfinishedRestore } from '../restore/unfinished.js'
 import type { Run } from '../run.js'
@@ -28,14 +28,14 @@ export interface HostCollector extends Collector {
 export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: number): HostCollector => {
   const atStart = inspectRunningMembers(run, sites)
   let running = atStart
-  let finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
-  const finishPeerSurvey = startPeerPortSurvey(run.inputs.desired.members, sites)
+  let finishSurvey = startClientPortChecks(run.inputs.desired.members, sites)
+  const finishPeerSurvey = startPeerPortChecks(run.inputs.desired.members, sites)
   const collector = clientCollector(run, probeFromHosts(run, sites), {
     isStopped: () => isClusterStopped(run, sites),
     details: async ({ verdict, passedFirstProbe }) => {
       if (!passedFirstProbe) {
         running = inspectRunningMembers(run, sites)
-        finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
+        finishSurvey = startClientPortChecks(run.inputs.desired.members, sites)
       }
       const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name))
       const [{ members, otherRun }, peerPorts, raft, unfinishedRestore] = await Promise.all([

@@ -4,7 +4,7 @@ import { NO_SESSION } from '../../health/metrics-port.js'
 import type { Site } from '../../host/site.js'
 import { isTransient } from '../../ssh/connect-failure.js'
 import { CONNECTION_LOST } from '../../ssh/forward.js'
-import { type HostSession, OpenFailure } from '../../ssh/port.js'
+import { type HostSession, OpenFailure } from '../../ssh/host-session.js'
 
 /** Forwards connections through the current session to a member's host. Without one, they fail. */
 export interface HostRoute extends Pick<Site, 'member' | 'openTcp'> {

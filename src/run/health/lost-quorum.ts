@@ -1,5 +1,5 @@
 import { Failure } from '../../failure.js'
-import { cannotBeJudged } from '../../health/advice.js'
+import { isBlockedByAuthentication } from '../../health/advice.js'
 import { isDisruptedByRun } from '../../health/rules/maintenance.js'
 import type { Site } from '../../host/site.js'
 import type { Run } from '../run.js'
@@ -17,7 +17,8 @@ export const withLostQuorumAdvice = async (
     await check()
   } catch (error) {
     const { verdict } = run.progress
-    const serves = !verdict || cannotBeJudged(verdict) || verdict.endpoints.some(({ healthy }) => healthy)
+    const serves =
+      !verdict || isBlockedByAuthentication(verdict) || verdict.endpoints.some(({ healthy }) => healthy)
     if (run.signal.aborted || !(error instanceof Failure) || serves || isDisruptedByRun(verdict)) throw error
     // The advice needs the members' data, which is not read at the paths that a search has found.
     if (sites.some(({ discovery }) => discovery)) throw error

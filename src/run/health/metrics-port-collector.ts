@@ -1,7 +1,7 @@
 import { COMMAND_TIMEOUT_MS } from '../../etcd/api/etcdctl.js'
 import { type MetricsAnswers, NO_FORWARDING } from '../../health/metrics-port.js'
-import { askMemberItself } from '../../observe/health/self-report.js'
-import { keptLoopback } from '../../observe/loopback.js'
+import { querySelfReport } from '../../observe/health/self-report.js'
+import { keepAliveClient } from '../../observe/metrics-client.js'
 import { waitAtMost } from '../../time/abort.js'
 import type { Run } from '../run.js'
 import type { Collector } from './check.js'
@@ -25,8 +25,8 @@ export const metricsPortCollector = (
 ): Collector & { close(): void } => {
   const { members } = run.inputs.desired
   const routes = hosts.map((host) => ({ ...host, metricsUrl }))
-  const clients = routes.map(keptLoopback)
-  const sources = clients.map(({ ask }) => metricsFromProbe(ask))
+  const clients = routes.map(keepAliveClient)
+  const sources = clients.map(({ get }) => metricsFromProbe(get))
   let ports: readonly MetricsAnswers[] | undefined
   const collector: Collector = {
     from: 'metrics',
@@ -37,7 +37,7 @@ export const metricsPortCollector = (
         members.map(async ({ name, address }, index) => {
           // A slower login continues in the background, for a later probe.
           if (isRetry) await waitAtMost(hosts[index]!.reconnect(), COMMAND_TIMEOUT_MS)
-          const answers = await askMemberItself(sources[index]!.ask, COMMAND_TIMEOUT_MS)
+          const answers = await querySelfReport(sources[index]!.ask, COMMAND_TIMEOUT_MS)
           return { name, endpoint: `${metricsUrl} on ${address}`, ...answers }
         }),
       )

@@ -5,13 +5,13 @@ import { expectedGap, type Signal } from '../../health/signal.js'
 import type { Site } from '../../host/site.js'
 import {
   ALL_METRICS,
-  metricsInReply,
+  toMetricsReading,
   type MetricsReading,
   noMetrics,
   readMetricsAsRoot,
   readRoundTrips,
 } from '../../observe/health/metrics.js'
-import { type AskLoopback, keptLoopback, startMetricsRequest } from '../../observe/loopback.js'
+import { type MetricsGetter, keepAliveClient, startMetricsRequest } from '../../observe/metrics-client.js'
 import { endpointAgent } from '../../runner/endpoint-connection.js'
 import { endpointTls } from '../certificates/client-tls.js'
 import type { Run } from '../run.js'
@@ -43,22 +43,22 @@ export const metricsFromHosts = (
   desired.members.map((member) => {
     const site = sites.find((one) => one.member === member.name)
     if (site === undefined) return UNREACHED_SOURCE
-    const { ask, close } = keptLoopback(site)
+    const { get, close } = keepAliveClient(site)
     return {
-      ...startReading(() => readMetricsAsRoot(site, member, ask)),
+      ...startReading(() => readMetricsAsRoot(site, member, get)),
       close,
       roundTrips: () => readRoundTrips(site, member, desired.members),
     }
   })
 
 /** Returns a source that reuses the probe's first download, through its `ask`, as the first reading. */
-export const metricsFromProbe = (ask: AskLoopback): MetricsSource & { readonly ask: AskLoopback } => {
+export const metricsFromProbe = (ask: MetricsGetter): MetricsSource & { readonly ask: MetricsGetter } => {
   let first: ReturnType<ReadMetrics> | undefined
-  const again: ReadMetrics = () => ask(ALL_METRICS).then(metricsInReply)
+  const again: ReadMetrics = () => ask(ALL_METRICS).then(toMetricsReading)
   return {
     ask: (request) => {
       const reply = ask(request)
-      if (request.path === ALL_METRICS.path) first ??= reply.then(metricsInReply)
+      if (request.path === ALL_METRICS.path) first ??= reply.then(toMetricsReading)
       return reply
     },
     first: () => first ?? again(),
@@ -76,7 +76,9 @@ export const metricsFromEndpoints = ({ inputs }: Run): readonly MetricsSource[] 
     const read: ReadMetrics = async () => {
       try {
         const path = new URL(ALL_METRICS.path, endpoint).href
-        const reading = metricsInReply(await startMetricsRequest(agent, { ...ALL_METRICS, path }, true).reply)
+        const reading = toMetricsReading(
+          await startMetricsRequest(agent, { ...ALL_METRICS, path }, true).reply,
+        )
         // A client URL need not serve HTTP, for example behind a proxy or with --listen-client-http-urls.
         return reading.ok ? reading : expectedGap(reading.reason)
       } catch (error) {

@@ -6,10 +6,10 @@ import type { Site } from '../../host/site.js'
 import {
   measureReadLatency,
   type ReadRoute,
-  type ServingMember,
+  type ProbedMember,
   watchReadLatency,
 } from '../../observe/health/read-latency.js'
-import { preconnect } from '../../observe/loopback.js'
+import { preconnect } from '../../observe/metrics-client.js'
 import { connectToEndpoint } from '../../runner/endpoint-connection.js'
 import { endpointTls } from '../certificates/client-tls.js'
 import type { Run } from '../run.js'
@@ -21,13 +21,13 @@ export type TimedReads = Promise<readonly (ReadLatency | undefined)[]>
  * earlier call, it watches the members for a few seconds and adds their stalls. Never rejects.
  */
 export type ReadTimer = (
-  members: readonly (ServingMember | undefined)[],
+  members: readonly (ProbedMember | undefined)[],
   measured?: Awaited<TimedReads>,
 ) => TimedReads
 
 const OPEN_MS = 2000
 
-export const membersToTime = ({ endpoints }: HealthVerdict): readonly (ServingMember | undefined)[] =>
+export const membersToTime = ({ endpoints }: HealthVerdict): readonly (ProbedMember | undefined)[] =>
   endpoints.map((endpoint) => (hasServedRead(endpoint) ? endpoint : undefined))
 
 const timerOnRoutes =

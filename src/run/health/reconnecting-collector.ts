@@ -2,10 +2,10 @@
 import type { Member } from '../../cluster/member.js'
 import type { EndpointAnswers } from '../../cluster/status/answers.js'
 import { canQuery } from '../../host/as-member.js'
-import { serviceState } from '../../host/service.js'
+import { readServiceState } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { isTransient } from '../../ssh/connect-failure.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 import { withCancellation } from '../../ssh/wrappers.js'
 import { waitAtMost } from '../../time/abort.js'
 import { closeSessions } from '../first-connection.js'
@@ -53,7 +53,7 @@ export const reconnectingCollector = (run: Run, first: InitialConnection): Recon
     if (site) {
       // Only a failed command distinguishes a lost connection from a host that merely cannot query etcd.
       if (canQuery(site) && (!health.ok || askedBy !== undefined))
-        await serviceState(site).catch(() => site.reconnect?.())
+        await readServiceState(site).catch(() => site.reconnect?.())
     } else if (sessionOf(member) === undefined) {
       const session = await logins.logIn(member)
       if (isClosed) await session.close()

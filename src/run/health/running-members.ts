@@ -55,7 +55,7 @@ const runningWarnings = (
   discovery: Discovery | undefined,
 ): Readonly<Record<'warnings' | 'advice', readonly string[]>> => {
   const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer]
-  const isOurs = isOurUnit(host.heading)
+  const isOurs = isOurUnit(host.unitHeading)
   const settings = knownSettings(host, config)
   const { mismatches } = judgeInForce({ settings, sockets: host.sockets, quotaBytes: undefined })
   const service = host.signals.service.ok ? host.signals.service.value : undefined
@@ -75,8 +75,8 @@ const runningWarnings = (
         `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'the deploy operation corrects the unit' : 'correct --advertise-client-urls, then restart it'}`,
     ),
     ...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
-    ...(host.switchTimer && desired.operation !== 'deploy'
-      ? [unverifiedAuthenticationWarning(host.switchTimer)]
+    ...(host.authTimer && desired.operation !== 'deploy'
+      ? [unverifiedAuthenticationWarning(host.authTimer)]
       : []),
     // While a run holds the lock, the turn may be in progress.
     ...(!host.lockHolder && host.turns.some(waitsForHook) ? [MAY_BE_DRAINED] : []),

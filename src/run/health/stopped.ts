@@ -1,5 +1,5 @@
 import { canQuery } from '../../host/as-member.js'
-import { serviceState, type ServiceState } from '../../host/service.js'
+import { readServiceState, type ServiceState } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import type { Run } from '../run.js'
 
@@ -30,7 +30,7 @@ export const isClusterStopped = async (
     ({ discovery }) => discovery === undefined || discovery.serviceName !== undefined,
   )
   const stopped = await Promise.all(
-    services.map((site) => serviceState(site).then(staysStopped, () => false)),
+    services.map((site) => readServiceState(site).then(staysStopped, () => false)),
   )
   return 2 * stopped.filter(Boolean).length > desired.members.length
 }

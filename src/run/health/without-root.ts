@@ -4,7 +4,7 @@ import { DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import { coversLoopback, METRICS_URL, metricsPorts, metricsUrlAt } from '../../etcd/flags/flags.js'
 import { Failure, failureText, listOfProblems, type ProblemList } from '../../failure.js'
 import { healthAdvice } from '../../health/advice.js'
-import { isUnasked, NO_FORWARDING, NO_LISTENER } from '../../health/metrics-port.js'
+import { isPortInaccessible, NO_FORWARDING, NO_METRICS_PORTS } from '../../health/metrics-port.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { issueCheckedCertificates } from '../certificates/client-access.js'
@@ -55,7 +55,7 @@ export const healthWithoutRoot = async (run: Run, logins: Logins): Promise<void>
 }
 
 const unqueriedEndpoints = ({ endpoints }: HealthVerdict): HealthVerdict['endpoints'] =>
-  endpoints.filter(({ error }) => isUnasked(error))
+  endpoints.filter(({ error }) => isPortInaccessible(error))
 
 /** Returns the loopback URL for the first entry of `metrics-urls` that listens on loopback without TLS. */
 const namedMetricsUrl = ({ etcd }: Desired): string | undefined => {
@@ -113,7 +113,7 @@ const rewordForMetricsCheck = (
 ): Failure => {
   const unqueried = unqueriedEndpoints(verdict)
   const { host } = new URL(metricsUrl)
-  if (unqueried.some(({ error }) => error !== NO_LISTENER)) {
+  if (unqueried.some(({ error }) => error !== NO_METRICS_PORTS)) {
     const isForbidden = unqueried.some(({ error }) => error === NO_FORWARDING)
     return failure.withFacts({
       what: 'the health of the cluster cannot be checked',
@@ -125,7 +125,7 @@ const rewordForMetricsCheck = (
     })
   }
   if (verdict.endpoints.some(({ memberId }) => memberId !== '')) return failure
-  const advice = healthAdvice(verdict, { askedFrom: 'hosts' })
+  const advice = healthAdvice(verdict, { queriedFrom: 'hosts' })
   return failure.withFacts({
     what: `the cluster is stopped, or serves no metrics at ${metricsUrl}`,
     state: 'its health cannot be checked',

@@ -8,8 +8,8 @@ import type { MemberListed } from '../../cluster/status/answers.js'
 import { startSettings, startsContainer } from '../../etcd/unit/found-start.js'
 import { describePaths } from '../../host/entries.js'
 import { checkMemberFiles, readService } from '../../host/find-etcds.js'
-import { addressesOfName } from '../../host/network.js'
-import { observeFirstPass } from '../../observe/observe.js'
+import { resolveOwnAddresses } from '../../host/network.js'
+import { startObservation } from '../../observe/observe.js'
 import {
   asRunningEtcd,
   describeAdopted,
@@ -28,7 +28,7 @@ import {
 import { pathsToObserve } from '../../plan/members/model.js'
 import { keepsOurUnit } from '../../plan/state/old-unit.js'
 import { withUsableDetours } from '../../plan/unset-inputs/kept-addresses.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 import type { DiscoveryContext } from '../run.js'
 import {
   searchHost,
@@ -111,7 +111,7 @@ export const observeAdopted = async (
       hosts.map(({ discovery }) => discovery),
     )
     const facts = hosts.map((host) => host.facts)
-    return { desired, sites, firstPass: await observeFirstPass(desired, sites, facts) }
+    return { desired, sites, firstPass: await startObservation(desired, sites, facts) }
   }
   const first = await observeAs(desiredForAdoptedCluster(run, hosts, model, []))
   // Only the member list has the name of a member whose host was wiped.
@@ -142,7 +142,7 @@ const withPathFacts = async (found: LocatedAndObserved): Promise<LocatedAndObser
     const { address } = stayingAndLeavingMembers(desired)[index]!
     const [paths, addresses] = await Promise.all([
       describePaths(session, questions),
-      host.hasMemberData || isIpAddress(address) ? undefined : addressesOfName(session, address),
+      host.hasMemberData || isIpAddress(address) ? undefined : resolveOwnAddresses(session, address),
     ])
     return { ...host, paths, ...(addresses && { addressesOfName: addresses }) }
   })

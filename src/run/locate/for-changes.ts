@@ -10,7 +10,7 @@ import type { Observed } from '../../cluster/observed.js'
 import type { GivenPaths } from '../../cluster/paths.js'
 import { metricsPorts } from '../../etcd/flags/flags.js'
 import { readFacts } from '../../host/facts.js'
-import { type FirstPass, observeFirstPass } from '../../observe/observe.js'
+import { type InitialObservation, startObservation } from '../../observe/observe.js'
 import { searchCriteria } from '../../plan/locate/search.js'
 import { hasOtherCa, keepsTlsFiles } from '../../plan/new-layout/obstacles.js'
 import {
@@ -27,7 +27,7 @@ import {
   withPinnedInputs,
   guessUnsetInputs,
 } from '../../plan/unset-inputs/kept-inputs.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 import { type DiscoveryContext, withDesired } from '../run.js'
 import { observeAdopted, type LocatedAndObserved } from './adopted.js'
 import { makeSites, makeSite } from './sites.js'
@@ -92,10 +92,10 @@ const firstRoundTripInOwnLayout = async (
   requested: Desired,
   last: Desired | undefined,
   sessions: readonly HostSession[],
-): Promise<{ readonly desired: Desired; readonly firstPass: FirstPass }> => {
+): Promise<{ readonly desired: Desired; readonly firstPass: InitialObservation }> => {
   let desired = last ?? (await guessFromUnits(requested, sessions))
   for (let attempts = 1; ; attempts++) {
-    const firstPass = await observeFirstPass(desired, makeSites(sessions, desired))
+    const firstPass = await startObservation(desired, makeSites(sessions, desired))
     const service =
       !last && attempts === 1 ? findMatchingService(requested, firstPass.observed.hosts) : undefined
     const next = service

@@ -15,7 +15,7 @@ import { canQuery } from '../../host/as-member.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import type { MissingFiles } from '../../host/files.js'
 import type { Site } from '../../host/site.js'
-import { runAndParse } from '../../observe/ask.js'
+import { runAndParse } from '../../observe/query.js'
 import {
   chooseCluster,
   layoutInUnits,
@@ -26,7 +26,7 @@ import {
 } from '../../plan/locate/choose-cluster.js'
 import { parseOurUnit } from '../../plan/state/present-members.js'
 import { withCurrentAddresses } from '../../plan/unset-inputs/kept-addresses.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 import { type Run, withDesired } from '../run.js'
 import {
   memberOn,

@@ -3,11 +3,11 @@ import { formerPath, type OldDataListing } from '../../cluster/data/old-data.js'
 import { stayingAndLeavingMembers, type Desired } from '../../cluster/desired.js'
 import { errorSentence } from '../../failure.js'
 import type { Site } from '../../host/site.js'
-import { oldDataOn } from '../../observe/old-data.js'
+import { listOldData } from '../../observe/old-data.js'
 import { withDestroyed } from '../../plan/data/destroy.js'
 import { oldDataLocations } from '../../plan/data/old-data-paths.js'
 import { chooseCluster } from '../../plan/locate/choose-cluster.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 import type { Run } from '../run.js'
 import { searchHost } from './search.js'
 
@@ -41,7 +41,7 @@ export const findOldData = async (
     const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName)
     const own = choice.kind === 'found' ? choice.etcds[index] : named
     const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, own, all)
-    const listed = await oldDataOn(session, { serviceName, folders: [...locations.folders, ...dataDirs] })
+    const listed = await listOldData(session, { serviceName, folders: [...locations.folders, ...dataDirs] })
     const found = listed.map((one) =>
       foreign.includes(formerPath(one.path)) ? { ...one, isShared: true as const } : one,
     )

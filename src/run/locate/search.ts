@@ -15,11 +15,11 @@ import { canQuery } from '../../host/as-member.js'
 import { findDestroyed } from '../../host/destroy.js'
 import { runEtcdctl } from '../../host/etcdctl.js'
 import { checkMemberFiles, findEtcds } from '../../host/find-etcds.js'
-import { addressesOfName } from '../../host/network.js'
+import { resolveOwnAddresses } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
 import { peerPortOf, possibleAliases, type HostEtcds } from '../../plan/locate/choose-cluster.js'
 import { decideDiscovery, filesToCheckForDiscovery } from '../../plan/locate/client-tools.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 import type { DiscoveryContext } from '../run.js'
 import { makeSite } from './sites.js'
 
@@ -51,7 +51,7 @@ export const searchHost = async (
   ])
   const aliases = await Promise.all(
     possibleAliases({ member, etcds }).map(async (name) =>
-      (await addressesOfName(session, name)).includes(member.address) ? name : [],
+      (await resolveOwnAddresses(session, name)).includes(member.address) ? name : [],
     ),
   )
   return { session, member, etcds, destroyed, aliases: aliases.flat() }

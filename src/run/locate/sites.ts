@@ -7,14 +7,14 @@ import { type Desired, stayingAndLeavingMembers, type Layout, layoutOf } from '.
 import type { Observed } from '../../cluster/observed.js'
 import type { Discovery } from '../../cluster/paths.js'
 import { metricsUrlAt } from '../../etcd/flags/flags.js'
-import { toolkitOf } from '../../host/as-member.js'
+import { clientToolsOf } from '../../host/as-member.js'
 import type { EtcdSession, Site } from '../../host/site.js'
 import { etcdLoginOf } from '../../inputs/etcd-login.js'
 import type { Inputs } from '../../inputs/read.js'
 import { discoveryFromLayout } from '../../plan/locate/adopted-layout.js'
 import { membersInNewLayout, type Stage } from '../../plan/stage.js'
 import { hostOf } from '../../plan/state/hosts.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 
 /** A cluster whose members were found. */
 export interface Located {
@@ -114,7 +114,7 @@ export const sitesForStep = (
     const { unconfirmed, binaries, files } = hostOf(observed, { name }).destination ?? {}
     const wasInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey
     if (wasInterrupted || membersInNewLayout(stages).includes(name)) return makeSite(site, target)
-    const isSetUp = Object.hasOwn(target.layouts ?? {}, name) && toolkitOf(site) === undefined
+    const isSetUp = Object.hasOwn(target.layouts ?? {}, name) && clientToolsOf(site) === undefined
     return makeSite(
       site,
       target,

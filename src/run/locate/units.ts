@@ -1,8 +1,8 @@
 /** Reads the unit of the service in the inputs, which is the first step of locating members. */
 import type { Desired, Layout } from '../../cluster/desired.js'
 import { tlsFilePaths, overridePaths, toolPath, UNIT_DIR, unitPath } from '../../cluster/paths.js'
-import { filesQuery, type MissingFiles, missingFiles } from '../../host/files.js'
-import type { Command, HostSession } from '../../ssh/port.js'
+import { missingFilesCommand, type MissingFiles, findMissingFiles } from '../../host/files.js'
+import type { Command, HostSession } from '../../ssh/host-session.js'
 
 /** The inputs for directories, each with a file that is needed to query the members. */
 export const NEEDED_FILES = [
@@ -15,7 +15,7 @@ export const NEEDED_FILES = [
  * drop-in are missing. It is sent with the login, and so costs no round trip.
  */
 export const unitQuery = ({ layout }: Pick<Desired, 'layout'>, unitDir = UNIT_DIR): Command =>
-  filesQuery(unitPath(layout, unitDir), [
+  missingFilesCommand(unitPath(layout, unitDir), [
     ...NEEDED_FILES.map(({ fileIn }) => fileIn(layout)),
     overridePaths(layout, unitDir).dropIn,
   ])
@@ -30,5 +30,5 @@ export const readUnits = (
   unitDir = UNIT_DIR,
 ): Promise<readonly (MissingFiles | undefined)[]> =>
   Promise.all(
-    sessions.map((session) => missingFiles(session, unitQuery(desired, unitDir)).catch(() => undefined)),
+    sessions.map((session) => findMissingFiles(session, unitQuery(desired, unitDir)).catch(() => undefined)),
   )

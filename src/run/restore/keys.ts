@@ -7,10 +7,10 @@ import { candidatePrefixes, resolvePrefixes } from '../../cluster/keys/prefixes.
 import type { Member } from '../../cluster/member.js'
 import { NOTHING_CHANGED } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
-import { withScratchFolder } from '../../host/scratch-member.js'
+import { withScratchDir } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
 import { type KeyStores, surveyPrefixes } from '../../observe/compare-keys.js'
-import { clusterKeys, countKeysIn } from '../../observe/keys.js'
+import { clusterKeys, countKeysInRanges } from '../../observe/keys.js'
 import {
   doAllMembersServe,
   planRestoreKeys,
@@ -24,7 +24,7 @@ import { showPlan } from '../deploy/show-plan.js'
 import { type Observation, observeHosts } from '../observation.js'
 import { type Run, withDesired } from '../run.js'
 import { withLocatedMembers } from '../sessions.js'
-import { type ScratchMember, withScratchMember } from './scratch.js'
+import { type SnapshotServer, withScratchMember } from './scratch.js'
 import { prepareSource, type SnapshotSource } from './source.js'
 
 /** The host that opens the snapshot, and whose member gets the writes. */
@@ -85,7 +85,7 @@ const withOpenSnapshot = (
   { run, observed }: Observation,
   { site }: TargetHost,
   source: SnapshotSource,
-  work: (scratch: ScratchMember) => Promise<void>,
+  work: (scratch: SnapshotServer) => Promise<void>,
 ): Promise<void> => {
   const { snapshot } = source
   const binaries = chooseBinariesForSnapshot(run.inputs.desired, observed, site.member, snapshot)
@@ -95,7 +95,7 @@ const withOpenSnapshot = (
   }
   // The user of etcd controls the path to old data, so that is copied first.
   if (snapshot.member === site.member && !snapshot.isOldData) return open(snapshot.path)
-  return withScratchFolder(site, async (folder) => {
+  return withScratchDir(site, async (folder) => {
     const path = `${folder}/snapshot.db`
     await run.group('Send the snapshot', () => source.deliver([{ session: site, path }]))
     return open(path)
@@ -110,7 +110,7 @@ const withOpenSnapshot = (
 const compareRequestedKeys = async (stores: KeyStores, request: RestoreRequest) => {
   const { keys, unclear = [] } = request
   const candidates = candidatePrefixes(unclear)
-  const totals = await countKeysIn(stores.snapshot, candidates.map(prefixRange))
+  const totals = await countKeysInRanges(stores.snapshot, candidates.map(prefixRange))
   const withKeys = new Set(candidates.filter((_, at) => totals[at]! > 0))
   const { prefixes, questions } = resolvePrefixes(keys, unclear, (prefix) => withKeys.has(prefix))
   const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, widestPrefixes(prefixes), request)
@@ -125,7 +125,7 @@ const planAndWriteKeys = async (
   { run, ...hosts }: Observation,
   { member, site }: TargetHost,
   snapshot: ChosenSnapshot,
-  { contents, keys }: ScratchMember,
+  { contents, keys }: SnapshotServer,
 ): Promise<void> => {
   const { desired } = run.inputs
   const { observed } = hosts

@@ -20,11 +20,11 @@ import { unitSettings } from '../../etcd/settings/settings.js'
 import { authenticationInDatabase } from '../../etcd/storage/database.js'
 import { Failure, nextStepOf, NOTHING_CHANGED, type StateFacts } from '../../failure.js'
 import { readMemberRows } from '../../host/data.js'
-import { sinceRestore } from '../../host/history.js'
+import { readTimeSinceRestore } from '../../host/history.js'
 import { readRestoreTraces } from '../../host/restore.js'
-import { withScratchFolder } from '../../host/scratch-member.js'
+import { withScratchDir } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
-import { pastRevision } from '../../observe/past-revision.js'
+import { readPastRevision } from '../../observe/past-revision.js'
 import { blockedFailure } from '../../plan/blocked.js'
 import { refusalByGuards } from '../../plan/guards/guards.js'
 import { etcdsOn } from '../../plan/other-etcds/neighbours.js'
@@ -54,7 +54,7 @@ import { REVERSIBLE_STAGES } from '../../plan/stages/restore.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { settingsDigest } from '../../plan/steps/digest.js'
 import { refusedDigestFailure } from '../../plan/steps/refused-digest.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 import { issueClientCertificates } from '../certificates/client-files.js'
 import { createApplyContext } from '../context/context.js'
 import { signCertificatesInAdvance } from '../context/materials.js'
@@ -111,12 +111,12 @@ const readRestoreFactsOfHost = async (
   const [traces, since, destroyedRevision, access] = await Promise.all([
     readRestoreTraces(site),
     restored &&
-      sinceRestore(site, {
+      readTimeSinceRestore(site, {
         ...restored,
         serviceName: site.layout.serviceName,
         snapshotDir: desired.snapshot.dir,
       }),
-    destroyed && pastRevision(site, destroyed),
+    destroyed && readPastRevision(site, destroyed),
     // A restore is the fix for a damaged database, so it must work even if this read fails.
     hasMemberData ? readMemberRows(site).then(authenticationInDatabase, () => undefined) : undefined,
   ])
@@ -209,7 +209,7 @@ const beginRestore = async (seen: RestoreObservation, choose: ChooseSource): Pro
   refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt))
   const { members, mode } = situation.desired
   const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length)
-  await withAllScopes<HostSession, string, void>(receivers, withScratchFolder, async (dirs) => {
+  await withAllScopes<HostSession, string, void>(receivers, withScratchDir, async (dirs) => {
     const copies = receivers.map((session, index) => ({ session, path: `${dirs[index]}/snapshot.db` }))
     const verified = await run.group('Test the snapshot in a temporary etcd', () =>
       testSnapshotBeforeRestore(situation, source, copies[0]!).catch((error: unknown) => {

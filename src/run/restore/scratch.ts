@@ -3,20 +3,20 @@
 import type { ClientTools } from '../../cluster/paths.js'
 import { timeForBytes } from '../../cluster/sizes.js'
 import { Failure } from '../../failure.js'
-import { describeHost } from '../../host/refusal.js'
+import { describeHost } from '../../host/run-script.js'
 import {
   type ScratchEtcd,
   type ScratchRequest,
-  toolkitIn,
+  unprivilegedTools,
   withScratchEtcd,
   withScratchRelease,
 } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
-import { examineSnapshotEtcd, type ScratchMember } from '../../observe/keys.js'
+import { examineSnapshotEtcd, type SnapshotServer } from '../../observe/keys.js'
 import { makeMaterials } from '../context/materials.js'
 import type { Run } from '../run.js'
 
-export type { ScratchMember }
+export type { SnapshotServer }
 
 export interface SnapshotToOpen extends Pick<ScratchRequest, 'bump' | 'skipHash'> {
   /** An unencrypted snapshot on the host, in a directory that only root can change. */
@@ -39,26 +39,26 @@ export const withScratchMember = async <T>(
   run: Run,
   site: Site,
   { binaries, ...snapshot }: SnapshotToOpen,
-  work: (member: ScratchMember & Pick<ScratchEtcd, 'tryLogin'>) => Promise<T>,
+  work: (member: SnapshotServer & Pick<ScratchEtcd, 'tryLogin'>) => Promise<T>,
 ): Promise<T> => {
   const materials = makeMaterials(run)
   const pair = await materials.scratchPair()
   const open = (toolkit: ClientTools): Promise<T> =>
-    withScratchEtcd(site, { ...snapshot, toolkit, pair }, async (etcd) =>
+    withScratchEtcd(site, { ...snapshot, clientTools: toolkit, pair }, async (etcd) =>
       work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }),
     )
   const { binDir } = site.layout
   if (binaries === 'installed') return open(installedClientTools(site))
-  if ('folder' in binaries) return open(toolkitIn(binaries.folder))
+  if ('folder' in binaries) return open(unprivilegedTools(binaries.folder))
   const { machine, version } = binaries
   const { path: archive, ...facts } = await materials.archiveFor(machine, version)
   const release = { ...facts, archive, binDir, version, timeoutMs: timeForBytes(facts.size, MIN_UPLOAD_RATE) }
-  return withScratchRelease(site, release, (folder) => open(toolkitIn(folder)))
+  return withScratchRelease(site, release, (folder) => open(unprivilegedTools(folder)))
 }
 
 /** Returns the binaries of a host's member. Throws Failure if they were searched for and not found. */
 const installedClientTools = (site: Site): ClientTools => {
-  const toolkit = site.discovery?.toolkit ?? toolkitIn(site.layout.binDir)
+  const toolkit = site.discovery?.toolkit ?? unprivilegedTools(site.layout.binDir)
   if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '') return toolkit
   throw new Failure({
     what: 'cannot open the snapshot in a temporary etcd',

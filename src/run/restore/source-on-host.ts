@@ -7,7 +7,7 @@ import { Failure, listOfProblems } from '../../failure.js'
 import { findSnapshotOnHost, inspectSnapshot } from '../../host/stored-snapshots.js'
 import { chooseOldData } from '../../plan/data/old-data.js'
 import { unusableSnapshotFailure } from '../../runner/snapshot-file.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 import { findOldData } from '../locate/old-data.js'
 import type { Run } from '../run.js'
 

@@ -31,7 +31,7 @@ import {
 } from '../../plan/restore/choose-snapshot.js'
 import { describeChosenSnapshot } from '../../report/snapshots.js'
 import { findSnapshotFile, openSnapshotFile, unusableSnapshotFailure } from '../../runner/snapshot-file.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 import { formatAge } from '../../time/format.js'
 import { storedSnapshotsOn } from '../backup/snapshots.js'
 import type { Run } from '../run.js'

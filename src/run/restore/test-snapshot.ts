@@ -20,7 +20,7 @@ import { needsRelease } from '../../plan/stages/bootstrap.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import type { Observation } from '../observation.js'
 import type { Run } from '../run.js'
-import { type ScratchMember, withScratchMember } from './scratch.js'
+import { type SnapshotServer, withScratchMember } from './scratch.js'
 import type { SnapshotSource } from './source.js'
 
 export type RestoreObservation = Observation &
@@ -82,7 +82,7 @@ export const testSnapshotBeforeRestore = async (
  */
 const readClientsAndKeyLoss = async (
   situation: RestoreObservation,
-  scratch: ScratchMember,
+  scratch: SnapshotServer,
 ): Promise<Pick<VerifiedSnapshot, 'clients' | 'loss' | 'goneKeys'>> => {
   const counter = clientCounter()
   const [countError, compared] = await Promise.all([
@@ -101,7 +101,7 @@ const readClientsAndKeyLoss = async (
  */
 const compareKeys = async (
   { run, desired, observed, sites }: RestoreObservation,
-  scratch: ScratchMember,
+  scratch: SnapshotServer,
   counter: ClientCounter,
 ): Promise<Pick<VerifiedSnapshot, 'loss' | 'goneKeys'>> => {
   const member = desired.members.find((one) => hostOf(observed, one).service.activeState === 'active')

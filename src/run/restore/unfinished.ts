@@ -7,7 +7,7 @@ import {
 import { Failure, type NextStep } from '../../failure.js'
 import { isDisruptedByRun } from '../../health/rules/maintenance.js'
 import { readUnfinishedRestores } from '../../host/restore.js'
-import type { HostSession } from '../../ssh/port.js'
+import type { HostSession } from '../../ssh/host-session.js'
 import type { Run } from '../run.js'
 
 /** Reads the records of unfinished restores from all hosts. A host that cannot be read is left out. */

@@ -1,6 +1,6 @@
-/** The record of the files that a running member has loaded (sh/lib/loaded.sh). */
+/** Records which files a running member has loaded, to detect later changes to them (sh/lib/loaded.sh). */
 import { bootstrapMarkerPath, STATE_DIR, UNIT_DIR } from '../cluster/paths.js'
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
@@ -12,7 +12,7 @@ const recordArguments = ({ layout: { serviceName } }: Site, paths: readonly stri
 ]
 
 /**
- * Records the checksums of a running member's unit and of these files. Skips each that may have changed since
+ * Records the checksums of a running member's unit and of `paths`. Skips any file that may have changed since
  * it was loaded. Throws Failure.
  */
 export const recordLoadedFiles = async (site: Site, paths: readonly string[]): Promise<void> => {

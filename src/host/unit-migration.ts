@@ -5,11 +5,11 @@
 import type { Layout } from '../cluster/desired.js'
 import { tlsFilePaths, unitPath } from '../cluster/paths.js'
 import { putFiles } from './files.js'
-import { rollStateDir, ROOTS, stageNext } from './roll.js'
+import { memberStateDir, HOST_DIRS, stageNext } from './staged-files.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
-export interface HandOver {
+export interface UnitMigration {
   readonly from: Pick<Layout, 'serviceName' | 'serviceUser'>
 
   /** Text of the new unit. */
@@ -19,23 +19,24 @@ export interface HandOver {
 }
 
 /**
- * Replaces what is staged with the files by which a member's next restart moves it from the service and user
- * in `from` to our unit and the layout of `site`. Does not touch the running member. Throws Failure.
+ * Stages the files that migrate a member at its next restart, from the service and user in `from` to our unit
+ * and the layout of `site`. Replaces anything that is staged. Does not touch the running member. Throws
+ * Failure.
  */
-export const stageHandOver = async (
+export const stageUnitMigration = async (
   site: Site,
-  { from, unit, obsolete }: HandOver,
-  roots = ROOTS,
+  { from, unit, obsolete }: UnitMigration,
+  roots = HOST_DIRS,
 ): Promise<void> => {
   const to = site.layout
   const file = (name: string, lines: readonly string[]) => ({
-    path: `${rollStateDir(to, roots)}/${name}`,
+    path: `${memberStateDir(to, roots)}/${name}`,
     mode: '600',
     owner: 'root',
     group: 'root',
     content: `${lines.join('\n')}\n`,
   })
-  const places = [roots.unitDir, to.dataDir, to.walDir, tlsFilePaths(to).serverKey]
+  const paths = [roots.unitDir, to.dataDir, to.walDir, tlsFilePaths(to).serverKey]
   await stageNext(site, {}, roots)
   await putFiles(site, [
     file('next/new-unit', [unit.trimEnd()]),
@@ -44,7 +45,7 @@ export const stageHandOver = async (
       from.serviceUser,
       to.serviceName,
       to.serviceUser,
-      ...places,
+      ...paths,
       ...obsolete,
     ]),
     ...(from.serviceName === to.serviceName

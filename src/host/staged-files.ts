@@ -1,3 +1,8 @@
+/**
+ * Replaces a member's files during a rolling restart. `stageNext` uploads the new files, and `swapStaged`
+ * installs them once the rollback timer is running (rollback-timer.ts).
+ */
+
 import { shell } from '../advised-command.js'
 import type { Layout } from '../cluster/desired.js'
 import {
@@ -10,22 +15,22 @@ import {
   overridePaths,
 } from '../cluster/paths.js'
 import { RETRY, retryAfter } from '../failure.js'
-import type { HostSession } from '../ssh/port.js'
+import type { HostSession } from '../ssh/host-session.js'
 import { putFiles, type FileToPut } from './files.js'
-import { runScript } from './refusal.js'
+import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import { parseServiceState, type ServiceState } from './service.js'
 import type { Site } from './site.js'
 
 /** Directories that are the same on every host. They are parameters so that tests can use their own. */
-export interface Roots {
+export interface HostDirs {
   readonly stateDir: string
   readonly unitDir: string
 }
 
-export const ROOTS: Roots = { stateDir: STATE_DIR, unitDir: UNIT_DIR }
+export const HOST_DIRS: HostDirs = { stateDir: STATE_DIR, unitDir: UNIT_DIR }
 
-export interface RolledFile {
+export interface ReplaceableFile {
   /** The name of its copies in `next/` and `previous/`. */
   readonly name: 'unit' | 'config' | 'ca.pem' | 'etcd-key.pem' | 'etcd.pem'
   readonly path: string
@@ -36,14 +41,16 @@ export interface RolledFile {
 }
 
 /** Returns the directory that tracks a member's change. It contains `next/`, `previous/` and `outcome`. */
-export const rollStateDir = ({ serviceName }: Pick<Layout, 'serviceName'>, { stateDir } = ROOTS): string =>
-  `${stateDir}/${serviceName}`
+export const memberStateDir = (
+  { serviceName }: Pick<Layout, 'serviceName'>,
+  { stateDir } = HOST_DIRS,
+): string => `${stateDir}/${serviceName}`
 
 /**
- * Lists the files that a roll may replace, in order: only config and drop-in for an adopted member. Key and
- * certificate are adjacent, because etcd reads both at each handshake.
+ * Lists the files that a rolling restart may replace, in order. An adopted member has only a config file and
+ * a drop-in. The key and certificate are adjacent, because etcd reads both at each handshake.
  */
-export const rolledFiles = (layout: Layout, { unitDir } = ROOTS): readonly RolledFile[] => {
+export const replaceableFiles = (layout: Layout, { unitDir } = HOST_DIRS): readonly ReplaceableFile[] => {
   if (layout.adopted) {
     const { dropIn, config } = overridePaths(layout, unitDir)
     return [
@@ -60,21 +67,22 @@ export const rolledFiles = (layout: Layout, { unitDir } = ROOTS): readonly Rolle
   ]
 }
 
-export const revertUnit = (serviceName: string): string => `etcd-deploy-revert-${serviceName}`
+export const rollbackUnitName = (serviceName: string): string => `etcd-deploy-revert-${serviceName}`
 
 /**
- * Returns how an unconfirmed change has affected a member's process. `same-process`: no file was replaced or
- * etcd has not restarted, so a revert restarts nothing. `started`: the member was down, and got only a new
- * key and certificate. Undefined otherwise, also without such a change. Only reads. Throws Failure.
+ * Returns how an unconfirmed change has affected a member's process. Changes nothing. Throws Failure.
+ * - `same-process`: no file was replaced or etcd has not restarted, so a rollback restarts nothing.
+ * - `started`: the member was down, and got only a new key and certificate.
+ * - Undefined in any other case, or if there is no unconfirmed change.
  */
 export const readUnconfirmedChange = async (
   site: Site,
-  roots = ROOTS,
+  roots = HOST_DIRS,
 ): Promise<'same-process' | 'started' | undefined> => {
   const { stdout } = await runScript(site, {
     label: 'read the state of an unconfirmed change',
     script: sh['unconfirmed-change'],
-    args: [rollStateDir(site.layout, roots), site.layout.serviceName],
+    args: [memberStateDir(site.layout, roots), site.layout.serviceName],
     timeoutMs: 15_000,
   })
   const output = stdout.trim()
@@ -82,17 +90,21 @@ export const readUnconfirmedChange = async (
 }
 
 export interface MemberState extends ServiceState {
-  /** True while a change of this member is unconfirmed, so that the host will revert it. */
+  /** True while a change of this member is unconfirmed, so that the host will roll it back. */
   readonly unconfirmed: boolean
 }
 
 /** Reads the state of the service and whether a change is unconfirmed, in one round trip. Throws Failure. */
-export const memberState = async (site: Site, timeoutMs: number, roots = ROOTS): Promise<MemberState> => {
+export const readMemberState = async (
+  site: Site,
+  timeoutMs: number,
+  roots = HOST_DIRS,
+): Promise<MemberState> => {
   const { layout } = site
   const { stdout } = await runScript(site, {
     label: `inspect ${layout.serviceName}`,
     script: sh['member-state'],
-    args: [layout.serviceName, rollStateDir(layout, roots)],
+    args: [layout.serviceName, memberStateDir(layout, roots)],
     timeoutMs,
     what: `cannot read the state of the service ${layout.serviceName}`,
   })
@@ -101,7 +113,7 @@ export const memberState = async (site: Site, timeoutMs: number, roots = ROOTS):
 }
 
 /** The parts of a member to replace. Absent parts stay as they are. */
-export interface NextFiles {
+export interface StagedFiles {
   /** A release that is in the store already; `sha256` of its archive. */
   readonly release?: { readonly version: string; readonly sha256: string }
   /** Text of the unit file, or of our drop-in for an adopted member. */
@@ -121,15 +133,15 @@ export interface NextFiles {
  */
 export const stageNext = async (
   site: Site,
-  { release, unit, config, ca, pair }: NextFiles,
-  roots = ROOTS,
+  { release, unit, config, ca, pair }: StagedFiles,
+  roots = HOST_DIRS,
 ): Promise<void> => {
-  const state = rollStateDir(site.layout, roots)
+  const stateDir = memberStateDir(site.layout, roots)
   const file = (name: string, content: string | undefined): readonly FileToPut[] =>
     content === undefined
       ? []
-      : [{ path: `${state}/next/${name}`, mode: '600', owner: 'root', group: 'root', content }]
-  await runOnState(site, state, 'prepare the change of the member', sh['create-staging'])
+      : [{ path: `${stateDir}/next/${name}`, mode: '600', owner: 'root', group: 'root', content }]
+  await runStagingScript(site, stateDir, 'prepare the change of the member', sh['create-staging'])
   await putFiles(site, [
     ...file('unit', unit),
     ...file('config', config),
@@ -141,68 +153,68 @@ export const stageNext = async (
 }
 
 /** Removes staged files that were never installed. Does nothing while a change is unconfirmed. */
-export const clearStaged = (site: Site, roots = ROOTS): Promise<void> =>
-  runOnState(
+export const clearStaged = (site: Site, roots = HOST_DIRS): Promise<void> =>
+  runStagingScript(
     site,
-    rollStateDir(site.layout, roots),
+    memberStateDir(site.layout, roots),
     'remove the files staged for the member',
     sh['clear-staging'],
   )
 
-const runOnState = async (
+const runStagingScript = async (
   session: HostSession,
-  state: string,
+  stateDir: string,
   label: string,
   script: string,
 ): Promise<void> => {
   await runScript(session, {
     label,
     script,
-    args: [state],
+    args: [stateDir],
     timeoutMs: 90_000,
     state: 'the running member is untouched',
-    failures: lockFailures(state),
+    failures: lockFailures(stateDir),
   })
 }
 
-const lockFilePath = (folder: string): string => {
-  const name = folder.lastIndexOf('/') + 1
-  return `${folder.slice(0, name)}.${folder.slice(name)}.lock`
+const lockFilePath = (directory: string): string => {
+  const nameStart = directory.lastIndexOf('/') + 1
+  return `${directory.slice(0, nameStart)}.${directory.slice(nameStart)}.lock`
 }
 
-/** Explains the exit codes with which the scripts of a roll report that they could not take their lock. */
-export const lockFailures = (state: string) => ({
+/** Explains the exit codes with which a script reports that it could not lock the state directory. */
+export const lockFailures = (stateDir: string) => ({
   31: { why: 'the host has no flock', next: 'install util-linux there' },
   32: {
-    why: `another process has been using ${state} for a minute`,
-    next: `find that process on the host: ${shell`fuser -v ${lockFilePath(state)}`}`,
+    why: `another process has been using ${stateDir} for a minute`,
+    next: `find that process on the host: ${shell`fuser -v ${lockFilePath(stateDir)}`}`,
   },
 })
 
-const HOST_REVERTS = 'the host rolls back any replaced files automatically'
+const HOST_ROLLS_BACK = 'the host rolls back any replaced files automatically'
 
 /**
  * Installs the staged files and the links to a staged release, each with one rename. Reloads systemd if the
- * unit is new. Restarts nothing. Needs the revert timer (`armRevert`). Safe to repeat. Throws Failure.
+ * unit is new. Restarts nothing. Call `armRollbackTimer` first. Safe to repeat. Throws Failure.
  */
-export const swapStaged = async (site: Site, roots = ROOTS): Promise<void> => {
+export const swapStaged = async (site: Site, roots = HOST_DIRS): Promise<void> => {
   const { layout } = site
-  const state = rollStateDir(layout, roots)
-  const files = rolledFiles(layout, roots)
+  const stateDir = memberStateDir(layout, roots)
+  const files = replaceableFiles(layout, roots)
   await runScript(site, {
     label: 'put the new files of the member in place',
     script: sh.swap,
     args: [
-      state,
-      revertUnit(layout.serviceName),
+      stateDir,
+      rollbackUnitName(layout.serviceName),
       layout.binDir,
       RELEASE_STORE,
       ...files.flatMap(({ name, path, mode, owner }) => [name, path, mode, owner]),
     ],
     timeoutMs: 90_000,
-    state: HOST_REVERTS,
+    state: HOST_ROLLS_BACK,
     failures: ({ stderr }) => ({
-      ...lockFailures(state),
+      ...lockFailures(stateDir),
       21: {
         why: 'the rollback timer is not running',
         state: 'the member was not touched',

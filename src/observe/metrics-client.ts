@@ -1,3 +1,5 @@
+/** An HTTP client for a member's metrics port, which is usually on loopback and so is reached through SSH. */
+
 import { type Agent, request } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { bareHost, portOf } from '../cluster/member.js'
@@ -5,15 +7,15 @@ import { activeLabel, completeLinePattern, metricValue, samplesOf } from '../etc
 import { METRICS_URL } from '../etcd/flags/flags.js'
 import type { Site } from '../host/site.js'
 import { forwardedAgent } from '../ssh/forward.js'
-import { OpenFailure } from '../ssh/port.js'
+import { OpenFailure } from '../ssh/host-session.js'
 import { undefinedIfLate } from '../time/abort.js'
 import { readResponse } from './http-response.js'
 
 /**
- * The answer of a member's metrics port. `nobody`: nothing listens. `no-forwarding`: the SSH server forbids
- * port forwarding.
+ * The response of a member's metrics port. `nobody` means that nothing listens there, and `no-forwarding`
+ * that the SSH server forbids port forwarding.
  */
-export type LoopbackReply =
+export type MetricsReply =
   | {
       readonly kind: 'answered'
       readonly status: number
@@ -25,16 +27,16 @@ export type LoopbackReply =
   | {
       readonly kind: 'failed'
       readonly reason: string
-      /** The SSH server gave another reason than a ban, as some do that forbid forwarding all the same. */
+      /** The SSH server failed to open the channel. Some servers report a ban on forwarding in this way. */
       readonly wasNotForwarded?: true
     }
 
-export interface LoopbackRequest {
+export interface MetricsRequest {
   /** A whole URL if the agent connects directly. */
   readonly path: string
   readonly timeoutMs: number
-  /** A pattern that ends the wait for the rest of the answer as soon as it matches. */
-  readonly enough?: RegExp
+  /** As soon as the response matches this pattern, the rest of it is not awaited. */
+  readonly stopAt?: RegExp
   /** Asks for gzip, which shrinks all metrics to a tenth, and adds the server's `date` to the reply. */
   readonly compressed?: boolean
   /** The part of `timeoutMs` that an earlier attempt has used. */
@@ -44,13 +46,13 @@ export interface LoopbackRequest {
 type MetricsRoute = Pick<Site, 'openTcp' | 'metricsUrl'>
 
 /** Sends a GET to the metrics port of one member. Never rejects. */
-export type AskLoopback = (request: LoopbackRequest) => Promise<LoopbackReply>
+export type MetricsGetter = (request: MetricsRequest) => Promise<MetricsReply>
 
 /**
  * Returns an HTTP agent that reaches a member's metrics port through its host, and can keep connections open.
  * Without `metricsUrl` it refuses every connection.
  */
-export const loopbackAgent = (site: MetricsRoute): Agent =>
+export const metricsAgent = (site: MetricsRoute): Agent =>
   forwardedAgent(site.metricsUrl ? site : NO_METRICS, ...metricsSocket(site))
 
 const metricsSocket = ({ metricsUrl }: MetricsRoute): readonly [address: string, port: number] => {
@@ -58,7 +60,7 @@ const metricsSocket = ({ metricsUrl }: MetricsRoute): readonly [address: string,
   return [bareHost(url.hostname), portOf(url)]
 }
 
-/** The route to a found member without metrics. The usual port of its host may be another cluster's. */
+/** The route to a discovered member without metrics. The default port may belong to another cluster. */
 const NO_METRICS: Pick<Site, 'openTcp'> = {
   openTcp: () => Promise.reject(new OpenFailure('refused', 'the member serves no metrics')),
 }
@@ -67,10 +69,10 @@ const NO_METRICS: Pick<Site, 'openTcp'> = {
  * Returns a function that sends each GET to a member's metrics port over a new forwarded connection. That
  * takes a few milliseconds, and starts no process on the host.
  */
-export const askLoopback =
-  (site: MetricsRoute): AskLoopback =>
+export const metricsGetter =
+  (site: MetricsRoute): MetricsGetter =>
   async (request) => {
-    const agent = loopbackAgent(site)
+    const agent = metricsAgent(site)
     try {
       return await startMetricsRequest(agent, request).reply
     } finally {
@@ -102,31 +104,34 @@ export const preconnect = (site: MetricsRoute, timeoutMs: number): (() => Promis
 }
 
 /** A request in progress. `reused` is true if it uses a connection that an earlier request left open. */
-export interface LoopbackCall {
-  readonly reply: Promise<LoopbackReply>
+export interface PendingRequest {
+  readonly reply: Promise<MetricsReply>
   reused(): boolean
 }
 
 /**
  * Sends a GET to a member's metrics port through `agent`. The reply never rejects, and its body ends once
- * `enough` matches. With `keep`, the rest is drained so that the connection stays open.
+ * `stopAt` matches. With `keepAlive`, the rest is drained so that the connection stays open.
  */
 export const startMetricsRequest = (
   agent: Agent,
-  { path, timeoutMs, enough, compressed, spentMs = 0 }: LoopbackRequest,
-  keep = false,
-): LoopbackCall => {
+  { path, timeoutMs, stopAt, compressed, spentMs = 0 }: MetricsRequest,
+  keepAlive = false,
+): PendingRequest => {
   const call = request(new URL(path, METRICS_URL), {
     agent,
-    headers: { Connection: keep ? 'keep-alive' : 'close', ...(compressed && { 'Accept-Encoding': 'gzip' }) },
+    headers: {
+      Connection: keepAlive ? 'keep-alive' : 'close',
+      ...(compressed && { 'Accept-Encoding': 'gzip' }),
+    },
   })
   const reply = readResponse(call.end(), {
     timeoutMs: Math.max(1, timeoutMs - spentMs),
     timeoutMessage: `no answer within ${Math.round(timeoutMs)} ms`,
-    enough,
-    keepAlive: keep,
+    stopAt,
+    keepAlive,
   }).then(
-    ({ status, headers, body }): LoopbackReply => ({
+    ({ status, headers, body }): MetricsReply => ({
       kind: 'answered',
       status,
       body,
@@ -137,7 +142,7 @@ export const startMetricsRequest = (
   return { reply, reused: () => call.reusedSocket }
 }
 
-const errorReply = (error: unknown): LoopbackReply => {
+const errorReply = (error: unknown): MetricsReply => {
   if (error instanceof OpenFailure && error.kind === 'refused') return { kind: 'nobody' }
   if (error instanceof OpenFailure && error.kind === 'prohibited') return { kind: 'no-forwarding' }
   if (error instanceof OpenFailure && error.kind === 'failed')
@@ -156,8 +161,8 @@ const errorReply = (error: unknown): LoopbackReply => {
  * The request excludes the check for the alarm CORRUPT; every release with `/readyz` supports that exclusion.
  * The check fails on all members once one has raised the alarm, and alarms are evaluated separately.
  */
-export const isReady = async (ask: AskLoopback, timeoutMs: number): Promise<boolean | undefined> => {
-  const reply = await ask({ path: '/readyz?exclude=data_corruption', timeoutMs })
+export const isReady = async (get: MetricsGetter, timeoutMs: number): Promise<boolean | undefined> => {
+  const reply = await get({ path: '/readyz?exclude=data_corruption', timeoutMs })
   const unavailable =
     reply.kind === 'no-forwarding' ||
     reply.kind === 'nobody' ||
@@ -175,13 +180,11 @@ export const parseClusterVersion = (metrics: string): string | undefined => {
   return minor === undefined ? undefined : `${minor}.0`
 }
 
-/** The metrics port of one member, asked over connections that stay open. */
-export interface KeptLoopback {
-  readonly ask: AskLoopback
-  /**
-   * Drops the open connections, so that later requests use new ones. Call it when the member is restarted.
-   */
-  renew(): void
+/** A client for one member's metrics port, whose connections stay open. */
+export interface KeepAliveClient {
+  readonly get: MetricsGetter
+  /** Closes the open connections, so that later requests use new ones. Call it when the member restarts. */
+  reconnect(): void
   close(): void
 }
 
@@ -190,28 +193,28 @@ export interface KeptLoopback {
  * each request. If a reused connection fails, or is silent for half of the timeout, the request is repeated
  * on a new one: the member may be fine.
  */
-export const keptLoopback = (site: MetricsRoute): KeptLoopback => {
-  let agent: Agent = loopbackAgent(site)
-  const renew = (): void => {
+export const keepAliveClient = (site: MetricsRoute): KeepAliveClient => {
+  let agent: Agent = metricsAgent(site)
+  const reconnect = (): void => {
     agent.destroy()
-    agent = loopbackAgent(site)
+    agent = metricsAgent(site)
   }
   return {
-    ask: async (request) => {
+    get: async (request) => {
       const began = performance.now()
       const first = startMetricsRequest(agent, request, true)
       const early = await undefinedIfLate(first.reply, request.timeoutMs / 2)
       if (early?.kind === 'answered' || !first.reused()) return first.reply
-      const second = askLoopback(site)({ ...request, spentMs: performance.now() - began })
+      const second = metricsGetter(site)({ ...request, spentMs: performance.now() - began })
       return Promise.any([first.reply, second].map(requireAnswer)).catch(() => second)
     },
-    renew,
+    reconnect,
     close: () => agent.destroy(),
   }
 }
 
-const requireAnswer = async (asked: Promise<LoopbackReply>): Promise<LoopbackReply> => {
-  const reply = await asked
+const requireAnswer = async (pending: Promise<MetricsReply>): Promise<MetricsReply> => {
+  const reply = await pending
   if (reply.kind !== 'answered') throw new Error(reply.kind)
   return reply
 }
@@ -233,12 +236,12 @@ const AFTER_ACTIVE_PEERS = /^# HELP etcd_network_(?!active_peers )\w+ /m
  * there never was a connection. This holds from 3.4 to 3.7.
  */
 export const readMemberMetrics = (site: MetricsRoute, timeoutMs: number): Promise<MemberMetrics> =>
-  readMetricsPort(askLoopback(site), timeoutMs)
+  readMetricsPort(metricsGetter(site), timeoutMs)
 
 export interface MemberMetrics {
   readonly peers: readonly string[] | undefined
   readonly clusterVersion: string | undefined
-  /** Users or roles were set up at some time; absent if the metrics do not tell. */
+  /** Whether users or roles have ever been created. Absent if the metrics do not show this. */
   readonly hasUsers?: boolean
   /** The start of the process in epoch seconds; absent unless it was asked for, and the metrics have it. */
   readonly startedAt?: number
@@ -250,13 +253,13 @@ const PROCESS_START = 'process_start_time_seconds'
 
 /** Reads active peers and cluster version in one request. Each is undefined if unavailable. Never throws. */
 export const readMetricsPort = async (
-  ask: AskLoopback,
+  get: MetricsGetter,
   timeoutMs: number,
   { withStart = false } = {},
 ): Promise<MemberMetrics> => {
   // Metrics are sorted by name, so the others have arrived before those of the network.
   const body = await fetchMetrics(
-    ask,
+    get,
     timeoutMs,
     withStart ? completeLinePattern(PROCESS_START) : AFTER_ACTIVE_PEERS,
   )
@@ -281,8 +284,8 @@ export const parseActivePeers = (metrics: string): readonly string[] | undefined
       )
     : undefined
 
-const fetchMetrics = async (ask: AskLoopback, timeoutMs: number, enough: RegExp): Promise<string> => {
-  const reply = await ask({ path: '/metrics', timeoutMs, enough })
+const fetchMetrics = async (get: MetricsGetter, timeoutMs: number, stopAt: RegExp): Promise<string> => {
+  const reply = await get({ path: '/metrics', timeoutMs, stopAt })
   return reply.kind === 'answered' && reply.status === 200 ? reply.body : ''
 }
 
@@ -291,7 +294,7 @@ const fetchMetric = async (
   timeoutMs: number,
   name: string,
 ): Promise<number | undefined> =>
-  metricValue(await fetchMetrics(askLoopback(site), timeoutMs, completeLinePattern(name)), name)
+  metricValue(await fetchMetrics(metricsGetter(site), timeoutMs, completeLinePattern(name)), name)
 
 /** Reads the quota that a member reports, in bytes. Returns undefined without metrics. Never rejects. */
 export const readQuota = async (site: MetricsRoute, timeoutMs: number): Promise<number | undefined> => {

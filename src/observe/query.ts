@@ -36,9 +36,9 @@ import { errorSentence, withoutPeriod } from '../failure.js'
 import { RpcError, type TokenClient } from './token-client.js'
 
 /** A query to one endpoint: as an etcdctl command with its parser, and as a call of a `TokenClient`. */
-export interface Question<T> {
+export interface Query<T> {
   readonly command: (access: EtcdctlAccess) => EtcdctlCommand
-  readonly read: (result: EtcdctlResult, endpoint: string) => Answer<T>
+  readonly parse: (result: EtcdctlResult, endpoint: string) => Answer<T>
   /** Returns undefined if the client leaves this query to etcdctl. */
   readonly call: (client: TokenClient, timeoutMs: number, endpoint: string) => Promise<T> | undefined
 }
@@ -46,41 +46,41 @@ export interface Question<T> {
 /** Time limit for HashKV. Routinely hashed databases take under a second, but a busy host may need more. */
 const HASH_TIMEOUT_MS = 30_000
 
-export const HEALTH: Question<HealthEntry> = {
+export const HEALTH: Query<HealthEntry> = {
   command: endpointHealth,
-  read: healthAnswer,
+  parse: healthAnswer,
   call: (client, timeoutMs) => client.health?.(timeoutMs),
 }
 
-export const STATUS: Question<StatusEntry> = {
+export const STATUS: Query<StatusEntry> = {
   command: endpointStatus,
-  read: statusAnswer,
+  parse: statusAnswer,
   call: async (client, timeoutMs, endpoint) =>
     toStatusEntry(endpoint, await client.call(STATUS_RPC, timeoutMs)),
 }
 
-export const MEMBERS: Question<MemberListReply> = {
+export const MEMBERS: Query<MemberListReply> = {
   command: memberList,
-  read: (result) => toAnswer(result, parseMemberList),
+  parse: (result) => toAnswer(result, parseMemberList),
   call: async (client, timeoutMs) => toMemberList(await client.call(MEMBERS_RPC, timeoutMs)),
 }
 
-export const ALARMS: Question<readonly AlarmEntry[]> = {
+export const ALARMS: Query<readonly AlarmEntry[]> = {
   command: alarmList,
-  read: (result) => toAnswer(result, parseAlarmList),
+  parse: (result) => toAnswer(result, parseAlarmList),
   call: async (client, timeoutMs) => alarmEntries(await client.call(ALARMS_RPC, timeoutMs)),
 }
 
-/** Tests a write without changing a key: etcd commits the request for its alarms to the raft log. */
-export const COMMIT: Question<unknown> = { ...ALARMS, read: (result) => toAnswer(result, String) }
+/** Tests a write without changing a key, because etcd commits even a request to list alarms through raft. */
+export const COMMIT: Query<unknown> = { ...ALARMS, parse: (result) => toAnswer(result, String) }
 
 /** The revision argument that means "the member's newest revision" to etcd. */
-export const NEWEST = '0'
+export const LATEST_REVISION = '0'
 
 /** Returns the query for a member's hash of all keys (HashKV) at a decimal revision. */
-export const hashAt = (revision: string): Question<HashKvEntry> => ({
+export const hashAt = (revision: string): Query<HashKvEntry> => ({
   command: (access) => endpointHashKv({ ...access, commandTimeoutMs: HASH_TIMEOUT_MS }, revision),
-  read: hashKvAnswer,
+  parse: hashKvAnswer,
   call: async (client, _, endpoint) =>
     toHashKvEntry(endpoint, await client.call(hashKvRpc(revision), HASH_TIMEOUT_MS)),
 })
@@ -94,31 +94,31 @@ export interface EndpointRoute {
 }
 
 /** Sends one query to one endpoint, and parses the answer. Never rejects. */
-export const askEndpoint = async <T>(
+export const queryEndpoint = async <T>(
   { run, access, client }: EndpointRoute,
-  { command, read, call }: Question<T>,
+  { command, parse, call }: Query<T>,
 ): Promise<Answer<T>> => {
   const { endpoint, commandTimeoutMs = COMMAND_TIMEOUT_MS } = access
   try {
     const reply = client && call(client, commandTimeoutMs, endpoint)
     if (reply) return { ok: true, value: await reply }
   } catch (error) {
-    // Without a login, etcdctl has made the health check, so it may connect where this client cannot.
+    // A client without `health` has no login, and etcdctl may be able to connect where that client cannot.
     if (error instanceof RpcError && (client?.health || error.failedAt !== 'connection'))
       return { ok: false, reason: error.message }
     // etcdctl decides whether a connection is possible, because Go and Node.js differ in the TLS they accept.
   }
-  return runAndParse(run, command(access), (result) => read(result, endpoint))
+  return runAndParse(run, command(access), (result) => parse(result, endpoint))
 }
 
 /** Runs an etcdctl command and parses its result. Never rejects: an error becomes a failed answer. */
 export const runAndParse = async <T>(
   run: RunEtcdctl,
   { argv, timeoutMs }: EtcdctlCommand,
-  read: (result: EtcdctlResult) => Answer<T>,
+  parse: (result: EtcdctlResult) => Answer<T>,
 ): Promise<Answer<T>> => {
   try {
-    return read(await run(argv, timeoutMs))
+    return parse(await run(argv, timeoutMs))
   } catch (error) {
     return { ok: false, reason: withoutPeriod(errorSentence(error)) }
   }
@@ -135,8 +135,8 @@ const UNREACHABLE_REVISION = '9223372036854775807'
 const PROBE_TIMEOUT_MS = 3000
 
 /**
- * Returns etcd's error if authentication denies the client a call that needs the role root; undefined if it
- * does not, or the endpoint gives no answer.
+ * Returns etcd's error if the client is denied a call that requires the root role. Returns undefined if the
+ * call is allowed, or if the endpoint does not answer.
  */
 export const probeRootAccess = async (run: RunEtcdctl, endpoint: string): Promise<string | undefined> => {
   const access = { endpoint, commandTimeoutMs: PROBE_TIMEOUT_MS }

@@ -22,7 +22,7 @@ export interface Command {
    */
   readonly timeoutMs: number
   /** The limit for stdout, 1 MiB by default. stderr is limited to 1 MiB. More output is a failure. */
-  readonly mostBytes?: number
+  readonly maxBytes?: number
   /**
    * A stream that receives stdout as it is printed, instead of the result. The caller ends the stream, and
    * must verify the data, because foreign output inside it is not detected. Closing it early ends the
@@ -30,7 +30,7 @@ export interface Command {
    */
   readonly stdout?: Writable
   /**
-   * Likewise for stderr, together with `stdout`. The command then runs for as long as it likes, and
+   * Like `stdout`, for stderr, and only valid together with it. The command then has no time limit, and
    * `timeoutMs` only limits its start. The host sends it TERM within a second once its session is closed.
    */
   readonly stderr?: Writable
@@ -42,9 +42,9 @@ export interface CommandResult {
   readonly stderr: string
 }
 
-/** A command that goes on until it is released: the lock holder. */
+/** A command that keeps running until it is released, such as the holder of a lock. */
 export interface HeldCommand {
-  /** Resolves when the command ends, wanted or not. */
+  /** Resolves when the command ends, whether or not it was released. */
   readonly ended: Promise<void>
   /** Closes its stdin and waits for its end, 5 s at most. */
   release(): Promise<void>
@@ -56,7 +56,7 @@ export interface HostSession {
   readonly member: string
   /** `USER@HOST:PORT`, for messages. */
   readonly target: string
-  /** Set if the login cannot become root. It then only forwards connections, and commands fail with this. */
+  /** Set if the login cannot become root. The session then only forwards, and commands throw this Failure. */
   readonly whyNotRoot?: Failure
   /** The streams of our commands that sudo records; absent if there are none. */
   readonly sudoRecords?: RecordedStreams
@@ -69,8 +69,8 @@ export interface HostSession {
    */
   run(command: Command): Promise<CommandResult>
   /**
-   * Starts a command that stays open until released. Resolves once it has printed `ready` as a line of its
-   * own on stdout; rejects with Failure when it ends before that (its output is in the failure's why).
+   * Starts a command that keeps running until it is released. Resolves once it has printed the line `ready`.
+   * If it ends before that, rejects with a Failure that contains its output.
    */
   hold(command: Command): Promise<HeldCommand>
   /**
@@ -81,8 +81,8 @@ export interface HostSession {
   /** Resolves once sshd has read all that was sent so far, or the connection has ended. */
   readonly ping: () => Promise<void>
   /**
-   * Ends the connection, and logs in again to a host that has rebooted. It must show the same host key.
-   * Throws Failure, and all other calls fail until this one has succeeded.
+   * Closes the connection, and logs in again to a host that has rebooted, which must present the same host
+   * key. Throws Failure. All other calls fail until this one has succeeded.
    */
   readonly reconnect?: () => Promise<void>
   close(): Promise<void>

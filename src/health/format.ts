@@ -6,7 +6,7 @@ export const withCommas = (number: number): string => number.toLocaleString('en-
 /** Formats milliseconds with few digits: "0.2 ms", "128 ms". */
 export const shortMs = (ms: number): string => `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`
 
-export const commandFor = (
+export const cliCommand = (
   { clusterName }: ClusterNaming,
   subcommand: string,
   args: readonly string[],

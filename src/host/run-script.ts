@@ -1,3 +1,5 @@
+/** Runs a script on a host, and turns its exit code and stderr into a Failure with advice. */
+
 import { shell } from '../advised-command.js'
 import { stepOnAuthenticationError } from '../cluster/status/answers.js'
 import {
@@ -8,23 +10,23 @@ import {
   advisedRun,
   replaceFacts,
 } from '../failure.js'
-import type { CommandResult, HostSession, Command } from '../ssh/port.js'
+import type { CommandResult, HostSession, Command } from '../ssh/host-session.js'
 
 export const describeHost = (session: HostSession): string => `${session.member} (${session.target})`
 
 export type FailuresByExitCode = Readonly<Record<number, Partial<FailureFacts>>>
 
 /** Exit code of a script if a user other than root could change one of its paths (sh/lib/path-checks.sh). */
-const EXPOSED = 29
+const EXIT_UNSAFE_PATH = 29
 
-/** The state after EXPOSED: a script checks all its paths before it changes anything. */
+/** The state after EXIT_UNSAFE_PATH, because a script checks all its paths before it changes anything. */
 const NOTHING_DONE = 'nothing was changed by this step'
-const EXPOSED_STEP: NextStep = {
+const UNSAFE_PATH_STEP: NextStep = {
   next: 'find out who changed the owner or mode of that directory; the plan operation shows how to fix it',
   nextRun: advisedRun('plan'),
 }
 
-const DISK_REASONS: readonly (readonly [RegExp, string, NextStep])[] = [
+const KNOWN_ERRORS: readonly (readonly [RegExp, string, NextStep])[] = [
   [
     /no space left on device/i,
     'no space left on the disk',
@@ -50,11 +52,11 @@ const DISK_REASONS: readonly (readonly [RegExp, string, NextStep])[] = [
   [/not found$/im, 'a required command is missing', { next: 'install it there' }],
 ]
 
-const lastLinesOf = (stderr: string): string => stderr.trim().split('\n').slice(-3).join(' / ').slice(0, 500)
+const stderrTail = (stderr: string): string => stderr.trim().split('\n').slice(-3).join(' / ').slice(0, 500)
 
 /**
  * Builds the Failure for a non-zero exit code from stderr. An entry for that code in `known` overrides it,
- * except for the code of an unsafe path (`EXPOSED`), which has fixed advice.
+ * except for EXIT_UNSAFE_PATH, which has fixed advice.
  */
 export const commandFailure = (
   session: HostSession,
@@ -63,14 +65,14 @@ export const commandFailure = (
   known: FailuresByExitCode = {},
   state?: string,
 ): Failure => {
-  const lastLines = lastLinesOf(stderr)
-  if (code === EXPOSED) {
+  const lastLines = stderrTail(stderr)
+  if (code === EXIT_UNSAFE_PATH) {
     return new Failure({
       what,
       where: describeHost(session),
       why: lastLines,
       state: state ?? NOTHING_DONE,
-      ...EXPOSED_STEP,
+      ...UNSAFE_PATH_STEP,
     })
   }
   const reason = explainStderr(stderr)
@@ -87,22 +89,22 @@ export const commandFailure = (
 export const explainStderr = (
   stderr: string,
 ): { readonly why: string; readonly step: NextStep } | undefined => {
-  const onLogin = stepOnAuthenticationError(stderr)
-  if (onLogin !== undefined) return { why: "etcd's authentication refuses it", step: onLogin }
-  const [, why, step] = DISK_REASONS.find(([pattern]) => pattern.test(stderr)) ?? []
+  const loginStep = stepOnAuthenticationError(stderr)
+  if (loginStep !== undefined) return { why: "etcd's authentication refuses it", step: loginStep }
+  const [, why, step] = KNOWN_ERRORS.find(([pattern]) => pattern.test(stderr)) ?? []
   return why === undefined || step === undefined ? undefined : { why, step }
 }
 
-/** A command that must succeed, with what to say if it does not. */
+/** A command that must succeed, with the message to report if it fails. */
 export interface Script extends Command {
-  /** What has failed; absent: "cannot" and the label. */
+  /** What has failed. Defaults to "cannot" followed by the label. */
   readonly what?: string
   /** The state that a failure leaves, unless `failures` has another. */
   readonly state?: string
   readonly failures?: FailuresByExitCode | ((result: CommandResult) => FailuresByExitCode) | undefined
   /**
-   * The starts of the lines that a complete output has, each with what it reports. A shell continues after
-   * most failures, so the exit code does not show that a part is missing.
+   * The line prefixes that a complete output has, each with a description for the error message. A shell
+   * continues after most failures, so the exit code does not show that a part is missing.
    */
   readonly requiredRows?: Readonly<Record<string, string>>
 }
@@ -119,7 +121,7 @@ export const runScript = async (session: HostSession, script: Script): Promise<C
     `\n${result.stdout}`.includes(`\n${start}`) ? [] : subject,
   )
   if (missing.length === 0) return result
-  const errors = lastLinesOf(result.stderr)
+  const errors = stderrTail(result.stderr)
   throw new Failure({
     what,
     where: describeHost(session),
