@@ -1791,7 +1791,7 @@ var forge = __webpack_require__(51966);
 // EXTERNAL MODULE: ./src/inputs/read.ts + 6 modules
 var read = __webpack_require__(23475);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
-var secrets = __webpack_require__(73332);
+var inputs_secrets = __webpack_require__(73332);
 // EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
 var inputs_source = __webpack_require__(70756);
 // EXTERNAL MODULE: ./src/run-environment.ts
@@ -1972,19 +1972,19 @@ const openJob = async (commandLine) => {
 	const startedAt = new Date();
 	const { env, stdout, stderr } = process;
 	const system = (0,port/* detectSystem */.PS)(env);
-	const place = (0,run_environment/* detectEnvironment */.p)(system, env, commandLine.resultsDir);
-	const keeper = (0,report_redact/* makeSecretRegistry */.yK)();
+	const environment = (0,run_environment/* detectEnvironment */.p)(system, env, commandLine.resultsDir);
+	const secrets = (0,report_redact/* makeSecretRegistry */.yK)();
 	const annotations = limitAnnotations(await (0,ci_open/* openCi */.l)(system, {
-		redact: keeper.redact,
+		redact: secrets.redact,
 		env,
 		stderr,
-		directory: place.resultsDir,
+		directory: environment.resultsDir,
 		stdout: commandLine.json ? stderr : stdout,
 	}));
 	const { ci } = annotations;
 	ci.state(port/* STATE */.c4.partial, archive/* OWN_PARTIAL_PREFIX */.Ms);
 	const keepSecret = (secret) => {
-		keeper.keep(secret);
+		secrets.keep(secret);
 		for (const part of (0,report_redact/* maskableLines */.Wi)(secret))
 			ci.mask(part);
 	};
@@ -1998,9 +1998,9 @@ const openJob = async (commandLine) => {
 			fallbacks: { 'ssh-known-hosts': () => (0,inputs_source/* userKnownHosts */.ms)(env, inputs_source/* readTextFile */.Gu) },
 		}),
 	});
-	for (const secret of (0,secrets/* secretTexts */.V)(source.read))
+	for (const secret of (0,inputs_secrets/* secretTexts */.V)(source.read))
 		keepSecret(secret);
-	return { startedAt, system, place, keeper, keepSecret, annotations, ci, source };
+	return { startedAt, system, environment, secrets, keepSecret, annotations, ci, source };
 };
 const withInputsOfLaterDeploy = (job) => {
 	const { source } = job;
@@ -2347,7 +2347,7 @@ var run_run = __webpack_require__(19240);
 
 
 const runOperation = async (job, { yes }) => {
-	const { system, place, startedAt, ci, keepSecret, source } = job;
+	const { system, environment, startedAt, ci, keepSecret, source } = job;
 	let run;
 	const isAtTerminal = (0,port/* isStartedAtTerminal */.hv)(process.env);
 	const printMemberStates = () => {
@@ -2365,7 +2365,7 @@ const runOperation = async (job, { yes }) => {
 		doing: () => (run ? run.live.describe() || `the work ${run.progress.at}` : ''),
 	});
 	const { signal, abort } = cancellation;
-	const start = (inputs, log = ci) => (run = (0,run_run/* newRun */.uH)({ ci: log, inputs, environment: place, startedAt, signal, abort, keepSecret }));
+	const start = (inputs, log = ci) => (run = (0,run_run/* newRun */.uH)({ ci: log, inputs, environment, startedAt, signal, abort, keepSecret }));
 	const perform = async () => {
 		const clusterName = source.cluster?.name;
 		if ((0,port/* isInCi */._F)(process.env)) {
@@ -2387,7 +2387,7 @@ const runOperation = async (job, { yes }) => {
 	let failure;
 	try {
 		if (system !== 'github')
-			await (0,clean_up/* removeStaleRunnerFiles */.$e)(place, startedAt);
+			await (0,clean_up/* removeStaleRunnerFiles */.$e)(environment, startedAt);
 		await Promise.race([perform(), cancellation.overdue]);
 	}
 	catch (error) {
@@ -2501,24 +2501,24 @@ const optionArguments = (name, value) => {
 
 
 const reportResult = async (job, commandLine, result) => {
-	const { system, place, source, startedAt, annotations, ci } = job;
+	const { system, environment, source, startedAt, annotations, ci } = job;
 	const { run, signal } = result;
-	const { redact } = job.keeper;
+	const { redact } = job.secrets;
 	const { failure, commandFor } = withNextRun(job, commandLine, result);
 	const outcome = (0,run_run/* buildOutcome */.nP)({
 		run,
 		startedAt,
-		environment: place,
+		environment,
 		failure,
 		cancelled: (0,cancel/* isCancelled */.mm)(signal),
 		warnings: annotations.warnings,
 		operation: source.read('operation'),
 		clusterName: source.cluster?.name,
 	});
-	const redacted = (0,report_redact/* redactAll */.$I)(outcome, job.keeper);
+	const redacted = (0,report_redact/* redactAll */.$I)(outcome, job.secrets);
 	const errorText = failure === undefined ? undefined : (0,error_layout/* layOutError */.B)(failure, redact, commandFor);
 	const outputs = await publishOutcome(ci, redacted, {
-		folder: place.resultsDir,
+		folder: environment.resultsDir,
 		withSummary: (0,read/* wantsSummary */.ui)(source.read),
 		errorText,
 		commandFor,
@@ -2534,8 +2534,8 @@ const reportResult = async (job, commandLine, result) => {
 		process.stdout.write((0,src_text/* visible */.RK)((0,json/* renderReportJson */.BK)(redacted, outputs)));
 	return redacted;
 };
-const withNextRun = ({ system, source, keeper }, { flags }, { run, failure }) => {
-	const invocation = { flags, source, env: process.env, redact: keeper.redact };
+const withNextRun = ({ system, source, secrets }, { flags }, { run, failure }) => {
+	const invocation = { flags, source, env: process.env, redact: secrets.redact };
 	// Without a run, the arguments were not validated, and one of them may be a misplaced secret.
 	const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined;
 	const expectPlan = source.read('expect-plan');
@@ -2615,9 +2615,9 @@ const runForFleet = async (job, commandLine) => {
 		...job,
 		commandLine,
 		env,
-		redact: job.keeper.redact,
+		redact: job.secrets.redact,
 		program: [...execArgv, argv[1] ?? ''],
-		resultsDir: job.place.resultsDir,
+		resultsDir: job.environment.resultsDir,
 		confirm: prompt && ((question) => (0,terminal_question/* askYesOrNo */.v)(prompt, question)),
 	});
 	job.annotations.end();
@@ -15762,11 +15762,11 @@ const openClustersFile = (request) => {
 	return (0,_clusters_file_js__WEBPACK_IMPORTED_MODULE_3__/* .parseClustersFile */ .JG)(path, text, { isPullRequest: isForPullRequest(env) });
 };
 const findUpwards = () => {
-	for (let folder = process.cwd();; folder = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(folder)) {
-		const path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(folder, _clusters_file_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTERS_FILE */ .ZW);
+	for (let directory = process.cwd();; directory = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(directory)) {
+		const path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, _clusters_file_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTERS_FILE */ .ZW);
 		if ((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path))
 			return (0,node_path__WEBPACK_IMPORTED_MODULE_1__.relative)('.', path);
-		if ((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(folder) === folder)
+		if ((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(directory) === directory)
 			return undefined;
 	}
 };
@@ -19232,7 +19232,7 @@ const whyBadPasswordLine = ({ name, password }, user, isRepeated) => {
 	const why = whyUnusablePassword(password);
 	return why && `has a password that ${why}`;
 };
-const checkUserPasswords = (form, users, { asked: requested, switchesOn: enablesAuth, }) => {
+const checkUserPasswords = (form, users, { requested, enablesAuth }) => {
 	const [text, etcdUser, etcdPassword] = [
 		form.text('user-passwords'),
 		form.text('etcd-user'),
@@ -19411,7 +19411,7 @@ const readUserInputs = (form, requested) => {
 		form.reject('users', { value: etcdUser.name, rule, example: '' });
 	}
 	if (declared)
-		checkUserPasswords(form, declared, { asked: requested, switchesOn: authentication === true });
+		checkUserPasswords(form, declared, { requested, enablesAuth: authentication === true });
 	return {
 		declared,
 		request: {
@@ -19566,24 +19566,24 @@ const checkHostsOrEndpoints = (form, requested) => {
 	const needs = (0,operations/* operationNeeds */.pn)(requested);
 	if (requested === undefined || needs === undefined)
 		return;
-	const word = (0,operations/* operationName */.Xn)(requested);
+	const operation = (0,operations/* operationName */.Xn)(requested);
 	const hosts = (0,list/* listRows */.qs)(form.text('hosts')).length > 0;
 	const endpoints = (0,list/* listRows */.qs)(form.text('endpoints')).length > 0;
 	const rejectHosts = (rule) => form.reject('hosts', { value: '', rule, example: HOSTS_EXAMPLE });
 	const rejectEndpoints = (rule) => form.reject('endpoints', { value: form.text('endpoints'), rule, example: '' });
 	if (needs.endpoints) {
 		if (!hosts && !endpoints)
-			rejectHosts(`is empty, and so is endpoints: ${word} needs one of them`);
+			rejectHosts(`is empty, and so is endpoints: ${operation} needs one of them`);
 		if (hosts && endpoints)
 			rejectEndpoints('is set together with hosts; set either hosts (checked over SSH) or endpoints (checked from this machine)');
 		return;
 	}
 	if (!hosts) {
 		const problem = form.text('hosts').includes('#') ? 'contains only comments' : 'is empty';
-		rejectHosts(`${problem}: ${word} needs the hosts that become the members, one per line`);
+		rejectHosts(`${problem}: ${operation} needs the hosts that become the members, one per line`);
 	}
 	if (endpoints)
-		rejectEndpoints(`is for health and backup without SSH; ${word} works on hosts`);
+		rejectEndpoints(`is for health and backup without SSH; ${operation} works on hosts`);
 };
 const readOptionalSettings = (form, requested, members) => {
 	const prune = form.parse('prune', parse/* parseBoolean */.yG);
@@ -42388,4 +42388,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '1b9fec5a14c5b6c31c6399145875a8011def6ddf1918643124aad96a9a20dce5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3d1155c5e51cd859cacdaf3a657aa9f7e575100d000055c481202a9858150596') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -285,7 +285,7 @@ const environmentLines = ({ environment, server }, { id }) => {
 const renderJob = (settings, all, spec) => {
 	const { cluster, runsOn, uses } = settings;
 	const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec;
-	const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'looks');
+	const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'read-only');
 	const inputs = {
 		operation: id,
 		cluster,
@@ -1241,7 +1241,7 @@ const gitHubSteps = (request, { inputs, pathOf, advice }) => {
 			text: ['Store the secrets. This replaces existing secrets with the same names.', ...advice],
 			commands: [
 				...environmentCommands(environment, secretInputs(inputs, 'changes')),
-				...environmentCommands(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
+				...environmentCommands(readOnlyEnvironment(environment), secretInputs(inputs, 'read-only')),
 			],
 		},
 		{
@@ -1836,7 +1836,7 @@ const surveyAndWriteFiles = async (answers, environment) => {
 	const setup = request.ci === 'none' ? undefined : setupFile(request, survey, { keys, toCommit: [config, ...toCommit] });
 	(0,init_files/* writeNewFiles */.zn)([...toCommit, ...keys, ...(setup ? [setup] : [])], config);
 	const hosts = survey.desired.members.map(({ address }) => address);
-	const identityFiles = Object.fromEntries(hops.map((stop) => [(0,known_hosts/* formatTarget */.P4)(stop.target), stop.identityFiles]));
+	const identityFiles = Object.fromEntries(hops.map((hop) => [(0,known_hosts/* formatTarget */.P4)(hop.target), hop.identityFiles]));
 	(0,key_records/* writeKeyRecord */.Ic)({
 		hosts,
 		user: request.given['ssh-user'],
@@ -2107,4 +2107,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '1b9fec5a14c5b6c31c6399145875a8011def6ddf1918643124aad96a9a20dce5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3d1155c5e51cd859cacdaf3a657aa9f7e575100d000055c481202a9858150596') throw new Error('etcd-deploy was updated during this run; run it again');

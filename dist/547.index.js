@@ -984,8 +984,8 @@ const readKeyRecords = (env) => {
 		.map((name) => (0,external_node_path_.join)(root, name))
 		.filter((path) => path.endsWith('.json') && isPlainFile(path))
 		.toSorted((a, b) => (0,external_node_fs_.statSync)(b).mtimeMs - (0,external_node_fs_.statSync)(a).mtimeMs)
-		.map((path) => ({ path, note: parseKeyRecord((0,identities/* readFileIfExists */.QD)(path) ?? '', env) }));
-	const records = written.flatMap(({ note: record }) => record ?? []);
+		.map((path) => ({ path, record: parseKeyRecord((0,identities/* readFileIfExists */.QD)(path) ?? '', env) }));
+	const records = written.flatMap(({ record }) => record ?? []);
 	const implicit = names
 		.filter((name) => !name.endsWith('.json') && !records.some(({ folder }) => folder === (0,external_node_path_.join)(root, name)))
 		.map((name) => {
@@ -996,7 +996,7 @@ const readKeyRecords = (env) => {
 	});
 	return {
 		records: [...records, ...implicit],
-		damaged: written.flatMap(({ path, note: record }) => (record ? [] : path)),
+		damaged: written.flatMap(({ path, record }) => (record ? [] : path)),
 	};
 };
 const findKeyRecords = (addresses, caCert, env) => {
@@ -1189,7 +1189,7 @@ const findSshKeys = async (search, hops) => {
 		...readSaved(records, 'ssh-certificate').map(({ text }) => text),
 	];
 	const hopsToSearch = hops.filter(({ isJumpFromConfig }) => isJumpFromConfig || readInput('ssh-private-key') === '');
-	const recordedPaths = (target) => records.flatMap((note) => note.identityFiles?.[(0,known_hosts/* formatTarget */.P4)(target)] ?? []);
+	const recordedPaths = (target) => records.flatMap((record) => record.identityFiles?.[(0,known_hosts/* formatTarget */.P4)(target)] ?? []);
 	const found = await Promise.all(hopsToSearch.map(({ target, identityFiles, identitiesOnly, agentSocket, certificateFiles, isJumpFromConfig }) => find({
 		configuredFiles: [
 			...new Set(isJumpFromConfig ? identityFiles : [...savedPaths, ...identityFiles, ...recordedPaths(target)]),
@@ -1202,9 +1202,9 @@ const findSshKeys = async (search, hops) => {
 		identitiesOnly,
 		certificates: [...certificates, ...certificateFiles.map((path) => (0,identities/* readFileIfExists */.QD)(path) ?? '')],
 	})));
-	const places = [...new Set(found.flatMap((one) => one.locations))];
-	if (places.length > 0)
-		search.logLineParts.push(`SSH keys from ${places.join(', ')}`);
+	const locations = [...new Set(found.flatMap((one) => one.locations))];
+	if (locations.length > 0)
+		search.logLineParts.push(`SSH keys from ${locations.join(', ')}`);
 	search.warnings.push(...new Set(found.flatMap(({ unusable }) => unusable)));
 	const noSavedKey = savedPaths.length > 0
 		? []
@@ -1524,23 +1524,23 @@ const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, ident
 	const needsPrompt = (file) => Number(!file.key && agentKeysFor(file).length === 0);
 	const offersOf = (files) => files
 		.toSorted((a, b) => needsPrompt(a) - needsPrompt(b))
-		.flatMap((file) => identitiesOf(file).map((identity) => ({ identity, place: file.name })));
+		.flatMap((file) => identitiesOf(file).map((identity) => ({ identity, location: file.name })));
 	const offers = [
 		...offersOf(configuredFiles),
-		...(identitiesOnly ? [] : agent.identities.map((identity) => ({ identity, place: 'the agent' }))),
+		...(identitiesOnly ? [] : agent.identities.map((identity) => ({ identity, location: 'the agent' }))),
 		...offersOf(defaultFiles),
 	];
 	const blobOf = ({ publicKey, certificate }) => certificate?.blob ?? publicKey;
 	const distinct = offers
-		.flatMap(({ identity, place }) => [
+		.flatMap(({ identity, location }) => [
 		...certificates
 			.filter((certificate) => certificate.key.equals(identity.publicKey) && isValid(certificate))
-			.map((certificate) => ({ identity: { ...identity, certificate }, place })),
-		{ identity, place },
+			.map((certificate) => ({ identity: { ...identity, certificate }, location })),
+		{ identity, location },
 	])
 		.filter(({ identity }, at, all) => all.findIndex((one) => blobOf(one.identity).equals(blobOf(identity))) === at);
 	const identities = distinct.map(({ identity }) => identity);
-	const locations = [...new Set(distinct.map(({ place }) => place))];
+	const locations = [...new Set(distinct.map(({ location }) => location))];
 	const unused = [...configuredFiles, ...defaultFiles].filter((file) => identitiesOf(file).length === 0);
 	const missing = unused.filter(({ problem }) => problem === undefined).map(({ name }) => name);
 	const problems = [
@@ -1870,4 +1870,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '1b9fec5a14c5b6c31c6399145875a8011def6ddf1918643124aad96a9a20dce5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3d1155c5e51cd859cacdaf3a657aa9f7e575100d000055c481202a9858150596') throw new Error('etcd-deploy was updated during this run; run it again');

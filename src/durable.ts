@@ -1,6 +1,6 @@
+/** Syncs files on the runner to disk, so that they survive a power loss. */
 import { closeSync, fsyncSync, openSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-/** Syncs files on the runner to disk, so that they survive a power loss. */
 
 /** The directory is not readable, or its file system or platform cannot sync directories. */
 const UNSUPPORTED = new Set(['EACCES', 'EBADF', 'EINVAL', 'EISDIR', 'ENOTSUP', 'EPERM', 'EROFS'])

@@ -1,5 +1,5 @@
-import { endsWithCommand, punctuate } from './advised-command.js'
 /** `Failure`, the error type for expected failures, and the structured advice that it carries. */
+import { endsWithCommand, punctuate } from './advised-command.js'
 
 /** A machine-readable run that a refusal advises. It has the refused run's inputs, with these changes. */
 export interface AdvisedRun {

@@ -25,7 +25,7 @@ export interface OperationResult {
  * stale runner files. Any error is returned as `failure`.
  */
 export const runOperation = async (job: Job, { yes }: CommandLine): Promise<OperationResult> => {
-  const { system, place, startedAt, ci, keepSecret, source } = job
+  const { system, environment, startedAt, ci, keepSecret, source } = job
   let run: Run | undefined
   const isAtTerminal = isStartedAtTerminal(process.env)
   const printMemberStates = (): void => {
@@ -42,7 +42,7 @@ export const runOperation = async (job: Job, { yes }: CommandLine): Promise<Oper
   })
   const { signal, abort } = cancellation
   const start = (inputs: Inputs, log = ci): Run =>
-    (run = newRun({ ci: log, inputs, environment: place, startedAt, signal, abort, keepSecret }))
+    (run = newRun({ ci: log, inputs, environment, startedAt, signal, abort, keepSecret }))
   const perform = async (): Promise<void> => {
     const clusterName = source.cluster?.name
     if (isInCi(process.env)) {
@@ -69,7 +69,7 @@ export const runOperation = async (job: Job, { yes }: CommandLine): Promise<Oper
   }
   let failure: unknown
   try {
-    if (system !== 'github') await removeStaleRunnerFiles(place, startedAt)
+    if (system !== 'github') await removeStaleRunnerFiles(environment, startedAt)
     await Promise.race([perform(), cancellation.overdue])
   } catch (error) {
     failure = signal.aborted ? abortedRunFailure(signal, error, run?.progress) : error

@@ -26,24 +26,24 @@ export const reportResult = async (
   commandLine: CommandLine,
   result: OperationResult,
 ): Promise<Outcome> => {
-  const { system, place, source, startedAt, annotations, ci } = job
+  const { system, environment, source, startedAt, annotations, ci } = job
   const { run, signal } = result
-  const { redact } = job.keeper
+  const { redact } = job.secrets
   const { failure, commandFor } = withNextRun(job, commandLine, result)
   const outcome = buildOutcome({
     run,
     startedAt,
-    environment: place,
+    environment,
     failure,
     cancelled: isCancelled(signal),
     warnings: annotations.warnings,
     operation: source.read('operation'),
     clusterName: source.cluster?.name,
   })
-  const redacted = redactAll(outcome, job.keeper)
+  const redacted = redactAll(outcome, job.secrets)
   const errorText = failure === undefined ? undefined : layOutError(failure, redact, commandFor)
   const outputs = await publishOutcome(ci, redacted, {
-    folder: place.resultsDir,
+    folder: environment.resultsDir,
     withSummary: wantsSummary(source.read),
     errorText,
     commandFor,
@@ -61,11 +61,11 @@ export const reportResult = async (
 
 /** Returns the failure with its final advice, and the builder of the commands that the CLI suggests. */
 const withNextRun = (
-  { system, source, keeper }: Job,
+  { system, source, secrets }: Job,
   { flags }: CommandLine,
   { run, failure }: OperationResult,
 ) => {
-  const invocation = { flags, source, env: process.env, redact: keeper.redact }
+  const invocation = { flags, source, env: process.env, redact: secrets.redact }
   // Without a run, the arguments were not validated, and one of them may be a misplaced secret.
   const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined
   const expectPlan = source.read('expect-plan')

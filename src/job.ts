@@ -22,21 +22,21 @@ export const openJob = async (commandLine: CommandLine) => {
   const startedAt = new Date()
   const { env, stdout, stderr } = process
   const system = detectSystem(env)
-  const place = detectEnvironment(system, env, commandLine.resultsDir)
-  const keeper = makeSecretRegistry()
+  const environment = detectEnvironment(system, env, commandLine.resultsDir)
+  const secrets = makeSecretRegistry()
   const annotations = limitAnnotations(
     await openCi(system, {
-      redact: keeper.redact,
+      redact: secrets.redact,
       env,
       stderr,
-      directory: place.resultsDir,
+      directory: environment.resultsDir,
       stdout: commandLine.json ? stderr : stdout,
     }),
   )
   const { ci } = annotations
   ci.state(STATE.partial, OWN_PARTIAL_PREFIX)
   const keepSecret = (secret: string): void => {
-    keeper.keep(secret)
+    secrets.keep(secret)
     for (const part of maskableLines(secret)) ci.mask(part)
   }
   const source = collectInputTexts({
@@ -50,7 +50,7 @@ export const openJob = async (commandLine: CommandLine) => {
     }),
   })
   for (const secret of secretTexts(source.read)) keepSecret(secret)
-  return { startedAt, system, place, keeper, keepSecret, annotations, ci, source }
+  return { startedAt, system, environment, secrets, keepSecret, annotations, ci, source }
 }
 
 /**

@@ -71,9 +71,9 @@ const runForFleet = async (job: Job, commandLine: CommandLine): Promise<JobEnd> 
     ...job,
     commandLine,
     env,
-    redact: job.keeper.redact,
+    redact: job.secrets.redact,
     program: [...execArgv, argv[1] ?? ''],
-    resultsDir: job.place.resultsDir,
+    resultsDir: job.environment.resultsDir,
     confirm: prompt && ((question) => askYesOrNo(prompt, question)),
   })
   job.annotations.end()

@@ -7,7 +7,7 @@ import { expandTilde } from './inputs/tilde.js'
 import type { RunEnvironment } from './run/run.js'
 
 /** The environment of a run, and the directory for its results. */
-export interface Place extends RunEnvironment {
+export interface JobEnvironment extends RunEnvironment {
   /**
    * The directory for the report and the result files. Undefined at a terminal, unless one was requested or
    * the working directory has earlier results, which would otherwise go stale.
@@ -24,7 +24,7 @@ export const detectEnvironment = (
   env: NodeJS.ProcessEnv,
   resultsDir = '',
   cwd = process.cwd(),
-): Place => {
+): JobEnvironment => {
   const agentSocket = env['SSH_AUTH_SOCK']
   if (system === 'github') {
     // The runner empties this directory after the job.

@@ -19,13 +19,13 @@ const wordsOf = (command: string): readonly string[] =>
 
 /** Returns the problems that the CLI would report and the flags that it would ignore, whatever their values. */
 const problemsOf = (command: string): readonly string[] => {
-  const { command: asksFor, errors, flags } = parseProgramArguments(wordsOf(command))
-  const known = [...INPUT_NAMES, ...(asksFor === 'init' ? Object.keys(INIT_FLAGS) : [])]
+  const { command: subcommand, errors, flags } = parseProgramArguments(wordsOf(command))
+  const known = [...INPUT_NAMES, ...(subcommand === 'init' ? Object.keys(INIT_FLAGS) : [])]
   return [
-    ...(asksFor === 'unknown' ? ['unknown operation'] : []),
+    ...(subcommand === 'unknown' ? ['unknown operation'] : []),
     ...errors.map(({ argument, rule }) => `${argument} ${rule}`),
     ...[...flags.keys()].filter((name) => !known.includes(name)),
-    ...(asksFor === 'run' ? unusedFlags(flags).map((name) => `${name} is not used by the operation`) : []),
+    ...(subcommand === 'run' ? unusedFlags(flags).map((name) => `${name} is not used by the operation`) : []),
   ]
 }
 

@@ -1,9 +1,9 @@
+/** Reports results through files, for CI systems without GitHub's commands and for terminals. */
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { errorSentence } from '../failure.js'
 import { visible } from '../text.js'
 import type { Ci, ErrorLog } from './port.js'
-/** Reports results through files, for CI systems without GitHub's commands and for terminals. */
 
 /** A dotenv dialect: its quoting and its limits. */
 export interface DotenvDialect {

@@ -301,7 +301,7 @@ const unknownOptionError = (name: string): string | undefined => {
   return foreignOptionError(`--${name}`) ?? mistypedOptionError(name, [...FLAGS, ...negations])
 }
 
-const strayArgumentError = (argument: string): readonly [word: string, rule: string] => {
+const strayArgumentError = (argument: string): readonly [argument: string, rule: string] => {
   const option = argument.split('=')[0]!
   const error = option.startsWith('-') ? foreignOptionError(option) : undefined
   if (error !== undefined) return [option, error]

@@ -1,3 +1,4 @@
+/** The CLI's help pages, and the other responses that need no run. */
 import {
   isOperationName,
   isPlanOnly,
@@ -19,7 +20,6 @@ import {
   plainDescription,
 } from './options.js'
 import { type CommandLine, NEVER_FOR_ALL, RESULTS_DIR, SWITCHES } from './arguments.js'
-/** The CLI's help pages, and the other responses that need no run. */
 
 interface OperationHelp {
   /** The line in the main help, of at most 64 characters. */

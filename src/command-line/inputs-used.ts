@@ -9,8 +9,8 @@ export interface InputsUsed {
 }
 
 /** Returns the inputs that an operation uses, in the order of action.yml. */
-export const inputsUsedBy = (word: OperationName): InputsUsed => {
-  const { operation, mode } = operationAndMode(word)
+export const inputsUsedBy = (command: OperationName): InputsUsed => {
+  const { operation, mode } = operationAndMode(command)
   // A plan produces the digest, so it does not use `expect-plan`.
   const names = inputsWhere(({ usedBy }) => usedBy.includes(operation)).filter(
     (name) => mode === 'do' || name !== 'expect-plan',

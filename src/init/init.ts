@@ -90,9 +90,7 @@ const surveyAndWriteFiles = async (answers: InitRequest, environment: InitEnviro
     request.ci === 'none' ? undefined : setupFile(request, survey, { keys, toCommit: [config, ...toCommit] })
   writeNewFiles([...toCommit, ...keys, ...(setup ? [setup] : [])], config)
   const hosts = survey.desired.members.map(({ address }) => address)
-  const identityFiles = Object.fromEntries(
-    hops.map((stop) => [formatTarget(stop.target), stop.identityFiles]),
-  )
+  const identityFiles = Object.fromEntries(hops.map((hop) => [formatTarget(hop.target), hop.identityFiles]))
   writeKeyRecord(
     {
       hosts,

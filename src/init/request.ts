@@ -1,3 +1,4 @@
+/** Builds the `InitRequest` from flags, variables and prompts. */
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { isWithin } from '../cluster/paths.js'
@@ -42,7 +43,6 @@ import {
 import { workflowDirectory } from './server.js'
 import { askJobSettings, askWave } from './workflow-questions.js'
 import { workflowPaths } from './workflows.js'
-/** Builds the `InitRequest` from flags, variables and prompts. */
 
 /** The machine and the terminal that `init` runs on. */
 export interface InitEnvironment {

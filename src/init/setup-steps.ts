@@ -83,7 +83,7 @@ const gitHubSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFil
       text: ['Store the secrets. This replaces existing secrets with the same names.', ...advice],
       commands: [
         ...environmentCommands(environment, secretInputs(inputs, 'changes')),
-        ...environmentCommands(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
+        ...environmentCommands(readOnlyEnvironment(environment), secretInputs(inputs, 'read-only')),
       ],
     },
     {

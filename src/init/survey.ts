@@ -1,3 +1,4 @@
+/** Inspects the hosts for `init`, derives the cluster's inputs, and verifies them with a plan. */
 import { type Desired, KEPT_INPUTS } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { SERVICE_NAME, unitName } from '../cluster/paths.js'
@@ -25,7 +26,6 @@ import type { InitRequest, InputTexts } from './types.js'
 import { inputsForMembers, otherEtcdServices } from './describe.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import { withInheritedLogin, parseForSurvey, parseInputs, type InitEnvironment } from './request.js'
-/** Inspects the hosts for `init`, derives the cluster's inputs, and verifies them with a plan. */
 
 /** The inputs that describe the cluster on some hosts, and what a deploy with them would do. */
 export interface Survey {

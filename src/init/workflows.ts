@@ -49,7 +49,7 @@ export const hasMirrorLogin = (inputs: InputTexts): boolean =>
  * Returns the inputs that jobs read from GitHub's secrets: a read-only job does not get the CA key.
  * `ssh-private-key` is a dedicated key, because the user's personal key is only used by `init`.
  */
-export const secretInputs = (inputs: InputTexts, job: 'changes' | 'looks'): readonly InputName[] => [
+export const secretInputs = (inputs: InputTexts, job: 'changes' | 'read-only'): readonly InputName[] => [
   'ssh-private-key',
   ...(job === 'changes' && inputs['ca-cert'] && !inputs['ca-sign-command'] ? (['ca-key'] as const) : []),
   ...(inputs['sudo-password'] ? (['sudo-password'] as const) : []),
@@ -95,7 +95,7 @@ const environmentLines = ({ environment, server }: WorkflowSettings, { id }: Job
 const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): string => {
   const { cluster, runsOn, uses } = settings
   const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec
-  const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'looks')
+  const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'read-only')
   const inputs = {
     operation: id,
     cluster,

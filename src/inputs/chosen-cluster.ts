@@ -68,10 +68,10 @@ export const openClustersFile = (request: ClusterFileOptions): ClustersFile | un
 }
 
 const findUpwards = (): string | undefined => {
-  for (let folder = process.cwd(); ; folder = dirname(folder)) {
-    const path = join(folder, CLUSTERS_FILE)
+  for (let directory = process.cwd(); ; directory = dirname(directory)) {
+    const path = join(directory, CLUSTERS_FILE)
     if (existsSync(path)) return relative('.', path)
-    if (dirname(folder) === folder) return undefined
+    if (dirname(directory) === directory) return undefined
   }
 }
 

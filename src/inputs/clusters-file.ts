@@ -1,3 +1,4 @@
+/** Parses etcd-clusters.yml and checks its structure. The values are validated later, like any input. */
 import { joinItems } from './list.js'
 import { looksSecret } from './looks-secret.js'
 import { containsMirrorLogin } from './mirror.js'
@@ -17,7 +18,6 @@ import {
 } from './table.js'
 import { unusualSpacesIn } from './yaml-errors.js'
 import { readYamlTree, type Tree, type TreeEntry } from './yaml-tree.js'
-/** Parses etcd-clusters.yml and checks its structure. The values are validated later, like any input. */
 
 export const CLUSTERS_FILE = 'etcd-clusters.yml'
 

@@ -38,9 +38,9 @@ export interface Form {
   /** Parses an input as a list, which may be empty. Returns undefined after recording a problem. */
   parseList<T>(input: InputName, parse: Parser<T>): readonly T[] | undefined
   /** Records a problem with an input or a part of it. A secret in `value` is never kept. */
-  reject(input: InputName, fault: ParseError): void
+  reject(input: InputName, error: ParseError): void
   /** Records a possible problem that depends on the hosts. It is shown only if others stop the run. */
-  suspect(input: InputName, fault: ParseError): void
+  suspect(input: InputName, error: ParseError): void
   /** Records a warning. The run continues. */
   warn(warning: string): void
   readonly problems: readonly InputProblem[]

@@ -1,8 +1,8 @@
+/** Parses list inputs. Accepts lists pasted from JSON, YAML or Terraform, and detects common mistakes. */
 import { isIPv6, isIP } from 'node:net'
 import { trimMatching } from '../text.js'
 import { type ParseError, type Parser, bad, good, type Parsed } from './table.js'
 import { findTerraformMistake } from './terraform-output.js'
-/** Parses list inputs. Accepts lists pasted from JSON, YAML or Terraform, and detects common mistakes. */
 
 /** A comment runs to the end of the line, from a `#` at its start or after a blank or a separator. */
 const COMMENT = /(^|[\s,;，；、])#([^]*)/

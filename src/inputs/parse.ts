@@ -1,3 +1,4 @@
+/** Parsers for single values of inputs. Each returns the normalized value, or errors with an example. */
 import { bech32 } from '@scure/base'
 import { isIPv4, isIPv6 } from 'node:net'
 import type { EtcdFlag, DefragThreshold } from '../cluster/desired.js'
@@ -7,7 +8,6 @@ import { parseDuration } from '../time/format.js'
 import type { Choices } from './spec-types.js'
 import { INPUTS } from './spec.js'
 import { bad, good, type Parsed, badSecret, didYouMean, type Parser, type ParseError } from './table.js'
-/** Parsers for single values of inputs. Each returns the normalized value, or errors with an example. */
 
 /** An address in its normal form: IPv6 compressed and without brackets, names in lower case. */
 export interface Address {

@@ -1,3 +1,4 @@
+/** Reads and validates all inputs. Start at `readInputs`, near the end of this file. */
 import {
   DEFAULT_KEEP,
   type DefragPolicy,
@@ -57,7 +58,6 @@ import type { ReadInput, Source } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshContext } from './ssh.js'
 import { didYouMean, good, type SecretWording, type InputProblem, renderProblem } from './table.js'
 import { readUserInputs } from './users.js'
-/** Reads and validates all inputs. Start at `readInputs`, near the end of this file. */
 
 export const readDefragPolicy = (
   form: Form,
@@ -210,7 +210,7 @@ export const readEndpoints = (form: Form): readonly string[] | undefined => {
 export const checkHostsOrEndpoints = (form: Form, requested: OperationAndMode | undefined): void => {
   const needs = operationNeeds(requested)
   if (requested === undefined || needs === undefined) return
-  const word = operationName(requested)
+  const operation = operationName(requested)
   const hosts = listRows(form.text('hosts')).length > 0
   const endpoints = listRows(form.text('endpoints')).length > 0
   const rejectHosts = (rule: string): void =>
@@ -218,7 +218,7 @@ export const checkHostsOrEndpoints = (form: Form, requested: OperationAndMode | 
   const rejectEndpoints = (rule: string): void =>
     form.reject('endpoints', { value: form.text('endpoints'), rule, example: '' })
   if (needs.endpoints) {
-    if (!hosts && !endpoints) rejectHosts(`is empty, and so is endpoints: ${word} needs one of them`)
+    if (!hosts && !endpoints) rejectHosts(`is empty, and so is endpoints: ${operation} needs one of them`)
     if (hosts && endpoints)
       rejectEndpoints(
         'is set together with hosts; set either hosts (checked over SSH) or endpoints (checked from this machine)',
@@ -227,9 +227,9 @@ export const checkHostsOrEndpoints = (form: Form, requested: OperationAndMode | 
   }
   if (!hosts) {
     const problem = form.text('hosts').includes('#') ? 'contains only comments' : 'is empty'
-    rejectHosts(`${problem}: ${word} needs the hosts that become the members, one per line`)
+    rejectHosts(`${problem}: ${operation} needs the hosts that become the members, one per line`)
   }
-  if (endpoints) rejectEndpoints(`is for health and backup without SSH; ${word} works on hosts`)
+  if (endpoints) rejectEndpoints(`is for health and backup without SSH; ${operation} works on hosts`)
 }
 
 /** The user's command lines for the runner. Each is empty if it is not set. */
@@ -300,10 +300,7 @@ export interface InputOrigins {
   readonly cluster?: Source['cluster']
 }
 
-/**
- * Reads `prune`, `force-new-cluster`, `max-fsync` and `move-data`. The result has no field for one that is
- * unset or false.
- */
+/** The result has no field for an input that is unset or false. */
 const readOptionalSettings = (
   form: Form,
   requested: OperationAndMode | undefined,

@@ -1,6 +1,6 @@
+/** Repairs keys and certificates that were encoded or mangled on their way into an input. */
 import { shell } from '../advised-command.js'
 import { splitOnce, trimStartMatching, trimEndMatching } from '../text.js'
-/** Repairs keys and certificates that were encoded or mangled on their way into an input. */
 
 /** A limit on nested encodings that no real secret reaches. */
 const MAX_LAYERS = 12

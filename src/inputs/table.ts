@@ -1,10 +1,10 @@
+/** Views of the input table in spec.ts, and the result and error types that all input parsers share. */
 import { distance } from 'fastest-levenshtein'
 import { shell } from '../advised-command.js'
 import { Failure, type FailureFacts } from '../failure.js'
 import action from './action.json'
 import type { Choices, InputName, InputSpec, InputType } from './spec-types.js'
 import { INPUTS } from './spec.js'
-/** Views of the input table in spec.ts, and the result and error types that all input parsers share. */
 
 export type { InputName }
 

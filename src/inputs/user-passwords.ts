@@ -38,10 +38,7 @@ const whyBadPasswordLine = (
 export const checkUserPasswords = (
   form: Form,
   users: readonly DeclaredUser[],
-  {
-    asked: requested,
-    switchesOn: enablesAuth,
-  }: { readonly asked: OperationAndMode; readonly switchesOn: boolean },
+  { requested, enablesAuth }: { readonly requested: OperationAndMode; readonly enablesAuth: boolean },
 ): void => {
   const [text, etcdUser, etcdPassword] = [
     form.text('user-passwords'),

@@ -171,7 +171,7 @@ export const readUserInputs = (form: Form, requested: OperationAndMode | undefin
       'is the etcd-user that this action logs in as, so it must have root: true and login: password'
     form.reject('users', { value: etcdUser.name, rule, example: '' })
   }
-  if (declared) checkUserPasswords(form, declared, { asked: requested, switchesOn: authentication === true })
+  if (declared) checkUserPasswords(form, declared, { requested, enablesAuth: authentication === true })
   return {
     declared,
     request: {

@@ -1,3 +1,4 @@
+/** Compares certificates and CA bundles: which CA signed a certificate, and which CAs a bundle contains. */
 import {
   type CertificateFacts,
   certificatesIn,
@@ -9,7 +10,6 @@ import {
 } from './certificate.js'
 import { formatName } from './der.js'
 import { daysUntil } from './expiry.js'
-/** Compares certificates and CA bundles: which CA signed a certificate, and which CAs a bundle contains. */
 
 /**
  * Checks whether a CA in `caPem` signed the leaf, directly or through the intermediates in `leafPem`. Ignores

@@ -1,3 +1,4 @@
+/** Obtains a verified etcd release archive on the runner, and manages the download cache. */
 import { createHash, randomUUID } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import { open, mkdir, readdir, rename, rm, stat } from 'node:fs/promises'
@@ -19,7 +20,6 @@ import {
 import { Failure, errorClause } from '../failure.js'
 import { makeDownloadLogger } from '../time/live.js'
 import { downloadFile, downloadText, MissingDownload, type DownloadLimits } from './download.js'
-/** Obtains a verified etcd release archive on the runner, and manages the download cache. */
 
 /** Computes the SHA-256 of a file, in lower-case hex. */
 export const sha256OfFile = async (path: string, signal?: AbortSignal): Promise<string> => {

@@ -1,3 +1,4 @@
+/** Writes keys and other secrets on the runner, without exposing them to other users. */
 import { randomUUID } from 'node:crypto'
 import { constants } from 'node:fs'
 import { type FileHandle, lstat, mkdir, open, rename, rm, unlink } from 'node:fs/promises'
@@ -6,7 +7,6 @@ import type { ReadableStream } from 'node:stream/web'
 import { syncDirectories } from '../durable.js'
 import { errorClause, Failure } from '../failure.js'
 import { ignoreInGit } from '../git.js'
-/** Writes keys and other secrets on the runner, without exposing them to other users. */
 
 /**
  * Writes files that only their owner can ever read, and renames them into place once all are complete. The

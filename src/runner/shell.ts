@@ -1,10 +1,10 @@
+/** Runs the user's commands on the runner: hooks, `ssh-proxy-command` and `ca-sign-command`. */
 import { type ChildProcessByStdio, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import type { Readable, Writable } from 'node:stream'
 import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { formatDuration } from '../time/format.js'
-/** Runs the user's commands on the runner: hooks, `ssh-proxy-command` and `ca-sign-command`. */
 
 /** The time for which output of background processes is still read after their command has exited. */
 const OUTPUT_GRACE_MS = 500

@@ -241,7 +241,7 @@ const findSshKeys = async (search: Search, hops: readonly Hop[]): Promise<Keyrin
     ({ isJumpFromConfig }) => isJumpFromConfig || readInput('ssh-private-key') === '',
   )
   const recordedPaths = (target: SshTarget) =>
-    records.flatMap((note) => note.identityFiles?.[formatTarget(target)] ?? [])
+    records.flatMap((record) => record.identityFiles?.[formatTarget(target)] ?? [])
   const found = await Promise.all(
     hopsToSearch.map(
       ({ target, identityFiles, identitiesOnly, agentSocket, certificateFiles, isJumpFromConfig }) =>
@@ -261,8 +261,8 @@ const findSshKeys = async (search: Search, hops: readonly Hop[]): Promise<Keyrin
         }),
     ),
   )
-  const places = [...new Set(found.flatMap((one) => one.locations))]
-  if (places.length > 0) search.logLineParts.push(`SSH keys from ${places.join(', ')}`)
+  const locations = [...new Set(found.flatMap((one) => one.locations))]
+  if (locations.length > 0) search.logLineParts.push(`SSH keys from ${locations.join(', ')}`)
   search.warnings.push(...new Set(found.flatMap(({ unusable }) => unusable)))
   const noSavedKey =
     savedPaths.length > 0

@@ -245,25 +245,25 @@ const arrangeKeys = ({
   const offersOf = (files: readonly KeyFile[]) =>
     files
       .toSorted((a, b) => needsPrompt(a) - needsPrompt(b))
-      .flatMap((file) => identitiesOf(file).map((identity) => ({ identity, place: file.name })))
+      .flatMap((file) => identitiesOf(file).map((identity) => ({ identity, location: file.name })))
   const offers = [
     ...offersOf(configuredFiles),
-    ...(identitiesOnly ? [] : agent.identities.map((identity) => ({ identity, place: 'the agent' }))),
+    ...(identitiesOnly ? [] : agent.identities.map((identity) => ({ identity, location: 'the agent' }))),
     ...offersOf(defaultFiles),
   ]
   const blobOf = ({ publicKey, certificate }: Identity): Buffer => certificate?.blob ?? publicKey
   const distinct = offers
-    .flatMap(({ identity, place }) => [
+    .flatMap(({ identity, location }) => [
       ...certificates
         .filter((certificate) => certificate.key.equals(identity.publicKey) && isValid(certificate))
-        .map((certificate) => ({ identity: { ...identity, certificate }, place })),
-      { identity, place },
+        .map((certificate) => ({ identity: { ...identity, certificate }, location })),
+      { identity, location },
     ])
     .filter(
       ({ identity }, at, all) => all.findIndex((one) => blobOf(one.identity).equals(blobOf(identity))) === at,
     )
   const identities = distinct.map(({ identity }) => identity)
-  const locations = [...new Set(distinct.map(({ place }) => place))]
+  const locations = [...new Set(distinct.map(({ location }) => location))]
   const unused = [...configuredFiles, ...defaultFiles].filter((file) => identitiesOf(file).length === 0)
   const missing = unused.filter(({ problem }) => problem === undefined).map(({ name }) => name)
   const problems = [

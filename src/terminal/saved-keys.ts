@@ -76,8 +76,8 @@ const readKeyRecords = (env: NodeJS.ProcessEnv) => {
     .map((name) => join(root, name))
     .filter((path) => path.endsWith('.json') && isPlainFile(path))
     .toSorted((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs)
-    .map((path) => ({ path, note: parseKeyRecord(readFileIfExists(path) ?? '', env) }))
-  const records = written.flatMap(({ note: record }) => record ?? [])
+    .map((path) => ({ path, record: parseKeyRecord(readFileIfExists(path) ?? '', env) }))
+  const records = written.flatMap(({ record }) => record ?? [])
   const implicit = names
     .filter((name) => !name.endsWith('.json') && !records.some(({ folder }) => folder === join(root, name)))
     .map((name): KeyRecord => {
@@ -88,7 +88,7 @@ const readKeyRecords = (env: NodeJS.ProcessEnv) => {
     })
   return {
     records: [...records, ...implicit],
-    damaged: written.flatMap(({ path, note: record }) => (record ? [] : path)),
+    damaged: written.flatMap(({ path, record }) => (record ? [] : path)),
   }
 }
 

@@ -84,7 +84,7 @@ export const REPORT: readonly Parser[] = [
     },
   },
   {
-    name: 'visible, visibleLine, inert',
+    name: 'visible, visibleLine, escapeForLog',
     read: (text) => [visible(text), visibleLine(text), escapeForLog(text)],
     samples: FOREIGN,
     attacks: [

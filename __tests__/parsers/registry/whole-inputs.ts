@@ -69,7 +69,10 @@ export const WHOLE_INPUTS: readonly Parser[] = [
     name: 'checkUserPasswords, passwordLinesIn',
     read: (text) => [
       passwordLinesIn(text),
-      checkUserPasswords(form(text), [], { asked: { operation: 'deploy', mode: 'do' }, switchesOn: true }),
+      checkUserPasswords(form(text), [], {
+        requested: { operation: 'deploy', mode: 'do' },
+        enablesAuth: true,
+      }),
     ],
     samples: ['# ours\na=b=c\r\nd = "e"\n'],
     share: 0.2,
