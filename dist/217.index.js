@@ -39136,4 +39136,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3d1155c5e51cd859cacdaf3a657aa9f7e575100d000055c481202a9858150596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd327408ec3aaf2ec3fddcd282584906a353e6c798ab4468beee45575d1638ebd') throw new Error('etcd-deploy was updated during this run; run it again');

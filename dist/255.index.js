@@ -225,7 +225,7 @@ const isMissingLinkExcused = (from, to, up, required) => {
 	return (fromRepair !== undefined || toRepair === 'all') && isLinked(to, from, required);
 };
 const pendingLinkRepair = ({ name: member }, { members, done }) => done.includes(member) ? undefined : linksRepairedBy(members.find(({ name }) => name === member));
-const linksRepairedBy = (member) => member?.mendsLinks ?? (member?.wasDown ? 'own' : undefined);
+const linksRepairedBy = (member) => member?.repairedLinks ?? (member?.wasDown ? 'own' : undefined);
 const someoneReachesQuorum = (up, required) => {
 	const voters = voterNames(required);
 	return up.some((one) => {
@@ -2474,7 +2474,7 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 			name: member.name,
 			votes: isVoter(observed, member),
 			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
-			mendsLinks: (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member),
+			repairedLinks: (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member),
 			version: versionAfter({ desired, observed, plan }, member),
 			quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
 			roll: rolling.includes(member.name),
@@ -7429,7 +7429,7 @@ var remarks = __webpack_require__(58070);
 // EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
 var bootstrap = __webpack_require__(84688);
 // EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
-var checks = __webpack_require__(24869);
+var checks = __webpack_require__(80575);
 // EXTERNAL MODULE: ./src/plan/checks/environment.ts
 var environment = __webpack_require__(42204);
 // EXTERNAL MODULE: ./src/plan/checks/old-data-advice.ts
@@ -10145,7 +10145,7 @@ const endpointsWithData = ({ verdict, cluster }) => {
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
 	return verdict.endpoints.filter(({ name, down, version, isLearner }) => !down && version !== '' && !isLearner && (agreeing?.includes(name) ?? true));
 };
-const sourceEndpoint = (observed) => (0,change/* preferFollower */.nN)(endpointsWithData(observed).map((one) => ({ ...one, leads: one.isLeader })));
+const sourceEndpoint = (observed) => (0,change/* preferFollower */.nN)(endpointsWithData(observed));
 const planBackupFromEndpoints = (observed, directory) => {
 	const { verdict, cluster, source: compared } = observed;
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
@@ -13310,4 +13310,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3d1155c5e51cd859cacdaf3a657aa9f7e575100d000055c481202a9858150596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd327408ec3aaf2ec3fddcd282584906a353e6c798ab4468beee45575d1638ebd') throw new Error('etcd-deploy was updated during this run; run it again');

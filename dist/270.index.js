@@ -5876,9 +5876,9 @@ const loopbackNetworks = () => [makeNetwork('127.0.0.0', 8), makeNetwork('::1')]
 /* harmony export */   GJ: function() { return /* binding */ socketsIn; },
 /* harmony export */   SW: function() { return /* binding */ isEveryAddress; },
 /* harmony export */   YR: function() { return /* binding */ servesClientsWithTls; },
-/* harmony export */   _1: function() { return /* binding */ judgeInForce; },
 /* harmony export */   l3: function() { return /* binding */ usesAutoTls; },
 /* harmony export */   mg: function() { return /* binding */ socketsOf; },
+/* harmony export */   pM: function() { return /* binding */ compareWithSettings; },
 /* harmony export */   pY: function() { return /* binding */ misadvertisedUrls; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
@@ -5956,7 +5956,7 @@ const checkQuota = (settings, reported) => {
 	const problem = `it reports a quota of ${reported} bytes, and its settings say ${expected}`;
 	return { mismatches: reported === expected ? [] : [{ kind: 'quota-not-in-force', problem }], unchecked: [] };
 };
-const judgeInForce = ({ settings, sockets, quotaBytes }) => {
+const compareWithSettings = ({ settings, sockets, quotaBytes }) => {
 	if (settings === undefined)
 		return { mismatches: [], unchecked: ['whether its settings are in effect'] };
 	const parts = [checkSockets(settings, sockets), checkQuota(settings, quotaBytes)];
@@ -27560,7 +27560,7 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 	}
 	return {
 		...unlimited,
-		changes: changes.map((change) => change.down ? change : { ...change, parts: new Map(), rewritten: false }),
+		changes: changes.map((change) => change.down ? change : { ...change, parts: new Map(), rewritesUnit: false }),
 		notes: ['the others are restarted once all members are up and have saved a raft snapshot'],
 	};
 };
@@ -28090,10 +28090,10 @@ const correct = {
 	writes: true,
 	plan: ({ changes }) => changes
 		.filter((change) => change.correct.length > 0)
-		.map(({ member, correct: reasons, rewritten, parts }) => ({
+		.map(({ member, correct: reasons, rewritesUnit, parts }) => ({
 		member: member.name,
 		reason: reasons.join('; '),
-		...(rewritten && !parts.has('unit') && { unit: true }),
+		...(rewritesUnit && !parts.has('unit') && { unit: true }),
 	})),
 };
 const tools = {
@@ -28125,13 +28125,13 @@ const lateCertificates = {
 	affectsMember: true,
 	plan: (facts) => orderedRenewals(renewalsWaitForRestarts(facts) ? facts.changes.filter(({ cutOff }) => !cutOff) : []),
 };
-const renewalsWaitForRestarts = (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).some(({ down, mendsLinks, parts }) => down || mendsLinks !== undefined || parts.has('address'));
+const renewalsWaitForRestarts = (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).some(({ down, repairedLinks, parts }) => down || repairedLinks !== undefined || parts.has('address'));
 const orderedRenewals = (changes) => {
 	const renewing = changes.filter(({ renew }) => renew.length > 0);
 	return [
 		...renewing.filter(({ cutOff }) => cutOff),
-		...renewing.filter(({ cutOff, leads }) => !cutOff && !leads),
-		...renewing.filter(({ cutOff, leads }) => !cutOff && leads),
+		...renewing.filter(({ cutOff, isLeader }) => !cutOff && !isLeader),
+		...renewing.filter(({ cutOff, isLeader }) => !cutOff && isLeader),
 	].map(({ member, renew, cutOff }) => ({
 		member: member.name,
 		reason: renew.join('; '),
@@ -28156,7 +28156,7 @@ const snapshot = {
 		? []
 		: [{ ...snapshotOn, ...(0,_retention_js__WEBPACK_IMPORTED_MODULE_3__/* .planRetention */ .S)(desired, observed, snapshotOn.member) }],
 };
-const preferFollower = (up) => up.find(({ leads }) => !leads) ?? up[0];
+const preferFollower = (up) => up.find(({ isLeader }) => !isLeader) ?? up[0];
 const snapshotMember = ({ snapshot: { when } }, changes, versionChanges) => when === 'never' || (when === 'auto' && !versionChanges)
 	? undefined
 	: preferFollower((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_1__/* .preferringIntactData */ .EM)(changes.filter(({ down }) => !down)));
@@ -28198,9 +28198,9 @@ const rollingRestart = {
 		const restarting = (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts);
 		const inOrder = [
 			...restarting.filter(({ down }) => down),
-			...restarting.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks !== undefined),
-			...restarting.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks === undefined),
-			...restarting.filter(({ down, leads }) => !down && leads),
+			...restarting.filter(({ down, isLeader, repairedLinks }) => !down && !isLeader && repairedLinks !== undefined),
+			...restarting.filter(({ down, isLeader, repairedLinks }) => !down && !isLeader && repairedLinks === undefined),
+			...restarting.filter(({ down, isLeader }) => !down && isLeader),
 		];
 		return inOrder.map((change) => ({
 			member: change.member.name,
@@ -28210,7 +28210,7 @@ const rollingRestart = {
 		}));
 	},
 };
-const firstOrLastTurn = ({ down, leads }) => down ? { turn: 'first' } : leads ? { turn: 'last' } : {};
+const firstOrLastTurn = ({ down, isLeader }) => down ? { turn: 'first' } : isLeader ? { turn: 'last' } : {};
 const prune = {
 	kind: 'prune',
 	description: 'Deletes old releases from the hosts, except those in `keep` (X.Y.Z) and those in use.',
@@ -35638,7 +35638,7 @@ const runningWarnings = (desired, host, discovery) => {
 	const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer];
 	const isOurs = (0,unit/* isOurUnit */.ru)(host.unitHeading);
 	const settings = (0,settings_settings/* knownSettings */.Xd)(host, config);
-	const { mismatches } = (0,in_force/* judgeInForce */._1)({ settings, sockets: host.sockets, quotaBytes: undefined });
+	const { mismatches } = (0,in_force/* compareWithSettings */.pM)({ settings, sockets: host.sockets, quotaBytes: undefined });
 	const service = host.signals.service.ok ? host.signals.service.value : undefined;
 	const risks = (0,warnings_risks/* riskySettings */.e8)(desired, { ...host, config }, !isOurs);
 	const advice = [
@@ -42388,4 +42388,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3d1155c5e51cd859cacdaf3a657aa9f7e575100d000055c481202a9858150596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd327408ec3aaf2ec3fddcd282584906a353e6c798ab4468beee45575d1638ebd') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1508,8 +1508,8 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 		host,
 		down: !isActive || status === undefined,
 		cutOff,
-		leads: status?.isLeader ?? false,
-		mendsLinks: undefined,
+		isLeader: status?.isLeader ?? false,
+		repairedLinks: undefined,
 		version,
 		parts,
 		correct: [],
@@ -1525,7 +1525,7 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 		],
 		unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
 		override: { flags: requested.flags, config: dropIn?.files?.config },
-		rewritten: parts.has('unit'),
+		rewritesUnit: parts.has('unit'),
 		warnings: [
 			...pending.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
 			...remarks.warnings,
@@ -1735,7 +1735,7 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(48992);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24869);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80575);
 /* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42204);
 /* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51075);
 /* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(30612);
@@ -2681,7 +2681,7 @@ var summary = __webpack_require__(66844);
 const limitWithoutQuorum = (change) => ({
 	...change,
 	parts: new Map(),
-	rewritten: false,
+	rewritesUnit: false,
 	renew: change.cutOff ? change.renew : [],
 });
 const describeCurrentCluster = (desired, observed, rollout) => {
@@ -2755,9 +2755,9 @@ const assessChange = (desired, observed, { now, moved = [] }, laterTargets) => {
 	};
 };
 const deadLinkFindings = (desired, observed, changes) => {
-	const restored = changes.flatMap(({ member, mendsLinks, cutOff, down, parts, renew }) => {
+	const restored = changes.flatMap(({ member, repairedLinks, cutOff, down, parts, renew }) => {
 		const comesBack = cutOff || (down && parts.size + renew.length > 0);
-		const links = mendsLinks ?? (comesBack ? 'own' : undefined);
+		const links = repairedLinks ?? (comesBack ? 'own' : undefined);
 		return links === undefined ? [] : [[member.name, links]];
 	});
 	const rejected = changes.flatMap(({ member, cutOff }) => (cutOff ? [member.name] : []));
@@ -2840,7 +2840,7 @@ const planAllowedChange = (assessment) => {
 	if ((0,plan_kind/* onlyFinishesEarlierWork */.Dl)(stages))
 		return { ...planWithoutChanges(assessment, { stages, units }), ...common };
 	const files = changes
-		.filter(({ rewritten }) => rewritten)
+		.filter(({ rewritesUnit }) => rewritesUnit)
 		.flatMap(({ host, unit, override }) => override && (0,adopted/* isAdopted */.YP)(host)
 		? (0,differences/* dropInFileChanges */.Qk)(host, unit, override.config)
 		: (0,text_diff/* unitChange */.ZX)(desired, host, unit));
@@ -3024,8 +3024,8 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 		host,
 		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .isMemberDown */ .Rd)(observed, member),
 		cutOff: cutOff && canSwapWhileRunning,
-		leads: status?.isLeader ?? false,
-		mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksRepairedByRestart */ .Uu)(desired, observed, member) : undefined,
+		isLeader: status?.isLeader ?? false,
+		repairedLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksRepairedByRestart */ .Uu)(desired, observed, member) : undefined,
 		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .servedVersion */ .aw)(host, observed.cluster),
 		parts,
 		correct: liveReasons('modes', 'directories', 'boot', 'unit'),
@@ -3038,7 +3038,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 			...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
 		],
 		unit,
-		rewritten: differences.some(({ aspect }) => aspect === 'unit'),
+		rewritesUnit: differences.some(({ aspect }) => aspect === 'unit'),
 		warnings: [
 			...(restarts ? [] : inherited).map(({ problem, next, setsFlags }) => ({
 				text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,
@@ -3119,7 +3119,7 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(48992);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81199);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(24869);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
 /* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
 /* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(68578);
@@ -3366,10 +3366,10 @@ const holdBack = (change) => {
 		...change,
 		parts: new Map(start),
 		keepsVersion: true,
-		mendsLinks: undefined,
+		repairedLinks: undefined,
 		...(override && { override: { flags: [] } }),
 		...(parts.has('unit') && {
-			rewritten: false,
+			rewritesUnit: false,
 			unit: (override ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
 		}),
 	};
@@ -3576,7 +3576,7 @@ const memberNameOrId = (cluster, memberId) => cluster?.members.find(({ id }) => 
 
 /***/ }),
 
-/***/ 24869:
+/***/ 80575:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -3627,7 +3627,7 @@ var checks_database = __webpack_require__(5792);
 var environment = __webpack_require__(42204);
 // EXTERNAL MODULE: ./src/etcd/settings/environment.ts
 var settings_environment = __webpack_require__(53903);
-;// CONCATENATED MODULE: ./src/plan/checks/host-requirements.ts
+;// CONCATENATED MODULE: ./src/plan/checks/needs.ts
 /*
  * The requirements that a host must meet for each task. sh/facts/prerequisites.sh reads them with the other
  * facts, and docs/hosts.md lists them. Only the requirements of the planned tasks are checked, so an old host
@@ -4806,7 +4806,7 @@ const unmountedDataDiskFinding = (point, data) => unmountedDiskFinding(point, `:
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
 /* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(86439);
 /* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16905);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(24869);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
 /* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5792);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(77913);
 /* harmony import */ var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(45612);
@@ -4867,7 +4867,7 @@ const planBackup = (desired, observed) => {
 	const { name } = source.member;
 	const snapshotOn = {
 		member: name,
-		reason: !source.leads
+		reason: !source.isLeader
 			? 'it is a follower'
 			: sources.length > 1
 				? 'all others use an outdated member list'
@@ -4928,7 +4928,7 @@ const snapshotSources = ({ members }, { hosts }, cluster) => members.flatMap((me
 	const isLearner = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .findListedMember */ .TB)(cluster, member.peerUrl)?.isLearner === true;
 	return host === undefined || status?.raft === undefined || isElsewhere || isLearner
 		? []
-		: [{ member, host, status, leads: status.isLeader }];
+		: [{ member, host, status, isLeader: status.isLeader }];
 });
 const refusalWithoutSource = ({ members }, observed, { purpose, ifDenied, ifDown }) => {
 	const denied = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__/* .authenticationFindings */ .NJ)(observed, purpose);
@@ -5862,7 +5862,7 @@ var settings_settings = __webpack_require__(42445);
 // EXTERNAL MODULE: ./src/etcd/settings/tls.ts
 var tls = __webpack_require__(16887);
 // EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
-var checks = __webpack_require__(24869);
+var checks = __webpack_require__(80575);
 // EXTERNAL MODULE: ./src/plan/checks/environment.ts
 var environment = __webpack_require__(42204);
 // EXTERNAL MODULE: ./src/plan/checks/identity.ts
@@ -6353,8 +6353,8 @@ const planLayoutChange = (target, observed, member, now) => {
 		host,
 		down: false,
 		cutOff: false,
-		leads: observed.cluster?.statuses?.some((status) => status.member === member.name && status.isLeader) ?? false,
-		mendsLinks: undefined,
+		isLeader: observed.cluster?.statuses?.some((status) => status.member === member.name && status.isLeader) ?? false,
+		repairedLinks: undefined,
 		version: target.release.version,
 		parts: new Map([['layout', describeLayoutChange(target, host)]]),
 		correct: [],
@@ -6366,7 +6366,7 @@ const planLayoutChange = (target, observed, member, now) => {
 			...(0,environment/* environmentFindings */.c9)(target, member, (0,old_unit/* withoutOldUnit */.oO)(host, target.layout)),
 		],
 		unit,
-		rewritten: true,
+		rewritesUnit: true,
 		notes: (0,plan_findings/* when */.z)(!(0,obstacles/* keepsTlsFiles */.xA)(target, host), describeCertificates(target)),
 		warnings: (0,old_unit/* oldUnitWarnings */.Z_)(host, target.layout, unit),
 	};
@@ -7609,7 +7609,7 @@ const planOnlyRenewals = (desired, observed, now, isUrgent) => {
 	const changes = desired.members
 		.map((member) => (0,change_member/* memberChange */.f)(desired, { ...observed, hosts }, member, { trust, now }))
 		.filter((change) => isUrgent(change) && change.findings.length === 0)
-		.map((change) => ({ ...change, parts: new Map(), rewritten: false, correct: [], tools: [] }));
+		.map((change) => ({ ...change, parts: new Map(), rewritesUnit: false, correct: [], tools: [] }));
 	if (changes.length === 0 || trust.findings.length > 0)
 		return undefined;
 	const { findings, notes } = (0,change_quorum/* checkReadiness */.Ll)(desired, observed, changes, { snapshotOn: undefined, rolls: 1 });
@@ -10268,7 +10268,7 @@ const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81199);
 /* harmony import */ var _bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(84688);
 /* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(23623);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(24869);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80575);
 /* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(5792);
 /* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61591);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19180);
@@ -10483,7 +10483,7 @@ const planMembers = (requested, observed, change, now) => {
 	const snapshotCandidates = (staying.length > 0 ? staying : serving).map(({ name }) => ({
 		member: name,
 		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, { name }),
-		leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
+		isLeader: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
 	}));
 	const snapshotSource = requested.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_19__/* .preferFollower */ .nN)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_10__/* .preferringIntactData */ .EM)(snapshotCandidates));
 	const description = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .describeMembershipChange */ .WC)(cluster.members, change);
@@ -11322,7 +11322,7 @@ const planStartAtNewAddress = (requested, observed, now) => {
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(86439);
 /* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16905);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24869);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80575);
 /* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
 /* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76481);
@@ -11919,7 +11919,7 @@ const neighbourRemarks = (host, { services }) => {
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
 /* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(5565);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69818);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(24869);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80575);
 /* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(54864);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19180);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
@@ -12093,7 +12093,7 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 /* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(24869);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
 /* harmony import */ var _checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(95064);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
 /* harmony import */ var _guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(87514);
@@ -15328,4 +15328,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3d1155c5e51cd859cacdaf3a657aa9f7e575100d000055c481202a9858150596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd327408ec3aaf2ec3fddcd282584906a353e6c798ab4468beee45575d1638ebd') throw new Error('etcd-deploy was updated during this run; run it again');

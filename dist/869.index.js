@@ -993,7 +993,7 @@ const checkSettingsInEffect = ({ inputs: { desired } }, step, endpoints) => Prom
 	const settings = running?.environment?.process && (0,settings_settings/* knownSettings */.Xd)({ ...running, ...(adopted && { adopted }) });
 	// The plan of a deploy has warned already.
 	const warnings = desired.operation === 'deploy' ? [] : (0,weak_settings/* settingWarnings */.YI)(settings ?? []);
-	return { member, warnings, ...(0,in_force/* judgeInForce */._1)({ settings, sockets: running?.sockets, quotaBytes }) };
+	return { member, warnings, ...(0,in_force/* compareWithSettings */.pM)({ settings, sockets: running?.sockets, quotaBytes }) };
 }));
 const requireSettingsInEffect = ({ ci, progress }, results) => {
 	const merged = (pick) => (0,plan_steps/* mergeMessages */.jw)(results.flatMap((one) => pick(one).map((text) => (0,message/* ofMember */.mB)(one.member, text))));
@@ -1244,4 +1244,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3d1155c5e51cd859cacdaf3a657aa9f7e575100d000055c481202a9858150596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd327408ec3aaf2ec3fddcd282584906a353e6c798ab4468beee45575d1638ebd') throw new Error('etcd-deploy was updated during this run; run it again');

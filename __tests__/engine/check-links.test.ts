@@ -23,7 +23,7 @@ const mending = (...names: readonly string[]): RolloutTask => {
   const task = taskOf('3.5.30')
   const mendedBy = (name: string) =>
     names.includes(`${name}*`) ? 'all' : names.includes(name) ? 'own' : undefined
-  return { ...task, members: task.members.map((one) => ({ ...one, mendsLinks: mendedBy(one.name) })) }
+  return { ...task, members: task.members.map((one) => ({ ...one, repairedLinks: mendedBy(one.name) })) }
 }
 
 interface Case {

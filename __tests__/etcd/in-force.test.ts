@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { judgeInForce, type ObservedEtcd, socketsIn } from '../../src/etcd/settings/in-force.js'
+import { compareWithSettings, type ObservedEtcd, socketsIn } from '../../src/etcd/settings/in-force.js'
 
 const GIB = 1024 ** 3
 const SETTINGS = {
@@ -42,14 +42,14 @@ it.each<[string, ObservedEtcd, string[]]>([
   ['a different quota', seen({ 'quota-backend-bytes': `${8 * GIB}` }, BOTH), ['quota-not-in-force']],
   ['a quota that is no longer configured', seen({}, BOTH, 8 * GIB), ['quota-not-in-force']],
 ])('configured settings are compared with a running etcd that has %s', (_, facts, kinds) => {
-  const { mismatches, unchecked } = judgeInForce(facts)
+  const { mismatches, unchecked } = compareWithSettings(facts)
   expect([mismatches.map(({ kind }) => kind), unchecked]).toEqual([kinds, []])
 })
 
 it.each(['settings', 'sockets', 'quotaBytes'] as const)(
   "a setting is reported as unchecked, not as wrong, if the running etcd's %s cannot be read",
   (fact) => {
-    const { mismatches, unchecked } = judgeInForce({
+    const { mismatches, unchecked } = compareWithSettings({
       ...seen({ 'quota-backend-bytes': `${2 * GIB}` }, BOTH),
       [fact]: undefined,
     })

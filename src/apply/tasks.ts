@@ -68,7 +68,7 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
       name: member.name,
       votes: isVoter(observed, member),
       wasDown: isMemberDown(observed, member),
-      mendsLinks: linksRepairedByRestart(desired, observed, member),
+      repairedLinks: linksRepairedByRestart(desired, observed, member),
       version: versionAfter({ desired, observed, plan }, member),
       quotaBytes: databaseQuota(desired, member.name),
       roll: rolling.includes(member.name),

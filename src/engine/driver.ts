@@ -282,7 +282,7 @@ export interface RolloutTask {
     /** True if the plan saw it down. Its change is then a repair, even if it serves by now. */
     readonly wasDown?: boolean
     /** The missing peer connections that its restart is expected to repair, if any. */
-    readonly mendsLinks?: LinksFixedByRestart | undefined
+    readonly repairedLinks?: LinksFixedByRestart | undefined
     /** True if its unconfirmed change may have enabled TLS on its peer port. */
     readonly gotPeerTls?: boolean
     /** Set if its restart changes its peer URL, which the member list must follow. */

@@ -167,7 +167,7 @@ const pendingLinkRepair = (
 /** As in the plan, a member that was down is expected to come back with its outgoing connections. */
 export const linksRepairedBy = (
   member: RolloutTask['members'][number] | undefined,
-): LinksFixedByRestart | undefined => member?.mendsLinks ?? (member?.wasDown ? 'own' : undefined)
+): LinksFixedByRestart | undefined => member?.repairedLinks ?? (member?.wasDown ? 'own' : undefined)
 
 const someoneReachesQuorum = (up: readonly MemberView[], required: LinkRequirements): boolean => {
   const voters = voterNames(required)

@@ -16,9 +16,9 @@ export interface MemberChange {
   readonly down: boolean
   /** True if all members reject its certificate (`isCutOff`), and a new certificate fixes that. */
   readonly cutOff: boolean
-  readonly leads: boolean
+  readonly isLeader: boolean
   /** The missing connections that its restart repairs; undefined if none. */
-  readonly mendsLinks: LinksFixedByRestart | undefined
+  readonly repairedLinks: LinksFixedByRestart | undefined
   /** The version that it runs, X.Y.Z; empty if unknown. */
   readonly version: string
   /** Set if it stays on `version`, whatever the target's release is. */
@@ -36,7 +36,7 @@ export interface MemberChange {
   /** Set for an adopted member, whose `unit` is our drop-in. */
   readonly override?: Pick<PlannedUnit, 'config' | 'flags'>
   /** True if the unit on the host differs from `unit`. */
-  readonly rewritten: boolean
+  readonly rewritesUnit: boolean
   readonly notes: readonly Message[]
   /** Problems that its next restart would run into, if this run does not restart it. */
   readonly warnings: readonly Message[]

@@ -10,7 +10,7 @@ import {
   redactText,
 } from '../etcd/settings/redact.js'
 
-/** The inputs, with operation and mode in one word. */
+/** The inputs, with operation and mode combined into one name. */
 type RecordedDesired = Omit<Desired, 'operation' | 'mode'> & { readonly operation: OperationName }
 
 interface RecordedHost extends HostObserved {

@@ -6,7 +6,7 @@ import type { HostCapabilities } from '../../../src/cluster/facts/capabilities.j
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { renderUnit } from '../../../src/etcd/unit/unit.js'
 import { checkHost } from '../../../src/plan/checks/checks.js'
-import { REQUIRED_BINARIES, SYSTEMD_NEEDS } from '../../../src/plan/checks/host-requirements.js'
+import { REQUIRED_BINARIES, SYSTEMD_NEEDS } from '../../../src/plan/checks/needs.js'
 import type { HostTask } from '../../../src/plan/checks/space.js'
 import { expectWording } from '../findings.js'
 import * as w from '../world.js'

@@ -7,7 +7,7 @@ export interface InaccessibleDirectory {
   readonly of: 'bin' | 'other'
 }
 
-/** What a host has of the things that work on it needs (plan/checks/host-requirements.ts). */
+/** What a host has of the things that work on it needs (plan/checks/needs.ts). */
 export interface HostCapabilities {
   /** Programs that are missing, or lack an option that is needed. */
   readonly lacks: readonly string[]

@@ -130,7 +130,7 @@ const checkQuota = (settings: readonly EtcdFlag[], reported: ObservedEtcd['quota
 /**
  * Checks whether an etcd's open sockets and quota match its settings, and lists what could not be checked.
  */
-export const judgeInForce = ({ settings, sockets, quotaBytes }: ObservedEtcd): SettingsCheck => {
+export const compareWithSettings = ({ settings, sockets, quotaBytes }: ObservedEtcd): SettingsCheck => {
   if (settings === undefined) return { mismatches: [], unchecked: ['whether its settings are in effect'] }
   const parts = [checkSockets(settings, sockets), checkQuota(settings, quotaBytes)]
   return {

@@ -11,7 +11,7 @@ import type { Message } from '../../message.js'
 import type { Plan, StepPlan } from '../plan.js'
 import { isAdopted, startConfigOf } from '../state/adopted.js'
 
-/** Adds the flags in force to every finding and warning that has `setsFlags`. */
+/** Adds the recorded flags to every finding and warning that has `setsFlags`. */
 export const withRecordedArgs = (plan: Plan, request: Desired, { hosts }: Observed): Plan => {
   if (request.etcd.args.length > 0 || request.ownLayout) return plan
   const recorded = hosts

@@ -77,7 +77,7 @@ import { summariseChange } from './summary.js'
 const limitWithoutQuorum = (change: MemberChange): MemberChange => ({
   ...change,
   parts: new Map(),
-  rewritten: false,
+  rewritesUnit: false,
   renew: change.cutOff ? change.renew : [],
 })
 
@@ -228,9 +228,9 @@ const deadLinkFindings = (
   observed: Observed,
   changes: readonly MemberChange[],
 ): readonly Finding[] => {
-  const restored = changes.flatMap(({ member, mendsLinks, cutOff, down, parts, renew }) => {
+  const restored = changes.flatMap(({ member, repairedLinks, cutOff, down, parts, renew }) => {
     const comesBack = cutOff || (down && parts.size + renew.length > 0)
-    const links = mendsLinks ?? (comesBack ? 'own' : undefined)
+    const links = repairedLinks ?? (comesBack ? 'own' : undefined)
     return links === undefined ? [] : [[member.name, links] as const]
   })
   const rejected = changes.flatMap(({ member, cutOff }) => (cutOff ? [member.name] : []))
@@ -343,7 +343,7 @@ const planAllowedChange = (assessment: Assessment): ReadyPlan => {
   if (onlyFinishesEarlierWork(stages))
     return { ...planWithoutChanges(assessment, { stages, units }), ...common }
   const files = changes
-    .filter(({ rewritten }) => rewritten)
+    .filter(({ rewritesUnit }) => rewritesUnit)
     .flatMap(({ host, unit, override }) =>
       override && isAdopted(host)
         ? dropInFileChanges(host, unit, override.config)

@@ -110,8 +110,8 @@ const changeInOurLayout = (
     host,
     down: isMemberDown(observed, member),
     cutOff: cutOff && canSwapWhileRunning,
-    leads: status?.isLeader ?? false,
-    mendsLinks: restarts ? linksRepairedByRestart(desired, observed, member) : undefined,
+    isLeader: status?.isLeader ?? false,
+    repairedLinks: restarts ? linksRepairedByRestart(desired, observed, member) : undefined,
     version: servedVersion(host, observed.cluster),
     parts,
     correct: liveReasons('modes', 'directories', 'boot', 'unit'),
@@ -124,7 +124,7 @@ const changeInOurLayout = (
       ...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
     ],
     unit,
-    rewritten: differences.some(({ aspect }) => aspect === 'unit'),
+    rewritesUnit: differences.some(({ aspect }) => aspect === 'unit'),
     warnings: [
       ...(restarts ? [] : inherited).map(({ problem, next, setsFlags }) => ({
         text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,

@@ -97,10 +97,10 @@ const holdBack = (change: MemberChange): MemberChange => {
     ...change,
     parts: new Map(start),
     keepsVersion: true,
-    mendsLinks: undefined,
+    repairedLinks: undefined,
     ...(override && { override: { flags: [] } }),
     ...(parts.has('unit') && {
-      rewritten: false,
+      rewritesUnit: false,
       unit: (override ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
     }),
   }

@@ -24,7 +24,7 @@ import { alarmFindings } from './alarms.js'
 import { authenticationFindings } from './authentication.js'
 import { deletedDataCheck } from './database.js'
 import { settingsCheck } from './environment.js'
-import { REQUIREMENT_CHECKS } from './host-requirements.js'
+import { REQUIREMENT_CHECKS } from './needs.js'
 import {
   type HostCheck,
   type WorkOnHost,

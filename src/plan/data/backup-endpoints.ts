@@ -57,7 +57,7 @@ export const endpointsWithData = ({ verdict, cluster }: EndpointsObserved): read
 
 /** Picks the endpoint that gives the snapshot: a follower, else the leader. Undefined if none can. */
 export const sourceEndpoint = (observed: EndpointsObserved): EndpointHealth | undefined =>
-  preferFollower(endpointsWithData(observed).map((one) => ({ ...one, leads: one.isLeader })))
+  preferFollower(endpointsWithData(observed))
 
 export interface BackupAtEndpoints extends EndpointsObserved, Pick<Observed, 'source'> {
   /** etcd's error message if this client lacks the role root. */

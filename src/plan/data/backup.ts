@@ -36,7 +36,7 @@ interface SnapshotSource {
   readonly member: Member
   readonly host: HostObserved
   readonly status: MemberStatus
-  readonly leads: boolean
+  readonly isLeader: boolean
 }
 
 /**
@@ -69,7 +69,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const { name } = source.member
   const snapshotOn = {
     member: name,
-    reason: !source.leads
+    reason: !source.isLeader
       ? 'it is a follower'
       : sources.length > 1
         ? 'all others use an outdated member list'
@@ -155,7 +155,7 @@ export const snapshotSources = (
     const isLearner = findListedMember(cluster, member.peerUrl)?.isLearner === true
     return host === undefined || status?.raft === undefined || isElsewhere || isLearner
       ? []
-      : [{ member, host, status, leads: status.isLeader }]
+      : [{ member, host, status, isLeader: status.isLeader }]
   })
 
 /**

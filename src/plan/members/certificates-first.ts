@@ -99,7 +99,7 @@ const planOnlyRenewals = (
   const changes = desired.members
     .map((member) => memberChange(desired, { ...observed, hosts }, member, { trust, now }))
     .filter((change) => isUrgent(change) && change.findings.length === 0)
-    .map((change) => ({ ...change, parts: new Map(), rewritten: false, correct: [], tools: [] }))
+    .map((change) => ({ ...change, parts: new Map(), rewritesUnit: false, correct: [], tools: [] }))
   if (changes.length === 0 || trust.findings.length > 0) return undefined
   const { findings, notes } = checkReadiness(desired, observed, changes, { snapshotOn: undefined, rolls: 1 })
   if (findings.length > 0) return blocked('the hosts are not ready for new certificates', { findings })

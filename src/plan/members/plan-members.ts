@@ -286,7 +286,7 @@ export const planMembers = (
   const snapshotCandidates = (staying.length > 0 ? staying : serving).map(({ name }) => ({
     member: name,
     host: hostOf(observed, { name }),
-    leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
+    isLeader: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
   }))
   const snapshotSource =
     requested.snapshot.when === 'never' ? undefined : preferFollower(preferringIntactData(snapshotCandidates))

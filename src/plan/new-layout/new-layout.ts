@@ -164,9 +164,9 @@ const planLayoutChange = (
     host,
     down: false,
     cutOff: false,
-    leads:
+    isLeader:
       observed.cluster?.statuses?.some((status) => status.member === member.name && status.isLeader) ?? false,
-    mendsLinks: undefined,
+    repairedLinks: undefined,
     version: target.release.version,
     parts: new Map([['layout', describeLayoutChange(target, host)]]),
     correct: [],
@@ -178,7 +178,7 @@ const planLayoutChange = (
       ...environmentFindings(target, member, withoutOldUnit(host, target.layout)),
     ],
     unit,
-    rewritten: true,
+    rewritesUnit: true,
     notes: when(!keepsTlsFiles(target, host), describeCertificates(target)),
     warnings: oldUnitWarnings(host, target.layout, unit),
   }

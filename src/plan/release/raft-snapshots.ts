@@ -196,7 +196,7 @@ export const limitChangesUntilRaftSnapshots = (
   return {
     ...unlimited,
     changes: changes.map((change) =>
-      change.down ? change : { ...change, parts: new Map(), rewritten: false },
+      change.down ? change : { ...change, parts: new Map(), rewritesUnit: false },
     ),
     notes: ['the others are restarted once all members are up and have saved a raft snapshot'],
   }

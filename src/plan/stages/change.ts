@@ -55,10 +55,10 @@ export const correct: StageDefinition<'correct'> = {
   plan: ({ changes }) =>
     changes
       .filter((change) => change.correct.length > 0)
-      .map(({ member, correct: reasons, rewritten, parts }) => ({
+      .map(({ member, correct: reasons, rewritesUnit, parts }) => ({
         member: member.name,
         reason: reasons.join('; '),
-        ...(rewritten && !parts.has('unit') && { unit: true }),
+        ...(rewritesUnit && !parts.has('unit') && { unit: true }),
       })),
 }
 
@@ -106,7 +106,7 @@ export const lateCertificates: StageDefinition<'late-certificates'> = {
  */
 const renewalsWaitForRestarts = (facts: PlannedWork): boolean =>
   changesWithRestart(facts).some(
-    ({ down, mendsLinks, parts }) => down || mendsLinks !== undefined || parts.has('address'),
+    ({ down, repairedLinks, parts }) => down || repairedLinks !== undefined || parts.has('address'),
   )
 
 /** The order is: members whose certificate the others reject, then followers, then the leader. */
@@ -114,8 +114,8 @@ const orderedRenewals = (changes: readonly MemberChange[]): readonly Renewal[] =
   const renewing = changes.filter(({ renew }) => renew.length > 0)
   return [
     ...renewing.filter(({ cutOff }) => cutOff),
-    ...renewing.filter(({ cutOff, leads }) => !cutOff && !leads),
-    ...renewing.filter(({ cutOff, leads }) => !cutOff && leads),
+    ...renewing.filter(({ cutOff, isLeader }) => !cutOff && !isLeader),
+    ...renewing.filter(({ cutOff, isLeader }) => !cutOff && isLeader),
   ].map(({ member, renew, cutOff }) => ({
     member: member.name,
     reason: renew.join('; '),
@@ -148,8 +148,8 @@ export const snapshot: StageDefinition<'snapshot'> = {
 }
 
 /** Picks the first follower. The leader is busier, and is picked only if there is no follower. */
-export const preferFollower = <T extends { readonly leads: boolean }>(up: readonly T[]): T | undefined =>
-  up.find(({ leads }) => !leads) ?? up[0]
+export const preferFollower = <T extends { readonly isLeader: boolean }>(up: readonly T[]): T | undefined =>
+  up.find(({ isLeader }) => !isLeader) ?? up[0]
 
 /** Picks the member for the snapshot before a rolling restart; undefined if none is wanted or possible. */
 export const snapshotMember = (
@@ -208,9 +208,13 @@ export const rollingRestart: StageDefinition<'roll'> = {
     const restarting = changesWithRestart(facts)
     const inOrder = [
       ...restarting.filter(({ down }) => down),
-      ...restarting.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks !== undefined),
-      ...restarting.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks === undefined),
-      ...restarting.filter(({ down, leads }) => !down && leads),
+      ...restarting.filter(
+        ({ down, isLeader, repairedLinks }) => !down && !isLeader && repairedLinks !== undefined,
+      ),
+      ...restarting.filter(
+        ({ down, isLeader, repairedLinks }) => !down && !isLeader && repairedLinks === undefined,
+      ),
+      ...restarting.filter(({ down, isLeader }) => !down && isLeader),
     ]
     return inOrder.map((change) => ({
       member: change.member.name,
@@ -221,8 +225,8 @@ export const rollingRestart: StageDefinition<'roll'> = {
   },
 }
 
-const firstOrLastTurn = ({ down, leads }: MemberChange): Pick<InTurn, 'turn'> =>
-  down ? { turn: 'first' } : leads ? { turn: 'last' } : {}
+const firstOrLastTurn = ({ down, isLeader }: MemberChange): Pick<InTurn, 'turn'> =>
+  down ? { turn: 'first' } : isLeader ? { turn: 'last' } : {}
 
 /** A release takes 60 MB. The new one and the previous one are kept. */
 export const prune: StageDefinition<'prune'> = {

@@ -4,8 +4,8 @@ import type { PlannedWork } from './planned-work.js'
 /**
  * Everything about one kind of stage, except its executor (apply/apply-stages.ts).
  *
- * To add a stage, write its record, declare its item in `StageItems` in the same file, and list the record in
- * `CONTENTS`. The compiler then asks for the executor.
+ * To add a stage, write its definition, declare its item in `StageItems` in the same file, and list the
+ * definition in `STAGE_GROUPS`. The compiler then requires the executor.
  */
 export interface StageDefinition<K extends StageKind> {
   readonly kind: K

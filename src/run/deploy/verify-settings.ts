@@ -4,7 +4,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { overridePaths } from '../../cluster/paths.js'
-import { type SettingsCheck, judgeInForce } from '../../etcd/settings/in-force.js'
+import { type SettingsCheck, compareWithSettings } from '../../etcd/settings/in-force.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { Failure, kindsOf } from '../../failure.js'
 import type { EndpointHealth } from '../../health/verdict.js'
@@ -74,7 +74,7 @@ export const checkSettingsInEffect = (
         running?.environment?.process && knownSettings({ ...running, ...(adopted && { adopted }) })
       // The plan of a deploy has warned already.
       const warnings = desired.operation === 'deploy' ? [] : settingWarnings(settings ?? [])
-      return { member, warnings, ...judgeInForce({ settings, sockets: running?.sockets, quotaBytes }) }
+      return { member, warnings, ...compareWithSettings({ settings, sockets: running?.sockets, quotaBytes }) }
     }),
   )
 

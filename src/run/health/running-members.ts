@@ -7,7 +7,7 @@ import type { Discovery, MemberPems } from '../../cluster/paths.js'
 import { waitsForHook } from '../../cluster/roll/turn.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import { timeoutsInSettings } from '../../etcd/api/vital-signs.js'
-import { judgeInForce, servesClientsWithTls, misadvertisedUrls } from '../../etcd/settings/in-force.js'
+import { compareWithSettings, servesClientsWithTls, misadvertisedUrls } from '../../etcd/settings/in-force.js'
 import { quotaInSettings } from '../../etcd/settings/quota.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
@@ -57,7 +57,7 @@ const runningWarnings = (
   const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer]
   const isOurs = isOurUnit(host.unitHeading)
   const settings = knownSettings(host, config)
-  const { mismatches } = judgeInForce({ settings, sockets: host.sockets, quotaBytes: undefined })
+  const { mismatches } = compareWithSettings({ settings, sockets: host.sockets, quotaBytes: undefined })
   const service = host.signals.service.ok ? host.signals.service.value : undefined
   const risks = riskySettings(desired, { ...host, config }, !isOurs)
   const advice = [
