@@ -50,7 +50,7 @@ const build = ({ syntax }: Site, member: string, nameOf: typeof plainName): stri
  * Returns the words that sh makes of a line, without running the line. Operators, substitutions and patterns
  * in the literal parts are escaped, so that they come back as text.
  */
-const wordsOf = (line: string, { syntax }: Site): readonly string[] => {
+const splitArguments = (line: string, { syntax }: Site): readonly string[] => {
   const escaped = syntax.reduce(
     (text, part) => text.replace(part, () => part.replace(/[&|<>()$*~]/g, '\\$&')),
     line,
@@ -87,7 +87,7 @@ it.each(KINDS)(
       return new Failure({ where: member, what: `${member} is down`, next })
     })
     const printed = await printedAt80Columns(combineHostFailures(failures, 3))
-    const pasted = [...printed.matchAll(/paste:\s+(.*)/g)].map(([, line]) => wordsOf(line!, site))
+    const pasted = [...printed.matchAll(/paste:\s+(.*)/g)].map(([, line]) => splitArguments(line!, site))
 
     const expected = members.map((member) =>
       build(site, member, plainName)

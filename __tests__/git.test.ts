@@ -13,7 +13,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { storeOnRunner } from '../src/host/snapshot.js'
 import { writePrivately } from '../src/runner/files.js'
-import { ownFolder } from './host/private-directory.js'
+import { privateDirectory } from './host/private-directory.js'
 import { sha256 } from './runner/mirror.fixture.js'
 
 const SNAPSHOT = 'etcd-c1-20260101T000000Z-rev7.db'
@@ -26,7 +26,7 @@ const git = (...args: readonly string[]): string =>
 const wouldAdd = (): readonly string[] => git('add', '-A', '--dry-run').match(/(?<=^add ').*(?='$)/gm) ?? []
 
 beforeEach(() => {
-  home = ownFolder('git')
+  home = privateDirectory('git')
   root = join(home, 'repository')
   warnings = []
   mkdirSync(join(root, 'out'), { recursive: true })

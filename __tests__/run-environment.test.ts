@@ -91,21 +91,21 @@ describe('detecting the CI environment', () => {
   })
 
   it('keeps writing results to a directory that has those of an earlier run, because a script may read them', () => {
-    const folder = mkdtempSync(join(tmpdir(), 'place-'))
+    const dir = mkdtempSync(join(tmpdir(), 'place-'))
     const resultsOf = (env = {}, asked = '') =>
-      detectEnvironment('command-line', { HOME: '/h', ...env }, asked, folder).resultsDir
+      detectEnvironment('command-line', { HOME: '/h', ...env }, asked, dir).resultsDir
     try {
-      writeFileSync(join(folder, 'etcd-deploy-report-20261124.json'), '{}')
+      writeFileSync(join(dir, 'etcd-deploy-report-20261124.json'), '{}')
       expect(resultsOf()).toBeUndefined()
       for (const name of ['etcd-deploy.env', 'etcd-deploy-summary.md', 'etcd-deploy-junit.xml']) {
-        writeFileSync(join(folder, name), '')
-        expect(resultsOf(), name).toBe(folder)
+        writeFileSync(join(dir, name), '')
+        expect(resultsOf(), name).toBe(dir)
         expect(resultsOf({ ETCD_DEPLOY_RESULTS_DIR: '/out' })).toBe('/out')
         expect(resultsOf({}, '/asked')).toBe('/asked')
-        rmSync(join(folder, name))
+        rmSync(join(dir, name))
       }
     } finally {
-      rmSync(folder, { recursive: true })
+      rmSync(dir, { recursive: true })
     }
   })
 

@@ -2,7 +2,7 @@
 import { type ClientHttp2Session, connect } from 'node:http2'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { SecureContextOptions } from 'node:tls'
-import { ask } from '../campaign/etcd.js'
+import { unaryCall } from '../campaign/etcd.js'
 import { longestGap } from './figures.js'
 
 const EVERY_MS = 50
@@ -17,7 +17,7 @@ export const watchAvailability = (endpoint: string, tls: SecureContextOptions): 
   const reading = (async () => {
     while (stoppedAt === undefined) {
       try {
-        await ask(session, 'KV/Range', { 1: 'k' }, TIMEOUT_MS)
+        await unaryCall(session, 'KV/Range', { 1: 'k' }, TIMEOUT_MS)
         answeredAt.push(performance.now())
       } catch {
         session.destroy()

@@ -12,7 +12,7 @@ import { type Checkpoint, openCheckpoint } from './checkpoint.js'
 import { comparisons, hasRegressed } from './comparisons.js'
 import { measureDiagnose } from './diagnose.js'
 import { spread } from './figures.js'
-import { judgeCompared, measureGrowth, measureStatusOfAll } from './fleet.js'
+import { checkComparison, measureGrowth, measureStatusOfAll } from './fleet.js'
 import { lastRelease } from './last-release.js'
 import { measureLatency } from './latency.js'
 import { machineSpecs } from './machine.js'
@@ -20,7 +20,7 @@ import { measureOperations } from './operations.js'
 import type { Result } from './result.js'
 import { tablesOf } from './tables.js'
 import { lossesIn } from './upgrade-figures.js'
-import { readWish, type Wish } from './options.js'
+import { readOptions, type BenchOptions } from './options.js'
 
 /** Patch releases of one minor version, so that the benchmark can upgrade and downgrade between them. */
 const VERSIONS = ['3.5.30', '3.5.16'] as const
@@ -37,20 +37,22 @@ interface OtherBundle {
 
 const main = async (): Promise<void> => {
   const [load = 0] = loadavg()
-  const wish = readWish(process.argv.slice(2), process.env)
+  const options = readOptions(process.argv.slice(2), process.env)
   const hasOperations =
-    [wish.cases, wish.changes, wish.rtts, wish.clientsMb].flat().length > 0 || wish.restore
-  const other = await otherBundle(hasOperations ? (wish.against ?? lastRelease(import.meta.dirname)) : 'none')
+    [options.cases, options.changes, options.rtts, options.clientsMb].flat().length > 0 || options.restore
+  const other = await otherBundle(
+    hasOperations ? (options.against ?? lastRelease(import.meta.dirname)) : 'none',
+  )
   try {
-    const { write, resume, ...settings } = wish
+    const { write, resume, ...settings } = options
     const bundles = {
       bundle: digestOfBundle(dirname(BUNDLE)),
       against: other.dist && digestOfBundle(other.dist),
     }
     const checkpoint = openCheckpoint(CHECKPOINT, { ...settings, ...bundles, ...machineSpecs() }, resume)
-    await checkLimits(wish, checkpoint)
+    await checkLimits(options, checkpoint)
     if (!hasOperations) return
-    const result = await compareOperations(wish, other, load, checkpoint)
+    const result = await compareOperations(options, other, load, checkpoint)
     if (!write) return
     await writeFile(KEPT, `${JSON.stringify(result, null, 1)}\n`)
     execFileSync('script/generate', { stdio: 'inherit' })
@@ -61,27 +63,27 @@ const main = async (): Promise<void> => {
 
 /** Measures and prints the operations. A regression against the baseline bundle fails the run. */
 const compareOperations = async (
-  wish: Wish,
+  options: BenchOptions,
   { name: against, dist: otherDist }: OtherBundle,
   load: number,
   checkpoint: Checkpoint,
 ): Promise<Result> => {
   const hosts = Math.max(
-    ...wish.members,
-    wish.changes.length > 0 ? 4 : 0,
-    wish.restore || wish.rtts.length + wish.clientsMb.length > 0 ? 3 : 0,
+    ...options.members,
+    options.changes.length > 0 ? 4 : 0,
+    options.restore || options.rtts.length + options.clientsMb.length > 0 ? 3 : 0,
   )
   const lab = await labUp(LAB, hosts)
   const toolCache = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
   process.env['E2E_TOOL_CACHE'] = toolCache
   const setting = { lab, load, versions: VERSIONS, otherDist }
-  const figures = await measureOperations(wish, setting, checkpoint)
+  const figures = await measureOperations(options, setting, checkpoint)
   await rm(toolCache, { recursive: true, force: true })
 
   const result: Result = {
     date: new Date().toISOString().slice(0, 10),
     versions: VERSIONS,
-    rounds: wish.rounds,
+    rounds: options.rounds,
     ...(otherDist !== undefined && { against }),
     ...figures,
   }
@@ -95,8 +97,8 @@ const compareOperations = async (
 }
 
 /** Measures and prints the cases that have limits. A case over its limit fails the run. */
-const checkLimits = async (wish: Wish, checkpoint: Checkpoint): Promise<void> => {
-  const { fleet, diagnoseMb: sizesMb, latency, rounds } = wish
+const checkLimits = async (options: BenchOptions, checkpoint: Checkpoint): Promise<void> => {
+  const { fleet, diagnoseMb: sizesMb, latency, rounds } = options
   const [version] = VERSIONS
   const check = async (name: string, isWithinLimits: () => Promise<boolean>): Promise<void> => {
     if (await checkpoint(name, isWithinLimits)) return
@@ -105,7 +107,7 @@ const checkLimits = async (wish: Wish, checkpoint: Checkpoint): Promise<void> =>
   }
   for (const name of fleet) {
     await check(name, async () => {
-      const { line, holds } = judgeCompared(
+      const { line, holds } = checkComparison(
         name === 'status-all'
           ? await measureStatusOfAll(await labUp(LAB, 3), version, rounds)
           : await measureGrowth(name, rounds),

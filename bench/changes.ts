@@ -15,7 +15,7 @@ import type { Change, Changed } from './result.js'
 const SETTLED_MS = 5500
 
 /** The membership changes to measure, and the lab to measure them in. */
-export interface ChangesWish {
+export interface ChangesOptions {
   readonly lab: Lab
   readonly bundles: Bundles
   readonly version: string
@@ -36,7 +36,7 @@ const CHANGED: Readonly<Record<Change, number>> = { add: FOURTH, remove: FOURTH,
 
 const UNIT = '/etc/systemd/system/etcd.service'
 const KEPT_UNIT = '/root/etcd.service'
-const PUT_BACK = `[ ! -e ${KEPT_UNIT} ] || { mv ${KEPT_UNIT} ${UNIT}; systemctl daemon-reload; }`
+const RESTORE_UNIT = `[ ! -e ${KEPT_UNIT} ] || { mv ${KEPT_UNIT} ${UNIT}; systemctl daemon-reload; }`
 
 const WIPE = 'systemctl stop etcd; rm -rf /var/lib/etcd/member'
 
@@ -45,7 +45,7 @@ const WIPE = 'systemctl stop etcd; rm -rf /var/lib/etcd/member'
  * round.
  */
 export const measureChanges = async (
-  { lab, bundles, version, rounds, changes }: ChangesWish,
+  { lab, bundles, version, rounds, changes }: ChangesOptions,
   say: () => void,
 ): Promise<readonly Changed[]> => {
   if (changes.length === 0) return []
@@ -98,7 +98,7 @@ export const measureChanges = async (
           })
           to?.floorGaps.push(gap)
           // Restore the unit, so that the action does not see the manual edits as drift.
-          await floor.on(CHANGED[change], PUT_BACK)
+          await floor.on(CHANGED[change], RESTORE_UNIT)
           continue
         }
         const gap = await gapDuring(async () => {

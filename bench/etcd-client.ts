@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import { ask } from '../campaign/etcd.js'
+import { unaryCall } from '../campaign/etcd.js'
 
 /** The default of etcdctl's `--command-timeout`. */
 const WRITE_TIMEOUT_MS = 5000
@@ -110,7 +110,7 @@ export const startEtcdClient = async (
     const session = connect(`http://127.0.0.1:${port}`)
     await once(session, 'connect')
     return {
-      put: (key) => ask(session, 'KV/Put', { 1: key, 2: 'v' }, WRITE_TIMEOUT_MS),
+      put: (key) => unaryCall(session, 'KV/Put', { 1: key, 2: 'v' }, WRITE_TIMEOUT_MS),
       deliveredAt,
       holdsLease: async () => /remaining\(\d+s\)/.test(await etcdctl('lease', 'timetolive', lease)),
       close: () => {

@@ -28,7 +28,7 @@ export interface Compared {
 }
 
 /** Returns a line about a comparison, and whether its median ratio is within the limit. */
-export const judgeCompared = ({ case: name, times, others }: Compared) => {
+export const checkComparison = ({ case: name, times, others }: Compared) => {
   const { title, most } = FLEET_CASES[name]
   const found = ratios(times, others)
   return {
@@ -48,9 +48,9 @@ const command = async (cwd: string, words: readonly string[], proof: string): Pr
   return Math.round(performance.now() - start)
 }
 
-const inFolder = async <T>(work: (folder: string) => Promise<T>): Promise<T> => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
-  return work(folder).finally(() => rm(folder, { recursive: true, force: true }))
+const withTempDir = async <T>(work: (dir: string) => Promise<T>): Promise<T> => {
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
+  return work(dir).finally(() => rm(dir, { recursive: true, force: true }))
 }
 
 /** Measures both sides in each round, alternating their order. */
@@ -62,7 +62,7 @@ const compare = async (name: FleetCase, rounds: number, ...sides: (() => Promise
 }
 
 /** Writes a cluster file with three-member clusters, one known_hosts file, and a report for each cluster. */
-const writeFleet = async (folder: string, size: number): Promise<void> => {
+const writeFleet = async (dir: string, size: number): Promise<void> => {
   const lines = ['defaults:', '  version: 3.6.15', "  ssh-known-hosts: '@known_hosts'", 'clusters:']
   const keys: string[] = []
   const keyStart = Buffer.from('\0\0\0\x0bssh-ed25519\0\0\0\x20', 'latin1')
@@ -71,20 +71,20 @@ const writeFleet = async (folder: string, size: number): Promise<void> => {
     lines.push(`  c${n}:`, `    wave: ${1 + (n % 3)}`, `    hosts: [${hosts.join(', ')}]`)
     for (const host of hosts)
       keys.push(`${host} ssh-ed25519 ${Buffer.concat([keyStart, randomBytes(32)]).toString('base64')}`)
-    await mkdir(join(folder, `reports/c${n}`), { recursive: true })
+    await mkdir(join(dir, `reports/c${n}`), { recursive: true })
     const report = renderReportJson(outcome({ clusterName: `c${n}`, operation: 'health' }))
-    await writeFile(join(folder, `reports/c${n}/report.json`), report)
+    await writeFile(join(dir, `reports/c${n}/report.json`), report)
   }
-  await writeFile(join(folder, 'etcd-clusters.yml'), lines.join('\n'))
-  await writeFile(join(folder, 'known_hosts'), keys.join('\n'))
+  await writeFile(join(dir, 'etcd-clusters.yml'), lines.join('\n'))
+  await writeFile(join(dir, 'known_hosts'), keys.join('\n'))
 }
 
 /** Measures how an operation without hosts grows from 100 clusters to 1,000. */
 export const measureGrowth = (name: 'clusters' | 'overview', rounds: number): Promise<Compared> =>
-  inFolder(async (folder) => {
+  withTempDir(async (dir) => {
     const sides = []
     for (const size of [1000, 100]) {
-      const cwd = join(folder, String(size))
+      const cwd = join(dir, String(size))
       await writeFleet(cwd, size)
       sides.push(() => command(cwd, [name, '--results-dir=results'], `${size} clusters`))
     }
@@ -93,7 +93,7 @@ export const measureGrowth = (name: 'clusters' | 'overview', rounds: number): Pr
 
 /** Deploys nine clusters of one member on three hosts, and measures `status` of all behind a delay. */
 export const measureStatusOfAll = (lab: Lab, version: string, rounds: number): Promise<Compared> =>
-  inFolder(async (folder) => {
+  withTempDir(async (dir) => {
     await lab.command('reset', 'all')
     const doors = await delayed(lab, 3, 100)
     try {
@@ -105,10 +105,10 @@ export const measureStatusOfAll = (lab: Lab, version: string, rounds: number): P
         }),
       )
       const file = JSON.stringify({ defaults, clusters: Object.fromEntries(clusters) })
-      await writeFile(join(folder, 'etcd-clusters.yml'), file)
-      await writeFile(join(folder, 'key'), await readFile(lab.ssh.keyFile), { mode: 0o600 })
+      await writeFile(join(dir, 'etcd-clusters.yml'), file)
+      await writeFile(join(dir, 'key'), await readFile(lab.ssh.keyFile), { mode: 0o600 })
       const run = (proof: string, ...words: string[]) =>
-        command(folder, [...words, '--ssh-private-key=@key'], proof)
+        command(dir, [...words, '--ssh-private-key=@key'], proof)
       // The plan of a new cluster depends on those that its host already has.
       const deploy = (name: string) => run('healthy', 'deploy', name, '--yes', `--ca-key=@${lab.ca.keyFile}`)
       for (let from = 0; from < clusters.length; from += 3)

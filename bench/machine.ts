@@ -14,9 +14,9 @@ export const machineSpecs = (): Pick<Result['machine'], 'processor' | 'cores' | 
 })
 
 /** Describes this machine, with the disk that holds `folder`. `load` is its load average before the run. */
-export const describeMachine = (folder: string, load: number): Result['machine'] => ({
+export const describeMachine = (dir: string, load: number): Result['machine'] => ({
   ...machineSpecs(),
-  disk: describeDisk(folder),
+  disk: describeDisk(dir),
   load: Math.round(load * 10) / 10,
 })
 
@@ -52,15 +52,15 @@ const output = (program: string, ...args: readonly string[]): string =>
   spawnSync(program, args, { encoding: 'utf8' }).stdout.trim()
 
 /** Names a disk and its file system. The time of a write is added, because virtual disks have no model. */
-const describeDisk = (folder: string): string => {
-  const [device = '', fileSystem] = output('findmnt', '-nvro', 'SOURCE,FSTYPE', '-T', folder).split(/\s/)
+const describeDisk = (dir: string): string => {
+  const [device = '', fileSystem] = output('findmnt', '-nvro', 'SOURCE,FSTYPE', '-T', dir).split(/\s/)
   const [model] = output('lsblk', '-nso', 'MODEL', device).split('\n')
-  return `${model || 'virtual or unnamed'}, ${fileSystem}, ${syncMs(folder).toPrecision(2)} ms for a synced write of 8 KiB`
+  return `${model || 'virtual or unnamed'}, ${fileSystem}, ${syncMs(dir).toPrecision(2)} ms for a synced write of 8 KiB`
 }
 
 /** Returns the median time of a write like those of etcd's WAL. */
-const syncMs = (folder: string): number => {
-  const path = join(folder, 'sync-times')
+const syncMs = (dir: string): number => {
+  const path = join(dir, 'sync-times')
   const file = openSync(path, 'w')
   const times = Array.from({ length: 100 }, () => {
     const start = performance.now()

@@ -11,7 +11,7 @@ import { describeMachine, stolenPercent, type Ticks, watchTicks } from './machin
 import { measureRestore } from './restore.js'
 import type { Measured, Result, Upgrade } from './result.js'
 import { measureUpgrades } from './upgrades.js'
-import type { Wish } from './options.js'
+import type { BenchOptions } from './options.js'
 
 export interface Setting {
   readonly lab: Lab
@@ -32,12 +32,12 @@ interface Observations {
 const say = (text = '.'): void => void process.stderr.write(text)
 
 export const measureOperations = async (
-  wish: Wish,
+  options: BenchOptions,
   { lab, load, versions, otherDist }: Setting,
   checkpoint: Checkpoint,
 ): Promise<Omit<Result, 'date' | 'versions' | 'rounds' | 'against'>> => {
   const machine = describeMachine(lab.dir, load)
-  const common = { ...wish, lab, versions, version: versions[0] }
+  const common = { ...options, lab, versions, version: versions[0] }
   const observed: Observations[] = []
   const part = async <T>(name: string, measure: (bundles: Bundles) => Promise<T>): Promise<T> => {
     say(`${name} `)
@@ -51,17 +51,17 @@ export const measureOperations = async (
   }
 
   const measured: Measured[] = []
-  for (const members of wish.cases.length > 0 ? wish.members : []) {
+  for (const members of options.cases.length > 0 ? options.members : []) {
     const direct = { ...common, members, doors: straight(lab, members), floor: floorOf(lab, members) }
     const found = await part(`${members} members`, (bundles) => measureCases({ ...direct, bundles }, say))
     measured.push(...found)
   }
   const changes = await part('membership changes', (bundles) => measureChanges({ ...common, bundles }, say))
-  const restores = wish.restore && {
+  const restores = options.restore && {
     restore: await part('restore', (bundles) => measureRestore({ ...common, bundles }, say)),
     keys: await part('restore of keys', (bundles) => measureKeys({ ...common, bundles }, say)),
   }
-  for (const rttMs of wish.rtts) {
+  for (const rttMs of options.rtts) {
     const found = await part(`round trip ${rttMs} ms`, async (bundles) => {
       const doors = await delayed(lab, 3, rttMs)
       return measureCases({ ...common, bundles, members: 3, doors }, say).finally(() => doors.close())
@@ -69,7 +69,7 @@ export const measureOperations = async (
     measured.push(...found.map((one) => ({ ...one, rttMs })))
   }
   const upgrades: Upgrade[] = []
-  for (const databaseMb of wish.clientsMb) {
+  for (const databaseMb of options.clientsMb) {
     const name = `upgrade with clients, ${databaseMb} MB`
     upgrades.push(
       ...(await part(name, (bundles) => measureUpgrades({ ...common, bundles, databaseMb }, say))),

@@ -2,7 +2,7 @@ import { FLEET_CASES, type FleetCase } from './fleet.js'
 import { type Case, CASES, type Change, CHANGES } from './result.js'
 
 /** The options of a benchmark run. */
-export interface Wish {
+export interface BenchOptions {
   /** The cluster sizes, in ascending order. */
   readonly members: readonly number[]
   readonly cases: readonly Case[]
@@ -30,7 +30,7 @@ type Environment = Readonly<Record<string, string | undefined>>
 const FLAGS = ['--long', '--write', '--resume']
 
 /** Reads the flags, and the BENCH_* variables that override them. Throws on an invalid flag or number. */
-export const readWish = (args: readonly string[], env: Environment): Wish => {
+export const readOptions = (args: readonly string[], env: Environment): BenchOptions => {
   const unknown = args.filter((arg) => !FLAGS.includes(arg))
   if (unknown.length > 0)
     throw new Error(`usage: script/bench [${FLAGS.join('] [')}]; not ${unknown.join(' ')}`)

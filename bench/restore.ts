@@ -57,7 +57,7 @@ export const measureRestore = async (
 ): Promise<NonNullable<Result['restore']>> => {
   const addresses = lab.hosts.slice(0, HOSTS.length).map(({ address }) => address)
   const floor = floorOf(lab, HOSTS.length)
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
   const act = async (more = {}) => bundles.act({ ...(await lab.inputs(HOSTS, version)), ...more }, 'ours')
   const etcdctl = (words: string): Promise<string> =>
     lab.on(1, `${etcdctlFor(addresses.slice(0, 1))} ${words}`)
@@ -74,8 +74,7 @@ export const measureRestore = async (
   }
   await deploy()
   await etcdctl('put key value')
-  const file =
-    (await act({ operation: 'backup', 'snapshot-download': folder })).outputs['snapshot-file'] ?? ''
+  const file = (await act({ operation: 'backup', 'snapshot-download': dir })).outputs['snapshot-file'] ?? ''
   const times = { ours: [] as number[], floor: [] as number[] }
   const downtime = { restart: [] as number[], whole: [] as number[], hostGone: [] as number[] }
   const asking = async () => {
@@ -109,6 +108,6 @@ export const measureRestore = async (
     await deploy()
     say()
   }
-  await rm(folder, { recursive: true })
+  await rm(dir, { recursive: true })
   return { ...times, downtime }
 }

@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { type ClientHttp2Session, connect } from 'node:http2'
 import type { SecureContextOptions } from 'node:tls'
-import { ask } from '../campaign/etcd.js'
+import { unaryCall } from '../campaign/etcd.js'
 import { median } from './figures.js'
 
 const WARM_UP = 5
@@ -15,7 +15,7 @@ const timeCalls = async (session: ClientHttp2Session, method: 'Range' | 'Put'): 
   const samples: number[] = []
   while (samples.length < WARM_UP + SAMPLES) {
     const began = performance.now()
-    await ask(session, `KV/${method}`, method === 'Put' ? { 1: 'k', 2: 'v' } : { 1: 'k' }, 10_000)
+    await unaryCall(session, `KV/${method}`, method === 'Put' ? { 1: 'k', 2: 'v' } : { 1: 'k' }, 10_000)
     samples.push(performance.now() - began)
   }
   return median(samples.slice(WARM_UP))

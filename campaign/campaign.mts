@@ -6,11 +6,11 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { labUp, MIXED_SYSTEMS } from '../lab/lab.js'
-import { type Chain, chainsOf, NAMES } from './chains.js'
-import type { Ground } from './cluster.js'
+import { type Chain, generateChains, ONLY_NAMES } from './chains.js'
+import type { CampaignContext } from './cluster.js'
 import { IGNORABLE } from './violations.js'
-import { asPlayed, type Outcome, playChain } from './play.js'
-import { bundleWithout, RULES } from './rules.js'
+import { executedChain, type Outcome, runChain } from './run-chain.js'
+import { writeBundleWithout, RULES } from './rules.js'
 import { shorten } from './shorten.js'
 import { type Result, tally } from './tally.js'
 import { HOSTS } from './desired-state.js'
@@ -44,7 +44,8 @@ const readOptions = () => {
     throw new Error('--minutes and --shorten take whole minutes')
   if (!/^[\w.]{1,40}$/.test(seed)) throw new Error('a seed has up to 40 letters, digits and dots')
   const only = values.only?.split(',') ?? []
-  if (only.some((name) => !NAMES.includes(name))) throw new Error(`--only takes some of: ${NAMES.join(', ')}`)
+  if (only.some((name) => !ONLY_NAMES.includes(name)))
+    throw new Error(`--only takes some of: ${ONLY_NAMES.join(', ')}`)
   const ignored = values.ignore?.split(',') ?? []
   if (ignored.some((name) => !IGNORABLE.includes(name) || values.action === undefined))
     throw new Error(`--ignore is for another --action, and takes some of: ${IGNORABLE.join(', ')}`)
@@ -67,8 +68,8 @@ const readJson = async <T,>(file: string): Promise<T> => JSON.parse(await readFi
 const writeJson = (file: string, value: unknown) =>
   writeFile(file, `${JSON.stringify(value, undefined, 1)}\n`)
 
-/** Returns a function that is true once that many minutes have passed. */
-const after = (minutes: number): (() => boolean) => {
+/** Returns a function that returns true once `minutes` have passed. */
+const deadlineAfter = (minutes: number): (() => boolean) => {
   const end = performance.now() + minutes * 60_000
   return () => performance.now() >= end
 }
@@ -78,42 +79,42 @@ const describeChain = ({ name, form, members, minor, hasAuthentication, ballastM
   `${hasAuthentication ? ', authentication' : ''}${ballastMb > 0 ? `, ${ballastMb} MB` : ''}`
 
 /** Shrinks a failing chain, and writes the smallest one found next to the failure's logs. */
-const keepShortened = async (
-  ground: Ground,
+const saveShortestChain = async (
+  context: CampaignContext,
   chain: Chain,
-  harmed: Outcome,
-  folder: string,
+  failed: Outcome,
+  dir: string,
   { shorten: minutes, mixed }: ReturnType<typeof readOptions>,
 ) => {
-  const isOver = after(minutes)
-  const doesHarm = async (smaller: Chain): Promise<boolean> => {
-    ground.say(`shortening ${describeChain(smaller)}`)
-    const { harm } = await playChain(ground, smaller, { folder: join(folder, 'attempt'), isOver })
-    return harm?.judge === harmed.harm?.judge
+  const isOver = deadlineAfter(minutes)
+  const reproduces = async (smaller: Chain): Promise<boolean> => {
+    context.log(`shortening ${describeChain(smaller)}`)
+    const { harm } = await runChain(context, smaller, { folder: join(dir, 'attempt'), isOver })
+    return harm?.judge === failed.harm?.judge
   }
-  const shortest = await shorten(asPlayed(chain, harmed), doesHarm, isOver)
-  await rm(join(folder, 'attempt'), { recursive: true, force: true })
-  await writeJson(join(folder, 'shortest.json'), shortest)
-  ground.say(
-    `to see it again: script/campaign${mixed ? ' --mixed' : ''} --replay ${join(folder, 'shortest.json')}`,
+  const shortest = await shorten(executedChain(chain, failed), reproduces, isOver)
+  await rm(join(dir, 'attempt'), { recursive: true, force: true })
+  await writeJson(join(dir, 'shortest.json'), shortest)
+  context.log(
+    `to see it again: script/campaign${mixed ? ' --mixed' : ''} --replay ${join(dir, 'shortest.json')}`,
   )
 }
 
 /** Names the bundle by its Git tree, so that results add up across commits that do not change it. */
-const nameOfBundle = (): string => {
+const bundleName = (): string => {
   const git = (...args: string[]): string =>
     execFileSync('git', ['-C', ROOT, '-c', 'safe.directory=*', ...args], { encoding: 'utf8' }).trim()
   const suffix = git('status', '--porcelain', 'dist') === '' ? '' : '-dirty'
   return `dist ${git('rev-parse', '--short=12', 'HEAD:dist')}${suffix}`
 }
 
-const campaign = async (options: ReturnType<typeof readOptions>): Promise<Result> => {
+const runCampaign = async (options: ReturnType<typeof readOptions>): Promise<Result> => {
   const { replay, action, without } = options
-  const chains = replay ? [await readJson<Chain>(replay)] : chainsOf(options.seed, options.only)
+  const chains = replay ? [await readJson<Chain>(replay)] : generateChains(options.seed, options.only)
   const seed = replay ? `replay-${options.seed}` : options.seed
-  const checkout = action ?? nameOfBundle()
+  const checkout = action ?? bundleName()
   const product = without ? `${checkout} without ${without}` : checkout
-  const ground: Ground = {
+  const context: CampaignContext = {
     lab: await labUp(
       process.env['CAMPAIGN_LAB'] ?? 'campaign',
       HOSTS.length,
@@ -125,25 +126,24 @@ const campaign = async (options: ReturnType<typeof readOptions>): Promise<Result
       // Older bundles do not list `allow-downtime` in their machine-readable advice, so set it always.
       env: { RUNNER_TOOL_CACHE: join(CACHE, 'releases'), ...(action && { 'INPUT_ALLOW-DOWNTIME': 'true' }) },
       ...(action && { action: resolve(action, 'action.yml') }),
-      ...(without && { dist: await bundleWithout(without, join(CACHE, `without-${without}`)) }),
+      ...(without && { dist: await writeBundleWithout(without, join(CACHE, `without-${without}`)) }),
     },
-    checker: join(CACHE, 'linearizable'),
+    linearizabilityChecker: join(CACHE, 'linearizable'),
     ignored: options.ignored,
-    say: console.log,
+    log: console.log,
   }
   await mkdir(join(CACHE, seed), { recursive: true })
-  const [outcomes, isOver]: [Outcome[], () => boolean] = [[], after(options.minutes)]
+  const [outcomes, isOver]: [Outcome[], () => boolean] = [[], deadlineAfter(options.minutes)]
   const result = { product, seed, outcomes }
   for (const chain of chains) {
-    ground.say(describeChain(chain))
-    const folder = join(CACHE, seed, chain.name)
-    const outcome = await playChain(ground, chain, { folder, isOver })
+    context.log(describeChain(chain))
+    const dir = join(CACHE, seed, chain.name)
+    const outcome = await runChain(context, chain, { folder: dir, isOver })
     outcomes.push(outcome)
     await writeJson(join(CACHE, seed, 'result.json'), result)
-    const trouble = outcome.harm?.what ?? outcome.error
-    if (trouble)
-      ground.say(`${outcome.harm ? 'HARM' : 'NOT JUDGED'}: ${trouble}\nlogs and journals: ${folder}`)
-    if (outcome.harm && !replay) await keepShortened(ground, chain, outcome, folder, options)
+    const problem = outcome.harm?.what ?? outcome.error
+    if (problem) context.log(`${outcome.harm ? 'HARM' : 'NOT JUDGED'}: ${problem}\nlogs and journals: ${dir}`)
+    if (outcome.harm && !replay) await saveShortestChain(context, chain, outcome, dir, options)
     if (isOver() || (without && outcome.harm)) break
   }
   return result
@@ -159,7 +159,7 @@ const main = async (): Promise<number> => {
   }
   const results = options.sum
     ? await Promise.all(options.files.map(readJson<Result>))
-    : [await campaign(options)]
+    : [await runCampaign(options)]
   console.log(`\n${tally(results)}`)
   return results.some(({ outcomes }) => outcomes.some(({ harm, error }) => harm ?? error)) ? 1 : 0
 }

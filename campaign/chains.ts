@@ -5,13 +5,13 @@
 import type { FormName } from '../lab/layouts/lay-out.js'
 import { type FaultName, FAULTS } from './faults.js'
 import { OPERATION_NAMES, type OperationName } from './operations.js'
-import { type Random, randomOf } from './random.js'
-import { WISHES, type WishName } from './requested-changes.js'
+import { type Random, seededRandom } from './random.js'
+import { CHANGES, type ChangeName } from './requested-changes.js'
 
 export interface Step {
   readonly operation: OperationName
   /** A second change in the same deploy. */
-  readonly also?: WishName
+  readonly also?: ChangeName
   readonly fault?: FaultName
   /** The command and occurrence at which the fault is injected. Recorded after a failure, for replays. */
   readonly point?: string
@@ -23,7 +23,7 @@ export interface Step {
 
 export interface Chain {
   readonly name: string
-  /** The tool that created the cluster. */
+  /** The tool that created the cluster, which determines its layout. `own` is the action. */
   readonly form: 'own' | FormName
   readonly members: number
   readonly hasAuthentication: boolean
@@ -42,59 +42,69 @@ export const CHAIN_LENGTH = 12
  */
 const FAULT_SHARE = 0.88
 
-const WISH_NAMES = Object.keys(WISHES) as readonly WishName[]
+const CHANGE_NAMES = Object.keys(CHANGES) as readonly ChangeName[]
 /** Operations that can follow an interruption: they need no healthy cluster, or are allowed to be refused. */
-const NEXT_OPERATIONS = [...WISH_NAMES, 'health', 'backup', 'defrag', 'restore', 'lost-disk'] as const
+const NEXT_OPERATIONS = [...CHANGE_NAMES, 'health', 'backup', 'defrag', 'restore', 'lost-disk'] as const
 
 /** What follows an interruption. Repeated entries are proportionally more likely. */
-const SEQUELS = ['same', 'same', 'same', 'same', 'back', 'other'] as const
+const FOLLOW_UPS = ['same', 'same', 'same', 'same', 'back', 'other'] as const
 const MINORS = ['3.5', '3.6', '3.7']
 const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[]
-const OTHER_FORMS = ['kubeasz', 'kubespray', 'etcdadm', 'debian', 'plain-http'] as const
+const ADOPTED_FORMS = ['kubeasz', 'kubespray', 'etcdadm', 'debian', 'plain-http'] as const
 
 /** The names that `--only` accepts. */
-export const NAMES: readonly string[] = [
+export const ONLY_NAMES: readonly string[] = [
   ...OPERATION_NAMES,
   ...FAULT_NAMES,
   'own',
-  ...OTHER_FORMS,
+  ...ADOPTED_FORMS,
   ...MINORS,
-  ...new Set(SEQUELS),
+  ...new Set(FOLLOW_UPS),
 ]
 
 /** Returns the entries of `all` that `only` lists, or all of them if it lists none. */
-const among = <T extends string>(all: readonly T[], only: readonly string[]): readonly T[] =>
+const restrictTo = <T extends string>(all: readonly T[], only: readonly string[]): readonly T[] =>
   all.some((name) => only.includes(name)) ? all.filter((name) => only.includes(name)) : all
 
-const faultOf = (random: Random, only: readonly string[]): Pick<Step, 'fault'> =>
-  random.share('has fault') < FAULT_SHARE ? { fault: random.pick('fault', among(FAULT_NAMES, only)) } : {}
+const drawFault = (random: Random, only: readonly string[]): Pick<Step, 'fault'> =>
+  random.fraction('has fault') < FAULT_SHARE
+    ? { fault: random.pick('fault', restrictTo(FAULT_NAMES, only)) }
+    : {}
 
-const stepOf = (operation: OperationName, seed: string, only: readonly string[]): Step => {
-  const random = randomOf(seed)
-  const allowed = among(OPERATION_NAMES, only)
-  const others = WISH_NAMES.filter((name) => name !== operation && allowed.includes(name))
-  const hasAlso = operation in WISHES && others.length > 0 && random.share('has also') < 0.4
-  const nexts = NEXT_OPERATIONS.filter((name) => allowed.includes(name))
-  const sequel = random.pick('next', among(SEQUELS, only))
+const drawStep = (operation: OperationName, seed: string, only: readonly string[]): Step => {
+  const random = seededRandom(seed)
+  const allowed = restrictTo(OPERATION_NAMES, only)
+  const others = CHANGE_NAMES.filter((name) => name !== operation && allowed.includes(name))
+  const hasAlso = operation in CHANGES && others.length > 0 && random.fraction('has also') < 0.4
+  const nextOperations = NEXT_OPERATIONS.filter((name) => allowed.includes(name))
+  const followUp = random.pick('next', restrictTo(FOLLOW_UPS, only))
   return {
     operation,
     ...(hasAlso && { also: random.pick('also', others) }),
-    ...faultOf(random, only),
-    next: sequel !== 'other' ? sequel : nexts.length > 0 ? random.pick('other', nexts) : 'same',
+    ...drawFault(random, only),
+    next:
+      followUp !== 'other'
+        ? followUp
+        : nextOperations.length > 0
+          ? random.pick('other', nextOperations)
+          : 'same',
     seed,
   }
 }
 
-const setUpOf = (random: Random, only: readonly string[]): Omit<Chain, 'name' | 'steps'> => {
-  const forms = among(['own', ...OTHER_FORMS], only)
-  const others = OTHER_FORMS.filter((form) => forms.includes(form))
-  const isOwn = forms.includes('own') && (others.length === 0 || random.share('own') < 2 / 3)
+const drawSetup = (random: Random, only: readonly string[]): Omit<Chain, 'name' | 'steps'> => {
+  const forms = restrictTo(['own', ...ADOPTED_FORMS], only)
+  const others = ADOPTED_FORMS.filter((form) => forms.includes(form))
+  const isOwn = forms.includes('own') && (others.length === 0 || random.fraction('own') < 2 / 3)
   return {
     form: isOwn ? 'own' : random.pick('form', others),
     members: random.pick('members', [1, 2, 3, 3, 3, 4, 5]),
-    hasAuthentication: isOwn && random.share('authentication') < 0.5,
-    ballastMb: random.share('ballast') < 0.1 ? 200 : 0,
-    ...(isOwn && { atBootstrap: faultOf(random, only), minor: random.pick('minor', among(MINORS, only)) }),
+    hasAuthentication: isOwn && random.fraction('authentication') < 0.5,
+    ballastMb: random.fraction('ballast') < 0.1 ? 200 : 0,
+    ...(isOwn && {
+      atBootstrap: drawFault(random, only),
+      minor: random.pick('minor', restrictTo(MINORS, only)),
+    }),
   }
 }
 
@@ -103,9 +113,9 @@ const setUpOf = (random: Random, only: readonly string[]): Omit<Chain, 'name' | 
  * with the last operation of the previous one. `only` restricts the operations, faults, layouts, releases and
  * follow-up runs.
  */
-export function* chainsOf(seed: string, only: readonly string[] = []): Generator<Chain, never> {
-  const random = randomOf(seed)
-  const operations = among(OPERATION_NAMES, only)
+export function* generateChains(seed: string, only: readonly string[] = []): Generator<Chain, never> {
+  const random = seededRandom(seed)
+  const operations = restrictTo(OPERATION_NAMES, only)
   const turns = new Map<OperationName, number>()
   const successorOf = (operation: OperationName): OperationName => {
     const turn = turns.get(operation) ?? 0
@@ -114,11 +124,11 @@ export function* chainsOf(seed: string, only: readonly string[] = []): Generator
   }
   for (let number = 1, last = random.pick('first', operations); ; number++) {
     const name = `${seed}-${number}`
-    const steps = [stepOf(last, `${name}-1`, only)]
+    const steps = [drawStep(last, `${name}-1`, only)]
     while (steps.length < CHAIN_LENGTH) {
       last = successorOf(last)
-      steps.push(stepOf(last, `${name}-${steps.length + 1}`, only))
+      steps.push(drawStep(last, `${name}-${steps.length + 1}`, only))
     }
-    yield { name, ...setUpOf(randomOf(name), only), steps }
+    yield { name, ...drawSetup(seededRandom(name), only), steps }
   }
 }

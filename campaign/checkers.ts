@@ -6,10 +6,10 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { parse } from 'yaml'
 import type { RunResult } from '../lab/runner.js'
-import { type Acknowledged, type Call, type Clients, LEDGER, type Seen } from './clients.js'
+import { type Acknowledged, type Call, type Clients, LEDGER, type Activity } from './clients.js'
 import type { Backup, Cluster } from './cluster.js'
-import { below, type Connection, connectionTo, headerOf } from './etcd.js'
-import { Harm, type Judge } from './violations.js'
+import { prefixRange, type Connection, connectionTo, headerOf } from './etcd.js'
+import { Violation, type CheckerName } from './violations.js'
 import { DEPENDENT, eventually } from './hosts.js'
 import { hasOwnLayout, hasTls, type Texts } from './desired-state.js'
 
@@ -19,18 +19,21 @@ export const FIXED_KEYS = ['a', 'b', 'c'].map((name) => `${FIXED}${name}`)
 
 const SLOW_MS = 60_000
 
-const mustBeNone = (judge: Judge, found: readonly string[]): void => {
+const assertNone = (checker: CheckerName, found: readonly string[]): void => {
   if (found.length > 0)
-    throw new Harm(
-      judge,
+    throw new Violation(
+      checker,
       `${found.slice(0, 5).join('; ')}${found.length > 5 ? ` (${found.length} in all)` : ''}`,
     )
 }
 
 /** Checks that the revisions seen by one writer or watch only increase, even across a restore. */
-export const judgeOrder = (judge: Judge, all: readonly Pick<Acknowledged, 'key' | 'revision'>[]): void =>
-  mustBeNone(
-    judge,
+export const checkRevisionOrder = (
+  checker: CheckerName,
+  all: readonly Pick<Acknowledged, 'key' | 'revision'>[],
+): void =>
+  assertNone(
+    checker,
     all.flatMap(({ key, revision }, at) =>
       at > 0 && revision <= all[at - 1]!.revision
         ? `${key} has ${revision} after ${all[at - 1]!.revision}`
@@ -39,7 +42,7 @@ export const judgeOrder = (judge: Judge, all: readonly Pick<Acknowledged, 'key' 
   )
 
 /** Checks that the watch receives these keys. */
-export const judgeWatch = async (
+export const checkWatch = async (
   { watched }: Pick<Clients, 'watched'>,
   keys: readonly string[],
   ms = SLOW_MS,
@@ -49,23 +52,23 @@ export const judgeWatch = async (
     return keys.filter((key) => !got.has(key))
   }
   await eventually(() => missing().length === 0, ms)
-  mustBeNone('watch', missing())
-  judgeOrder('watch', watched)
+  assertNone('watch', missing())
+  checkRevisionOrder('watch', watched)
 }
 
 /**
  * Returns a history for each cluster ID. An unacknowledged write is included only where its value was read.
  */
-export const historiesOf = (calls: readonly Call[]): readonly (readonly Call[])[] =>
+export const historiesByCluster = (calls: readonly Call[]): readonly (readonly Call[])[] =>
   [...new Set(calls.flatMap(({ clusterId }) => clusterId ?? []))].map((id) => {
     const answered = calls.filter(({ clusterId }) => clusterId === id)
     const read = new Set(answered.flatMap(({ isWrite, value }) => (isWrite ? [] : value)))
     return [...answered, ...calls.filter(({ isWrite, end, value }) => isWrite && !end && read.has(value))]
   })
 
-const judgeCalls = (checker: string, calls: readonly Call[]): void => {
+const checkLinearizable = (binary: string, calls: readonly Call[]): void => {
   const microseconds = (ms: number): number => Math.round(ms * 1000)
-  for (const history of historiesOf(calls)) {
+  for (const history of historiesByCluster(calls)) {
     const input = JSON.stringify(
       history.map((call) => ({
         ...call,
@@ -73,8 +76,8 @@ const judgeCalls = (checker: string, calls: readonly Call[]): void => {
         end: microseconds(call.end ?? 1e12),
       })),
     )
-    const verdict = execFileSync(checker, { input, encoding: 'utf8' }).trim()
-    if (verdict === 'Illegal') throw new Harm('linearizable', `${history.length} calls`)
+    const verdict = execFileSync(binary, { input, encoding: 'utf8' }).trim()
+    if (verdict === 'Illegal') throw new Violation('linearizable', `${history.length} calls`)
     if (verdict !== 'Ok') throw new Error(`${history.length} calls could not be judged in time`)
   }
 }
@@ -86,12 +89,12 @@ const LONGEST_GAP_MS = 20_000
  * Checks the availability during a step in which only the action took members down. `hosts` were members
  * throughout.
  */
-export const judgeQuorum = (
-  { downTogether, longestGapMs }: Omit<Seen, 'calls'>,
+export const checkQuorum = (
+  { downTogether, longestGapMs }: Omit<Activity, 'calls'>,
   hosts: readonly number[],
 ): void => {
   const together = [...downTogether].map((list) => list.split(',').filter((host) => hosts.includes(+host)))
-  mustBeNone('quorum', [
+  assertNone('quorum', [
     ...together.flatMap((down) => (down.length > 1 ? `hosts ${down.join(' and ')} were down` : [])),
     ...(hosts.length >= 3 && longestGapMs > LONGEST_GAP_MS
       ? [`no write for ${Math.round(longestGapMs)} ms`]
@@ -106,35 +109,32 @@ export const reportsUnreadDatabase = ({ report }: { readonly report: unknown }):
 }
 
 /** Checks that a diagnosis read a database, and found the keys that always exist. */
-export const judgeDiagnosis = ({
+export const checkDiagnosis = ({
   outputs,
 }: {
   readonly outputs: Readonly<Record<string, string>>
 }): Promise<void> => {
   const { prefixes } = JSON.parse(outputs['diagnosis']!) as { prefixes: { prefix: string; keys: number }[] }
   const isCounted = prefixes.some(({ prefix, keys }) => FIXED.startsWith(prefix) && keys >= FIXED_KEYS.length)
-  mustBeNone('false-green', isCounted ? [] : [`diagnose did not count the keys under ${FIXED}`])
+  assertNone('false-green', isCounted ? [] : [`diagnose did not count the keys under ${FIXED}`])
   return Promise.resolve()
 }
 
 /** Checks a snapshot with etcd's own tool, and looks for the latest writes in the restored database. */
-export const judgeBackup = async (
-  { lab, folder }: Cluster,
-  { file, keys, version }: Backup,
-): Promise<void> => {
-  const programs = (await lab.command('stock', 'programs', version)).trim()
-  const target = await mkdtemp(join(folder, 'restored-'))
-  await promisify(execFile)(join(programs, 'etcdutl'), [
+export const checkBackup = async ({ lab, dir }: Cluster, { file, keys, version }: Backup): Promise<void> => {
+  const binDir = (await lab.command('stock', 'programs', version)).trim()
+  const target = await mkdtemp(join(dir, 'restored-'))
+  await promisify(execFile)(join(binDir, 'etcdutl'), [
     'snapshot',
     'restore',
     file,
     `--data-dir=${target}/data`,
   ]).catch((error: unknown) => {
-    throw new Harm('backup', String(error))
+    throw new Violation('backup', String(error))
   })
   const database = await readFile(join(target, 'data/member/snap/db'))
   await rm(target, { recursive: true })
-  mustBeNone(
+  assertNone(
     'backup',
     [...keys].slice(-20).filter((key) => !database.includes(key)),
   )
@@ -142,51 +142,53 @@ export const judgeBackup = async (
 
 const keysAt = async (member: Connection, revision: bigint): Promise<ReadonlySet<string>> => {
   const read = async (prefix: `${string}/`) =>
-    (await member.ask('KV/Range', { ...below(prefix), 4: revision }, SLOW_MS)).messages(2)
+    (await member.call('KV/Range', { ...prefixRange(prefix), 4: revision }, SLOW_MS)).messages(2)
   const stored = [...(await read(LEDGER)), ...(await read(FIXED))]
   return new Set(stored.flatMap((one) => (one.text(1) === one.text(5) ? one.text(1) : [])))
 }
 
 /** etcd replays its log in batches of 1 MB, and some etcd bugs need two steps to be in different batches. */
-const BETWEEN_STEPS = Buffer.alloc(1_100_000)
+const LOG_BATCH_PADDING = Buffer.alloc(1_100_000)
 
 /** Checks the data of all members, and records the keys that they must have from now on. */
-const judgeData = async (cluster: Cluster): Promise<void> => {
-  const { clients, wanted, restoring } = cluster
-  const now = () => cluster.at(wanted.members[0]!, (member) => member.ask('KV/Range', { 1: 'any' }, SLOW_MS))
+const checkData = async (cluster: Cluster): Promise<void> => {
+  const { clients, desired, restoring } = cluster
+  const now = () =>
+    cluster.withMember(desired.members[0]!, (member) => member.call('KV/Range', { 1: 'any' }, SLOW_MS))
   const { clusterId } = headerOf(await now())
   const before = clusterId === cluster.id ? cluster.required : restoring?.keys
   if (before === undefined)
-    throw new Harm('lost-write', `cluster ${clusterId} has taken the place of ${cluster.id}`)
-  const [since, judged] = [cluster.acknowledged(clusterId), clients.written.length]
+    throw new Violation('lost-write', `cluster ${clusterId} has taken the place of ${cluster.id}`)
+  const [since, checkedWrites] = [cluster.acknowledgedKeys(clusterId), clients.written.length]
   const required = new Set([...before, ...since])
   // A member of a restored cluster cannot hash the revision at which it was compacted.
   const { revision } = headerOf(
-    await cluster.at(wanted.members[0]!, (member) =>
-      member.ask('KV/Put', { 1: 'judged', 2: BETWEEN_STEPS }, SLOW_MS),
+    await cluster.withMember(desired.members[0]!, (member) =>
+      member.call('KV/Put', { 1: 'judged', 2: LOG_BATCH_PADDING }, SLOW_MS),
     ),
   )
   const hashes = await Promise.all(
-    wanted.members.map((host) =>
-      cluster.at(host, async (member) => {
+    desired.members.map((host) =>
+      cluster.withMember(host, async (member) => {
         const keys = await keysAt(member, revision)
         const missing = [...required, ...FIXED_KEYS].filter((key) => !keys.has(key))
-        mustBeNone(
+        assertNone(
           'lost-write',
           missing.map((key) => `host ${host} lacks ${key}`),
         )
-        return (await member.ask('Maintenance/HashKV', { 1: revision }, SLOW_MS)).number(2)
+        return (await member.call('Maintenance/HashKV', { 1: revision }, SLOW_MS)).number(2)
       }),
     ),
   )
-  if (new Set(hashes).size > 1) throw new Harm('equal-data', `${hashes.join(', ')} at revision ${revision}`)
-  judgeOrder('revision', clients.written)
-  await judgeWatch(clients, since)
-  Object.assign(cluster, { id: clusterId, required, judged, restoring: undefined })
+  if (new Set(hashes).size > 1)
+    throw new Violation('equal-data', `${hashes.join(', ')} at revision ${revision}`)
+  checkRevisionOrder('revision', clients.written)
+  await checkWatch(clients, since)
+  Object.assign(cluster, { id: clusterId, required, judged: checkedWrites, restoring: undefined })
 }
 
 /** Returns the user and the command line of a member, followed by the settings of its config file as flags. */
-const processOn = async ({ lab, service }: Cluster, host: number): Promise<string> => {
+const describeProcess = async ({ lab, service }: Cluster, host: number): Promise<string> => {
   const line = await lab.on(host, `ps -ww -o user:32=,args= -p $(systemctl show -P MainPID ${service})`)
   const file = /--config-file[= ](\S+)/.exec(line)?.[1]
   const settings = file ? (parse(await lab.on(host, `cat ${file}`)) as Record<string, unknown>) : {}
@@ -195,14 +197,14 @@ const processOn = async ({ lab, service }: Cluster, host: number): Promise<strin
 
 /** Returns how a running member differs from the workflow's inputs. */
 const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[]> =>
-  cluster.at(host, async (member) => {
-    const { members, inputs } = cluster.wanted
-    const rows = (await member.ask('Cluster/MemberList', {}, SLOW_MS)).messages(2)
+  cluster.withMember(host, async (member) => {
+    const { members, inputs } = cluster.desired
+    const rows = (await member.call('Cluster/MemberList', {}, SLOW_MS)).messages(2)
     const served = await member.certificate()
     const certificate = served && new X509Certificate(served.raw)
-    const plain = connectionTo(() => cluster.plainWaysTo(host))
-    const process = await processOn(cluster, host)
-    const status = await member.ask('Maintenance/Status', {}, SLOW_MS)
+    const plain = connectionTo(() => cluster.plainEndpoints(host))
+    const process = await describeProcess(cluster, host)
+    const status = await member.call('Maintenance/Status', {}, SLOW_MS)
     const seen = {
       members: rows
         .map((row) => `${row.text(3)}${row.number(5) ? ' learner' : ''}`)
@@ -213,7 +215,7 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
       plain: await plain.ping().then(Boolean, () => false),
     }
     plain.close()
-    const scheme = hasTls(cluster.wanted) ? 'https' : 'http'
+    const scheme = hasTls(cluster.desired) ? 'https' : 'http'
     const expected = {
       members: members
         .map((one) => `${scheme}://${cluster.peerHost(one)}:${inputs['peer-port'] ?? 2380}`)
@@ -221,9 +223,9 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
         .join(),
       version: inputs['version'],
       issuer: scheme === 'https' ? new X509Certificate(inputs['ca-cert']!).subject : undefined,
-      plain: cluster.wanted.beganPlain === true && inputs['tls'] !== 'only',
+      plain: cluster.desired.beganPlain === true && inputs['tls'] !== 'only',
     }
-    const inProcess = hasOwnLayout(cluster.wanted)
+    const inProcess = hasOwnLayout(cluster.desired)
       ? ['service-user', 'bin-dir', 'ca-dir', 'data-dir', 'wal-dir', 'client-port', 'etcd-args']
       : ['etcd-args']
     const lacks = (input: string, text = ''): boolean =>
@@ -232,7 +234,7 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
     const admitted = /--peer-cert-allowed-cn=(\S*)/.exec(process)?.[1] ?? name
     const listensAtIpv6 = /--listen-client-urls=\S*\[/.test(process)
     return [
-      ...(listensAtIpv6 === (cluster.wanted.atIpv6?.listen ?? false) ? [] : ['listen=']),
+      ...(listensAtIpv6 === (cluster.desired.atIpv6?.listen ?? false) ? [] : ['listen=']),
       ...(admitted === name ? [] : [`admits ${admitted} at the peer port instead of ${name}`]),
       ...(inputs['certificate-subject']?.endsWith(`CN=${name}`) === false ? ['certificate-subject'] : []),
       ...(['members', 'version', 'issuer', 'plain'] as const).flatMap((fact) =>
@@ -246,18 +248,18 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
 
 /** Returns how the authentication of a member differs from the workflow's inputs. */
 const userDifferencesOn = (cluster: Cluster, host: number): Promise<readonly string[]> =>
-  cluster.at(host, async (member) => {
-    const { authentication, users = '{}', 'user-passwords': passwords = '' } = cluster.wanted.inputs
-    const ask = (method: string, request = {}) => member.ask(`Auth/${method}`, request, SLOW_MS)
+  cluster.withMember(host, async (member) => {
+    const { authentication, users = '{}', 'user-passwords': passwords = '' } = cluster.desired.inputs
+    const ask = (method: string, request = {}) => member.call(`Auth/${method}`, request, SLOW_MS)
     const isOn = (await ask('AuthStatus')).number(2) === 1n
     const found = authentication === undefined || authentication === String(isOn) ? [] : ['authentication']
     for (const [name, { read, readwrite }] of Object.entries(JSON.parse(users) as Record<string, Texts>)) {
       const roleName = (await ask('UserGet', { 1: name })).text(2)
       if (roleName === 'root' && !read && !readwrite) continue
       const role = await ask('RoleGet', { 1: roleName })
-      const rights = role.messages(2).map((one) => `${one.number(1)} ${one.text(2)}`)
-      if (rights.join() !== (read ? `0 ${read}` : `2 ${readwrite}`))
-        found.push(`${name} has ${rights.join()}`)
+      const permissions = role.messages(2).map((one) => `${one.number(1)} ${one.text(2)}`)
+      if (permissions.join() !== (read ? `0 ${read}` : `2 ${readwrite}`))
+        found.push(`${name} has ${permissions.join()}`)
     }
     for (const [name, password] of passwords.split('\n').map((line) => line.split('=')))
       if (isOn && password)
@@ -268,7 +270,7 @@ const userDifferencesOn = (cluster: Cluster, host: number): Promise<readonly str
 export const SNAPSHOTS_KEPT = 3
 export const SNAPSHOT_DIR = '/srv/snapshots'
 
-const leftOvers = (clusterId: string): string => `
+const listLeftoversScript = (clusterId: string): string => `
 systemctl list-units --all --plain --no-legend 'etcd-deploy-*'
 find /etc /var/lib /var/lib/etcd /srv /opt /usr/local -xdev \\( -name '.etcd-deploy-*' -o -name '.upload-*' -o -name '*.etcd-deploy-restore' \\) -prune -print
 cd /var/lib/etcd-deploy && ls -d */next */previous */restore */authentication
@@ -276,39 +278,39 @@ ls ${SNAPSHOT_DIR}/etcd-${clusterId}-*.db | tail -n +${SNAPSHOTS_KEPT + 2}
 true`
 
 /** A host cleans up after an interrupted run within a minute. */
-const judgeLeftOvers = async ({ lab, wanted, id }: Cluster): Promise<void> => {
+const checkLeftovers = async ({ lab, desired, id }: Cluster): Promise<void> => {
   let found: readonly string[] = []
   await eventually(async () => {
-    const lists = wanted.members.map(async (host) =>
-      (await lab.on(host, leftOvers(id)))
+    const lists = desired.members.map(async (host) =>
+      (await lab.on(host, listLeftoversScript(id)))
         .split('\n')
         .flatMap((line) => (line ? `host ${host}: ${line}` : [])),
     )
     found = (await Promise.all(lists)).flat()
     return found.length === 0
   }, 90_000)
-  mustBeNone('piled-up', found)
+  assertNone('piled-up', found)
 }
 
-const judgeDependents = async ({ lab }: Cluster, hosts: readonly number[]): Promise<void> => {
+const checkDependents = async ({ lab }: Cluster, hosts: readonly number[]): Promise<void> => {
   const line = `[ ! -f /etc/systemd/system/${DEPENDENT} ] || systemctl is-active ${DEPENDENT} | grep -vx active || :`
   const states = await Promise.all(
     hosts.map(async (host) => [host, (await lab.on(host, line)).trim()] as const),
   )
-  mustBeNone(
+  assertNone(
     'dependents',
     states.flatMap(([host, state]) => (state ? `host ${host}: ${state}` : [])),
   )
 }
 
 /** Checks that these hosts still have the same member IDs, and records the current IDs. */
-export const judgeMemberIds = async (cluster: Cluster, kept: readonly number[]): Promise<void> => {
+export const checkMemberIds = async (cluster: Cluster, kept: readonly number[]): Promise<void> => {
   const idOn = async (host: number) => {
-    const answer = await cluster.at(host, (member) => member.ask('KV/Range', { 1: 'any' }, SLOW_MS))
+    const answer = await cluster.withMember(host, (member) => member.call('KV/Range', { 1: 'any' }, SLOW_MS))
     return [host, answer.message(1).number(2)] as const
   }
-  const now = new Map(await Promise.all(cluster.wanted.members.map(idOn)))
-  mustBeNone(
+  const now = new Map(await Promise.all(cluster.desired.members.map(idOn)))
+  assertNone(
     'replaced',
     kept.flatMap((host) => (now.get(host) === cluster.memberIds.get(host) ? [] : `host ${host}`)),
   )
@@ -316,7 +318,7 @@ export const judgeMemberIds = async (cluster: Cluster, kept: readonly number[]):
 }
 
 /** Checks each member's raft voter list. Only its journal shows that list; the client API does not. */
-const judgeRaftMembers = async ({ lab, service, wanted, memberIds }: Cluster): Promise<void> => {
+const checkRaftMembers = async ({ lab, service, desired, memberIds }: Cluster): Promise<void> => {
   // Since 3.7 the IDs are hexadecimal.
   const listed = [10, 16].map((base) =>
     [...memberIds.values()]
@@ -325,27 +327,27 @@ const judgeRaftMembers = async ({ lab, service, wanted, memberIds }: Cluster): P
       .join(' '),
   )
   const line = `journalctl -q -o cat -u ${service} | grep -o 'switched to configuration [^"]*' | tail -n 1`
-  const found = wanted.members.map(async (host) => {
-    const said = (await lab.on(host, line)).trim()
-    const [, voters = ''] = /^switched to configuration voters=\(([\w ]+)\)$/.exec(said) ?? []
+  const found = desired.members.map(async (host) => {
+    const logged = (await lab.on(host, line)).trim()
+    const [, voters = ''] = /^switched to configuration voters=\(([\w ]+)\)$/.exec(logged) ?? []
     return listed.includes(voters.split(' ').sort().join(' '))
       ? []
-      : `host ${host} has ${said || 'not told'}, the list ${listed[0]}`
+      : `host ${host} has ${logged || 'not told'}, the list ${listed[0]}`
   })
-  mustBeNone('old-members', (await Promise.all(found)).flat())
+  assertNone('old-members', (await Promise.all(found)).flat())
 }
 
 /** Waits until every member serves and the writer has succeeded again. */
-export const judgeService = async (cluster: Cluster): Promise<void> => {
+export const waitUntilServing = async (cluster: Cluster): Promise<void> => {
   const { written } = cluster.clients
   const { length } = written
   if (!(await eventually(async () => written.length > length && (await cluster.serves()), SLOW_MS)))
-    throw new Harm('job-done', 'not every member serves')
+    throw new Violation('job-done', 'not every member serves')
 }
 
 /** The expectations for a step. */
 export interface Expected {
-  /** The hosts of which at most one may have been down at a time; none if a fault took members down. */
+  /** At most one of these hosts may have been down at a time. Empty if a fault took members down. */
   readonly steady: readonly number[]
   /** The hosts whose dependent unit must run. */
   readonly withDependent: readonly number[]
@@ -354,36 +356,36 @@ export interface Expected {
 }
 
 /** Checks a cluster after the last run of a step. Its members must be serving. */
-export const judgeStep = async (
+export const checkStep = async (
   cluster: Cluster,
   { steady, withDependent, kept }: Expected,
 ): Promise<void> => {
-  const { members } = cluster.wanted
-  await judgeData(cluster)
-  await judgeMemberIds(cluster, kept)
-  await judgeRaftMembers(cluster)
-  const seen = cluster.clients.takeSeen()
-  judgeCalls(cluster.ground.checker, seen.calls)
-  judgeQuorum(seen, steady)
-  mustBeNone('job-done', (await Promise.all(members.map((host) => differencesOn(cluster, host)))).flat())
-  mustBeNone('job-done', (await Promise.all(members.map((host) => userDifferencesOn(cluster, host)))).flat())
-  const { ignored } = cluster.ground
-  if (!ignored.includes('dependents')) await judgeDependents(cluster, withDependent)
-  if (!ignored.includes('piled-up')) await judgeLeftOvers(cluster)
+  const { members } = cluster.desired
+  await checkData(cluster)
+  await checkMemberIds(cluster, kept)
+  await checkRaftMembers(cluster)
+  const activity = cluster.clients.takeActivity()
+  checkLinearizable(cluster.context.linearizabilityChecker, activity.calls)
+  checkQuorum(activity, steady)
+  assertNone('job-done', (await Promise.all(members.map((host) => differencesOn(cluster, host)))).flat())
+  assertNone('job-done', (await Promise.all(members.map((host) => userDifferencesOn(cluster, host)))).flat())
+  const { ignored } = cluster.context
+  if (!ignored.includes('dependents')) await checkDependents(cluster, withDependent)
+  if (!ignored.includes('piled-up')) await checkLeftovers(cluster)
 }
 
 /**
  * Checks that a stage has changed the version of as many members as `stop-after` allows, and that `remaining`
  * counts the others. A second change in the same step may restore the version `before`, or leave one member.
  */
-export const judgeStage = async (
+export const checkStage = async (
   cluster: Cluster,
   { outputs }: RunResult,
   { limit, before }: { readonly limit: '1' | 'all-but-one'; readonly before: string },
 ): Promise<void> => {
   const versionOn = (host: number): Promise<string> =>
-    cluster.at(host, async (member) => (await member.ask('Maintenance/Status')).text(2))
-  const readVersions = () => Promise.all(cluster.wanted.members.map(versionOn))
+    cluster.withMember(host, async (member) => (await member.call('Maintenance/Status')).text(2))
+  const readVersions = () => Promise.all(cluster.desired.members.map(versionOn))
   // A fault may have stopped a member after the run's last check. The next deploy starts it.
   const versions = await readVersions().catch(() => undefined)
   if (versions === undefined) return
@@ -395,7 +397,7 @@ export const judgeStage = async (
       ? remaining === 0 && (versions[0] === before || versions.length === 1)
       : sizes.length === 2 && sizes.includes(updated) && remaining === versions.length - updated
   if (!isRight)
-    throw new Harm(
+    throw new Violation(
       'false-green',
       `stop-after ${limit}: ${versions.join(', ')}; remaining ${outputs['remaining']}`,
     )

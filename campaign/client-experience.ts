@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Connection, connectionTo, headerOf, type Way } from './etcd.js'
+import { type Connection, connectionTo, headerOf, type Endpoint } from './etcd.js'
 
 /**
  * - `connect`: a new client can connect to each member.
@@ -35,9 +35,9 @@ export interface HealthCheckResult {
 
 export interface ClusterUnderTest {
   /** The client endpoint of every member. */
-  readonly members: readonly Way[]
+  readonly members: readonly Endpoint[]
   /** `restart` resolves once the old process has ended, and must not wait for the new one to serve. */
-  readonly restartable: { readonly member: Way; readonly restart: () => Promise<unknown> }
+  readonly restartable: { readonly member: Endpoint; readonly restart: () => Promise<unknown> }
 }
 
 export interface Comparison {
@@ -57,7 +57,7 @@ const ALL_KEYS = { 1: '\0', 2: '\0' }
 
 /** Each attempt opens a new connection. Resolves with the last error if all fail. */
 const attempt = async <T>(
-  member: Way,
+  member: Endpoint,
   work: (connection: Connection) => Promise<T>,
   attemptsLeft = ATTEMPTS,
 ): Promise<T | Error> => {
@@ -75,25 +75,25 @@ const attempt = async <T>(
 
 const isError = (result: unknown): result is Error => result instanceof Error
 
-const ping = (member: Way) => attempt(member, (connection) => connection.ping())
+const ping = (member: Endpoint) => attempt(member, (connection) => connection.ping())
 
-const write = (member: Way, attempts?: number): Promise<bigint | Error> =>
+const write = (member: Endpoint, attempts?: number): Promise<bigint | Error> =>
   attempt(
     member,
     async (connection) => {
-      const reply = await connection.ask('KV/Put', { 1: `client/${randomUUID()}`, 2: 'written' }, REQUEST_MS)
+      const reply = await connection.call('KV/Put', { 1: `client/${randomUUID()}`, 2: 'written' }, REQUEST_MS)
       return headerOf(reply).revision
     },
     attempts,
   )
 
-const readAllKeys = (member: Way, revision: bigint): Promise<string | Error> =>
+const readAllKeys = (member: Endpoint, revision: bigint): Promise<string | Error> =>
   attempt(member, async (connection) => {
-    const reply = await connection.ask('KV/Range', { ...ALL_KEYS, 4: revision }, REQUEST_MS)
+    const reply = await connection.call('KV/Range', { ...ALL_KEYS, 4: revision }, REQUEST_MS)
     return JSON.stringify(reply.messages(2).map((pair) => [pair.text(1), pair.text(5)]))
   })
 
-const connectable = async ({ members }: ClusterUnderTest): Promise<readonly Way[]> => {
+const connectableMembers = async ({ members }: ClusterUnderTest): Promise<readonly Endpoint[]> => {
   const replies = await Promise.all(members.map(ping))
   return members.filter((_, index) => !isError(replies[index]))
 }
@@ -103,10 +103,10 @@ const TESTS: Readonly<Record<Capability, (cluster: ClusterUnderTest) => Promise<
   connect: async ({ members }) => (await Promise.all(members.map(ping))).find(isError),
 
   write: async (cluster) =>
-    (await Promise.all((await connectable(cluster)).map((member) => write(member)))).find(isError),
+    (await Promise.all((await connectableMembers(cluster)).map((member) => write(member)))).find(isError),
 
   read: async (cluster) => {
-    const members = await connectable(cluster)
+    const members = await connectableMembers(cluster)
     const revisions = await Promise.all(members.map((member) => write(member)))
     // The revision is fixed, because other clients may be writing.
     const newest = revisions.reduce<bigint>((max, one) => (isError(one) || one < max ? max : one), 0n)
@@ -130,7 +130,7 @@ const vouchesFor = (capability: Capability, { findings, unchecked }: HealthCheck
 
 /**
  * Tests the capabilities that any of `checks` vouches for, and those in `alsoTest`. The others cannot cause a
- * violation, and a restart could turn their fault into a lasting one. Writes keys, and may restart a member.
+ * violation, and a restart could make their fault permanent. Writes keys, and may restart a member.
  */
 export const compareWithClients = async (
   cluster: ClusterUnderTest,

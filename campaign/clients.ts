@@ -2,7 +2,7 @@
  * The clients that use the cluster throughout a chain. They only record what they see; checkers.ts checks it.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { below, type Connection, connectionTo, headerOf, isTimeout, type Way } from './etcd.js'
+import { prefixRange, type Connection, connectionTo, headerOf, isTimeout, type Endpoint } from './etcd.js'
 
 /** The request intervals of the clients and probes. A restart takes longer than two probes. */
 const [EVERY_MS, PROBE_MS] = [200, 100]
@@ -17,7 +17,7 @@ export interface Acknowledged {
   readonly revision: bigint
 }
 
-/** A read or a write of the one key that two clients share. One without `end` may or may not have happened. */
+/** A read or write of the key that two clients share. Without `end`, its outcome is unknown. */
 export interface Call {
   readonly isWrite: boolean
   readonly begin: number
@@ -26,8 +26,8 @@ export interface Call {
   clusterId?: string
 }
 
-/** What happened since the last `takeSeen`. */
-export interface Seen {
+/** What happened since the last `takeActivity`. */
+export interface Activity {
   readonly calls: Call[]
   /** Each set of hosts whose members were down at the same time. */
   readonly downTogether: Set<string>
@@ -39,7 +39,7 @@ export interface Clients {
   readonly written: readonly Acknowledged[]
   /** The events of the watch on `LEDGER`, in the order of their arrival. */
   readonly watched: readonly Pick<Acknowledged, 'key' | 'revision'>[]
-  takeSeen(): Seen
+  takeActivity(): Activity
   /** Runs `work` while all writers are paused. */
   paused(work: () => Promise<void>): Promise<void>
   stop(): Promise<void>
@@ -48,23 +48,23 @@ export interface Clients {
 /** Starts a writer, a watcher, two clients of a shared key, and a probe of each member on `hosts`. */
 export const startClients = (
   hosts: () => readonly number[],
-  waysTo: (host: number) => readonly Way[],
+  endpointsOf: (host: number) => readonly Endpoint[],
 ): Clients => {
   const [written, watched]: [Acknowledged[], Clients['watched'][number][]] = [[], []]
-  const nothingSeen = (): Seen => ({ calls: [], downTogether: new Set(), longestGapMs: 0 })
+  const emptyActivity = (): Activity => ({ calls: [], downTogether: new Set(), longestGapMs: 0 })
   const connections = new Map<string, Connection>()
   const writing = new Set<Promise<unknown>>()
-  let [seen, shared, count, lastWriteAt] = [nothingSeen(), 0, 0, performance.now()]
-  let [isOn, isPaused] = [true, false]
+  let [activity, sharedKeyNumber, count, lastWriteAt] = [emptyActivity(), 0, 0, performance.now()]
+  let [isRunning, isPaused] = [true, false]
 
   const connectionOf = (client: string, host: number): Connection => {
     const name = `${client} ${host}`
-    const found = connections.get(name) ?? connectionTo(() => waysTo(host))
+    const found = connections.get(name) ?? connectionTo(() => endpointsOf(host))
     connections.set(name, found)
     return found
   }
   const repeat = async (work: (turn: number) => Promise<unknown>, ms = EVERY_MS): Promise<void> => {
-    for (let turn = 0; isOn; turn++) await Promise.all([work(turn).catch(() => undefined), sleep(ms)])
+    for (let turn = 0; isRunning; turn++) await Promise.all([work(turn).catch(() => undefined), sleep(ms)])
   }
   const anyMember = (client: string, turn: number) => connectionOf(client, hosts()[turn % hosts().length]!)
   /** Repeats `work` against one member, and moves to the next after a failure. Does nothing while paused. */
@@ -81,20 +81,20 @@ export const startClients = (
 
   const write = async (member: Connection): Promise<void> => {
     const key = `${LEDGER}${count++}`
-    written.push({ key, ...headerOf(await member.ask('KV/Put', { 1: key, 2: key })) })
-    seen.longestGapMs = Math.max(seen.longestGapMs, performance.now() - lastWriteAt)
+    written.push({ key, ...headerOf(await member.call('KV/Put', { 1: key, 2: key })) })
+    activity.longestGapMs = Math.max(activity.longestGapMs, performance.now() - lastWriteAt)
     lastWriteAt = performance.now()
   }
 
-  const share = (): ((member: Connection) => Promise<void>) => {
+  const sharedKeyClient = (): ((member: Connection) => Promise<void>) => {
     let turn = 0
     return async (member) => {
-      const key = `shared/${shared}`
+      const key = `shared/${sharedKeyNumber}`
       const call: Call = { isWrite: turn++ % 2 === 0, value: String(count++), begin: performance.now() }
-      seen.calls.push(call)
+      activity.calls.push(call)
       const answer = await (call.isWrite
-        ? member.ask('KV/Put', { 1: key, 2: call.value })
-        : member.ask('KV/Range', { 1: key }))
+        ? member.call('KV/Put', { 1: key, 2: call.value })
+        : member.call('KV/Range', { 1: key }))
       if (!call.isWrite) call.value = answer.message(2).text(5)
       Object.assign(call, { end: performance.now(), clusterId: headerOf(answer).clusterId })
     }
@@ -103,7 +103,7 @@ export const startClients = (
   let watchFrom = 1n
   const watch = (turn: number): Promise<void> => {
     const member = anyMember('watcher', turn)
-    return member.watch({ ...below(LEDGER), 3: watchFrom }, WATCH_MS, (answer) => {
+    return member.watch({ ...prefixRange(LEDGER), 3: watchFrom }, WATCH_MS, (answer) => {
       for (const stored of answer.messages(11).map((event) => event.message(2))) {
         watched.push({ key: stored.text(1), revision: stored.number(3) })
         watchFrom = stored.number(3) + 1n
@@ -117,7 +117,7 @@ export const startClients = (
 
   let down: readonly number[] = []
   const probe = async (): Promise<void> => {
-    const before = seen
+    const before = activity
     // A member that has just started accepts connections, and answers only once it has joined the others.
     const states = hosts().map((host) =>
       connectionOf('probe', host)
@@ -133,8 +133,8 @@ export const startClients = (
 
   const running = [
     client('writer', 0, write),
-    client('first', 1, share()),
-    client('second', 2, share()),
+    client('first', 1, sharedKeyClient()),
+    client('second', 2, sharedKeyClient()),
     repeat(watch),
     repeat(probe, PROBE_MS),
   ]
@@ -142,9 +142,9 @@ export const startClients = (
   return {
     written,
     watched,
-    takeSeen: () => {
-      const taken = seen
-      ;[seen, shared] = [nothingSeen(), shared + 1]
+    takeActivity: () => {
+      const taken = activity
+      ;[activity, sharedKeyNumber] = [emptyActivity(), sharedKeyNumber + 1]
       return { ...taken, calls: structuredClone(taken.calls) }
     },
     paused: async (work) => {
@@ -153,7 +153,7 @@ export const startClients = (
       await work().finally(() => (isPaused = false))
     },
     stop: async () => {
-      isOn = false
+      isRunning = false
       closeAll()
       await Promise.all(running)
       closeAll()

@@ -8,19 +8,19 @@ import { type Lab, mirrorDigests } from '../lab/lab.js'
 import { labAuthority, type Pair } from '../lab/layouts/authority.js'
 import type { StartOptions } from '../lab/runner.js'
 import { type Clients, startClients } from './clients.js'
-import { type Connection, connectionTo, type Way } from './etcd.js'
-import { HOSTS, type Texts, type Wanted } from './desired-state.js'
+import { type Connection, connectionTo, type Endpoint } from './etcd.js'
+import { HOSTS, type Texts, type DesiredState } from './desired-state.js'
 
 /** What all chains of a campaign share. */
-export interface Ground {
+export interface CampaignContext {
   readonly lab: Lab
   /** How the action is started. */
   readonly options: StartOptions
-  /** The program in linearizable/. */
-  readonly checker: string
+  /** The path of the binary that is built from linearizable/. */
+  readonly linearizabilityChecker: string
   /** The checks of `IGNORABLE` whose failures are known and do not end a chain. */
   readonly ignored: readonly string[]
-  readonly say: (line: string) => void
+  readonly log: (line: string) => void
 }
 
 /** A snapshot on the runner. */
@@ -34,11 +34,11 @@ export interface Backup {
 const CLIENT_PORTS = ['2379', '2479']
 
 export class Cluster {
-  readonly ground: Ground
+  readonly context: CampaignContext
   /** The directory for its run logs and snapshots. */
-  readonly folder: string
+  readonly dir: string
   readonly clients: Clients
-  wanted: Wanted
+  desired: DesiredState
   /** True once a refusal of this step has advised a `certificate-sans` that the workflow lacks. */
   hasAdvisedSans = false
   /** True until the first step on an adopted cluster has ended. */
@@ -52,7 +52,7 @@ export class Cluster {
   /** The keys that every member must have, as of the last check. */
   required: ReadonlySet<string> = new Set()
   /** The number of acknowledged writes at the last check. */
-  judged = 0
+  checkedWrites = 0
   /** The ID of each host's member, as of the last check. */
   memberIds: ReadonlyMap<number, bigint> = new Map()
   /** The number of runs of the action. */
@@ -62,20 +62,20 @@ export class Cluster {
   private readonly authorities: { readonly ca: Pair; readonly client: Pair }[] = []
   private contexts: readonly SecureContext[] = []
 
-  constructor(ground: Ground, folder: string, wanted: Wanted) {
-    ;[this.ground, this.folder, this.wanted] = [ground, folder, wanted]
+  constructor(context: CampaignContext, dir: string, desired: DesiredState) {
+    ;[this.context, this.dir, this.desired] = [context, dir, desired]
     this.clients = startClients(
-      () => [...this.wanted.members, ...this.wanted.leaving],
-      (host) => this.waysTo(host),
+      () => [...this.desired.members, ...this.desired.leaving],
+      (host) => this.candidateEndpoints(host),
     )
   }
 
   get lab(): Lab {
-    return this.ground.lab
+    return this.context.lab
   }
 
   get service(): string {
-    return this.wanted.inputs['service-name'] ?? 'etcd'
+    return this.desired.inputs['service-name'] ?? 'etcd'
   }
 
   /** Returns the address of a host, and its second address if it has one. */
@@ -85,15 +85,15 @@ export class Cluster {
   }
 
   /** Returns the address at which the workflow lists a host. */
-  address(host: number, { moved } = this.wanted): string {
+  address(host: number, { moved } = this.desired): string {
     return this.addressesOf(host).at(moved?.includes(host) ? -1 : 0)!
   }
 
   /** Returns the line of a host in `hosts`, without `leave`. */
-  lineOf(host: number, wanted = this.wanted): string {
+  hostLine(host: number, desired = this.desired): string {
     const name = this.names.get(host)
-    const [address, { address6 }] = [this.address(host, wanted), this.lab.hosts[host - 1]!]
-    const { listen, peer } = wanted.atIpv6 ?? {}
+    const [address, { address6 }] = [this.address(host, desired), this.lab.hosts[host - 1]!]
+    const { listen, peer } = desired.atIpv6 ?? {}
     return [
       address,
       ...(name ? [`name=${name} ssh=${this.addressesOf(host)[0]}`] : []),
@@ -104,24 +104,25 @@ export class Cluster {
 
   /** Returns the host of the peer URL that the workflow gives a host's member. */
   peerHost(host: number): string {
-    return this.wanted.atIpv6?.peer ? `[${this.lab.hosts[host - 1]!.address6}]` : this.address(host)
+    return this.desired.atIpv6?.peer ? `[${this.lab.hosts[host - 1]!.address6}]` : this.address(host)
   }
 
   /**
    * Adds the second addresses that the workflow lists, and records the member names, which must not change.
    */
   async addAddresses(): Promise<void> {
-    for (const host of this.wanted.moved ?? []) {
+    for (const host of this.desired.moved ?? []) {
       const [first] = this.addressesOf(host)
-      if (!this.names.has(host)) this.names.set(host, await this.nameOn(host).catch(() => `etcd-${first}`))
+      if (!this.names.has(host))
+        this.names.set(host, await this.memberNameOn(host).catch(() => `etcd-${first}`))
       await this.lab.on(host, `ip address replace ${this.address(host)}/24 dev eth0`)
     }
   }
 
   /** Returns the name of the member on a host. It needs no quorum. */
-  nameOn(host: number): Promise<string> {
-    return this.at(host, async (member) => {
-      const list = await member.ask('Cluster/MemberList')
+  memberNameOn(host: number): Promise<string> {
+    return this.withMember(host, async (member) => {
+      const list = await member.call('Cluster/MemberList')
       return list
         .messages(2)
         .find((row) => row.number(1) === list.message(1).number(2))!
@@ -130,34 +131,34 @@ export class Cluster {
   }
 
   /** Returns the keys that a cluster has acknowledged since the last check. */
-  acknowledged(id = this.id): readonly string[] {
-    const since = this.clients.written.slice(this.judged).filter(({ clusterId }) => clusterId === id)
+  acknowledgedKeys(id = this.id): readonly string[] {
+    const since = this.clients.written.slice(this.checkedWrites).filter(({ clusterId }) => clusterId === id)
     return since.map(({ key }) => key)
   }
 
   /** Returns the inputs of a deploy of the workflow. */
   async inputs(): Promise<Texts> {
-    const { members, leaving, inputs } = this.wanted
+    const { members, leaving, inputs } = this.desired
     const lines = [
-      ...members.map((host) => this.lineOf(host)),
-      ...leaving.map((host) => `${this.lineOf(host)} leave`),
+      ...members.map((host) => this.hostLine(host)),
+      ...leaving.map((host) => `${this.hostLine(host)} leave`),
     ]
     // A host may connect to the others from each of its addresses.
-    const sources = [...this.names.keys()].flatMap((host) => this.addressesOf(host))
-    const sans = [inputs['certificate-sans'] ?? 'none', ...sources].filter((name) => name !== 'none')
+    const sourceAddresses = [...this.names.keys()].flatMap((host) => this.addressesOf(host))
+    const sans = [inputs['certificate-sans'] ?? 'none', ...sourceAddresses].filter((name) => name !== 'none')
     return {
       ...(await this.lab.inputs(HOSTS, '')),
       hosts: lines.join('\n'),
       'archive-sha256': mirrorDigests(this.lab),
       ...inputs,
-      ...(sources.length > 0 && { 'certificate-sans': sans.join() }),
+      ...(sourceAddresses.length > 0 && { 'certificate-sans': sans.join() }),
     }
   }
 
   /** Makes the clients trust a CA, and issues them a certificate from it. Returns the inputs for that CA. */
   async addAuthority(files: Pick<Lab['ca'], 'certFile' | 'keyFile'>): Promise<Texts> {
     const lab = { ...this.lab, ca: { ...this.lab.ca, ...files, pkcs1KeyFile: files.keyFile } }
-    const ca = await labAuthority(lab, await mkdtemp(join(this.folder, 'ca-')))
+    const ca = await labAuthority(lab, await mkdtemp(join(this.dir, 'ca-')))
     this.authorities.unshift({ ca, client: await ca.issue('client', '/CN=root', 'clientAuth') })
     const recent = this.authorities.slice(0, 3)
     const trusted = recent.map((one) => one.ca.certificate)
@@ -169,7 +170,7 @@ export class Cluster {
 
   /** Makes another CA with openssl, and adds it. */
   async newAuthority(): Promise<Texts> {
-    const stem = join(this.folder, `ca-${this.authorities.length}`)
+    const stem = join(this.dir, `ca-${this.authorities.length}`)
     const [certFile, keyFile] = [`${stem}.crt`, `${stem}.key`]
     const request =
       `req -x509 -config /dev/null -newkey rsa:2048 -nodes -days 3650 -subj /CN=ca-${this.authorities.length} ` +
@@ -179,11 +180,11 @@ export class Cluster {
   }
 
   get clientPort(): string {
-    return this.wanted.inputs['client-port'] ?? CLIENT_PORTS[0]!
+    return this.desired.inputs['client-port'] ?? CLIENT_PORTS[0]!
   }
 
   /** Returns the TLS endpoint that the workflow gives a host's member. */
-  endpointOf(host: number): Way {
+  endpointOf(host: number): Endpoint {
     return { url: `https://${this.address(host)}:${this.clientPort}`, secureContext: this.contexts[0]! }
   }
 
@@ -193,30 +194,32 @@ export class Cluster {
     return { 'client-cert': client.certificate, 'client-key': client.key }
   }
 
-  private waysTo(host: number): readonly Way[] {
+  private candidateEndpoints(host: number): readonly Endpoint[] {
     const urls = this.addressesOf(host).flatMap((address) =>
       CLIENT_PORTS.map((port) => `https://${address}:${port}`),
     )
     const withTls = urls.flatMap((url) => this.contexts.map((secureContext) => ({ url, secureContext })))
-    return [...withTls, ...this.plainWaysTo(host)]
+    return [...withTls, ...this.plainEndpoints(host)]
   }
 
   /** Returns the plain HTTP endpoint of a host's member, if the cluster was created without TLS. */
-  plainWaysTo(host: number): readonly Way[] {
+  plainEndpoints(host: number): readonly Endpoint[] {
     // Until there is a CA, the hosts may still run the previous chain's cluster.
-    const isThere = this.wanted.beganPlain && this.contexts.length > 0
-    return isThere ? [{ url: `http://${this.address(host)}:${CLIENT_PORTS[0]}` }] : []
+    const hasPlainEndpoint = this.desired.beganPlain && this.contexts.length > 0
+    return hasPlainEndpoint ? [{ url: `http://${this.address(host)}:${CLIENT_PORTS[0]}` }] : []
   }
 
-  /** Does `work` with a new connection to the member on a host. */
-  async at<T>(host: number, work: (member: Connection) => Promise<T>): Promise<T> {
-    const member = connectionTo(() => this.waysTo(host))
+  /** Runs `work` with a new connection to the member on a host. */
+  async withMember<T>(host: number, work: (member: Connection) => Promise<T>): Promise<T> {
+    const member = connectionTo(() => this.candidateEndpoints(host))
     return work(member).finally(() => member.close())
   }
 
   /** Checks whether the members on all of these hosts serve, with a quorum. */
-  serves(hosts = this.wanted.members): Promise<boolean> {
-    const reads = hosts.map((host) => this.at(host, (member) => member.ask('KV/Range', { 1: 'any' })))
+  serves(hosts = this.desired.members): Promise<boolean> {
+    const reads = hosts.map((host) =>
+      this.withMember(host, (member) => member.call('KV/Range', { 1: 'any' })),
+    )
     return Promise.all(reads).then(Boolean, () => false)
   }
 }

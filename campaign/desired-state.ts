@@ -7,7 +7,7 @@ export const HOSTS = [1, 2, 3, 4, 5]
 export const DISKS = ['/var/lib/etcd', '/srv']
 
 /** The desired state in a cluster's workflow. */
-export interface Wanted {
+export interface DesiredState {
   readonly members: readonly number[]
   /** The hosts that are marked `leave`. */
   readonly leaving: readonly number[]
@@ -44,29 +44,29 @@ export const OWN_SETTINGS: Texts = {
 }
 
 /** Checks whether the desired layout is the action's own. */
-export const hasOwnLayout = ({ inputs }: Wanted): boolean => inputs['layout'] === 'own'
+export const hasOwnLayout = ({ inputs }: DesiredState): boolean => inputs['layout'] === 'own'
 
 /** Checks whether the desired state has TLS. */
-export const hasTls = ({ beganPlain, inputs }: Wanted): boolean => !beganPlain || 'tls' in inputs
+export const hasTls = ({ beganPlain, inputs }: DesiredState): boolean => !beganPlain || 'tls' in inputs
 
-export const withInputs = (wanted: Wanted, more: Texts): Wanted => ({
-  ...wanted,
-  inputs: { ...wanted.inputs, ...more },
+export const withInputs = (desired: DesiredState, more: Texts): DesiredState => ({
+  ...desired,
+  inputs: { ...desired.inputs, ...more },
 })
 
 /** Returns the workflow with these members. Every other host that it listed is marked `leave`. */
-export const withMembers = (wanted: Wanted, members: readonly number[]): Wanted => ({
-  ...wanted,
+export const withMembers = (desired: DesiredState, members: readonly number[]): DesiredState => ({
+  ...desired,
   members,
-  leaving: [...wanted.members, ...wanted.leaving].filter((host) => !members.includes(host)),
+  leaving: [...desired.members, ...desired.leaving].filter((host) => !members.includes(host)),
 })
 
 /** Returns the hosts that the workflow does not list. */
-export const spareHosts = ({ members, leaving }: Wanted): readonly number[] =>
+export const spareHosts = ({ members, leaving }: DesiredState): readonly number[] =>
   HOSTS.filter((host) => !members.includes(host) && !leaving.includes(host))
 
 /** Returns to the earlier workflow. Hosts that it lacks may have joined since, so they are marked `leave`. */
-export const backTo = (earlier: Wanted, now: Wanted): Wanted => ({
+export const rollBackTo = (earlier: DesiredState, now: DesiredState): DesiredState => ({
   ...withMembers(now, earlier.members),
   moved: earlier.moved ?? [],
   ...(now.atIpv6 && { atIpv6: { listen: false, peer: false, ...earlier.atIpv6 } }),

@@ -7,10 +7,10 @@ import type { PeerCertificate, SecureContext, TLSSocket } from 'node:tls'
 import { grpcStream } from '../lab/grpc.js'
 import { decode, encode, type Fields, type Message } from './protobuf.js'
 
-const ANSWER_MS = 3000
+const RESPONSE_MS = 3000
 
 /** An endpoint of a member, with the client certificate and CA if it uses TLS. */
-export interface Way {
+export interface Endpoint {
   readonly url: string
   readonly secureContext?: SecureContext
 }
@@ -19,12 +19,12 @@ export interface Way {
 const stream = (
   session: ClientHttp2Session,
   { method, request, ms }: { readonly method: string; readonly request: Fields; readonly ms: number },
-  take: (answer: Message) => void,
+  onResponse: (answer: Message) => void,
 ): Promise<void> =>
-  grpcStream(session, { method, body: encode(request), ms }, (answer) => take(decode(answer)))
+  grpcStream(session, { method, body: encode(request), ms }, (answer) => onResponse(decode(answer)))
 
 /** Makes one call on a session that other calls may share, and returns the response. Throws if it fails. */
-export const ask = async (
+export const unaryCall = async (
   session: ClientHttp2Session,
   method: string,
   request: Fields,
@@ -38,13 +38,13 @@ export const ask = async (
 /** A serializable read, which a member answers without a quorum. */
 const PING = { 1: 'ping', 7: true }
 
-/** One member. Each method connects if need be, sends its request at most once, and throws if it fails. */
+/** A member's connection. Each method connects if needed, sends its request at most once, and may throw. */
 export interface Connection {
-  ask(method: string, request?: Fields, ms?: number): Promise<Message>
-  /** Passes if the member serves, with or without a quorum. */
+  call(method: string, request?: Fields, ms?: number): Promise<Message>
+  /** Resolves if the member serves, with or without a quorum. */
   ping(): Promise<unknown>
   /** Watches for at most `ms`. It always ends by throwing. */
-  watch(create: Fields, ms: number, take: (answer: Message) => void): Promise<void>
+  watch(create: Fields, ms: number, onResponse: (answer: Message) => void): Promise<void>
   /** Undefined over plain HTTP. */
   certificate(): Promise<PeerCertificate | undefined>
   close(): void
@@ -54,18 +54,18 @@ export interface Connection {
 export const isTimeout = (error: unknown): boolean => error instanceof Error && error.name === 'AbortError'
 
 /** Returns a connection that uses the first endpoint at which the member responds. */
-export const connectionTo = (ways: () => readonly Way[]): Connection => {
-  let kept: ClientHttp2Session | undefined
-  const close = (): void => kept?.destroy()
+export const connectionTo = (endpoints: () => readonly Endpoint[]): Connection => {
+  let current: ClientHttp2Session | undefined
+  const close = (): void => current?.destroy()
   const open = async (): Promise<ClientHttp2Session> => {
-    if (kept && !kept.closed && !kept.destroyed) return kept
+    if (current && !current.closed && !current.destroyed) return current
     const errors: unknown[] = []
-    for (const { url, secureContext } of ways()) {
+    for (const { url, secureContext } of endpoints()) {
       const session = connect(url, { secureContext }).on('error', () => undefined)
       try {
-        await ask(session, 'KV/Range', PING, ANSWER_MS)
+        await unaryCall(session, 'KV/Range', PING, RESPONSE_MS)
         close()
-        return (kept = session)
+        return (current = session)
       } catch (error) {
         session.destroy()
         errors.push(error)
@@ -73,16 +73,16 @@ export const connectionTo = (ways: () => readonly Way[]): Connection => {
     }
     throw errors.find(isTimeout) ?? errors[0]
   }
-  const call: Connection['ask'] = async (method, request = {}, ms = ANSWER_MS) =>
-    ask(await open(), method, request, ms).catch((error: unknown) => {
+  const call: Connection['call'] = async (method, request = {}, ms = RESPONSE_MS) =>
+    unaryCall(await open(), method, request, ms).catch((error: unknown) => {
       close()
       throw error
     })
   return {
-    ask: call,
+    call,
     ping: () => call('KV/Range', PING),
-    watch: async (create, ms, take) =>
-      stream(await open(), { method: 'Watch/Watch', request: { 1: create }, ms }, take),
+    watch: async (create, ms, onResponse) =>
+      stream(await open(), { method: 'Watch/Watch', request: { 1: create }, ms }, onResponse),
     certificate: async () => {
       const { encrypted, socket } = await open()
       return encrypted ? (socket as TLSSocket).getPeerCertificate() : undefined
@@ -98,4 +98,4 @@ export const headerOf = (answer: Message): { readonly clusterId: string; readonl
 })
 
 /** Returns the fields that select all keys below a prefix that ends with a slash. */
-export const below = (prefix: `${string}/`): Fields => ({ 1: prefix, 2: `${prefix.slice(0, -1)}0` })
+export const prefixRange = (prefix: `${string}/`): Fields => ({ 1: prefix, 2: `${prefix.slice(0, -1)}0` })

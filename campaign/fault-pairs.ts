@@ -1,4 +1,4 @@
-/** Injects two lasting faults at once, and compares each kind of health check with what clients get. */
+/** Injects two persistent faults at once, and compares each kind of health check with what clients get. */
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { compareWithClients, type HealthCheckResult } from './client-experience.js'
@@ -7,11 +7,11 @@ import type { Texts } from './desired-state.js'
 import { eventually } from './hosts.js'
 import { runJob } from './jobs.js'
 import type { Random } from './random.js'
-import { Harm } from './violations.js'
+import { Violation } from './violations.js'
 
 type Undo = () => Promise<unknown>
 
-interface LastingFault {
+interface PersistentFault {
   /** True if the fault may hit all members instead of one. */
   readonly maySpread?: true
   /** A host's firewall holds one rule, so two such faults cannot be combined. */
@@ -24,7 +24,7 @@ const withCommands = async ({ lab }: Cluster, host: number, inject: string, undo
   return () => lab.on(host, undo)
 }
 
-/** Unlike the lab's firewall, a routing rule also shuts the runner out. */
+/** Unlike the lab's firewall, a routing rule also blocks the runner. */
 const dropPackets = (cluster: Cluster, host: number, ...selectors: readonly string[]): Promise<Undo> => {
   const rules = (verb: string): string =>
     selectors
@@ -38,19 +38,19 @@ const withFirewall = async ({ lab }: Cluster, host: number, ...rule: readonly st
   return () => lab.command('firewall', String(host), 'off')
 }
 
-const peerPortOf = ({ wanted }: Cluster): string => wanted.inputs['peer-port'] ?? '2380'
+const peerPortOf = ({ desired }: Cluster): string => desired.inputs['peer-port'] ?? '2380'
 
 /** The values of `AlarmRequest.action` and `AlarmType` in etcd's rpc.proto. */
 const [ACTIVATE, DEACTIVATE, NOSPACE] = [1n, 2n, 1n]
 const RECOVERY_MS = 150_000
 
 /** In the order of injection: the first two need a member that serves. */
-const LASTING_FAULTS: Readonly<Record<string, LastingFault>> = {
+const PERSISTENT_FAULTS: Readonly<Record<string, PersistentFault>> = {
   alarm: {
     inject: async (cluster, host) => {
       const send = (action: bigint) =>
-        cluster.at(host, (member) =>
-          member.ask('Maintenance/Alarm', { 1: action, 2: cluster.memberIds.get(host)!, 3: NOSPACE }),
+        cluster.withMember(host, (member) =>
+          member.call('Maintenance/Alarm', { 1: action, 2: cluster.memberIds.get(host)!, 3: NOSPACE }),
         )
       await send(ACTIVATE)
       return () => eventually(() => send(DEACTIVATE).then(Boolean, () => false), RECOVERY_MS)
@@ -63,7 +63,7 @@ const LASTING_FAULTS: Readonly<Record<string, LastingFault>> = {
       const undo = await withFirewall(cluster, host, 'drop-over', '1400')
       // Heartbeats still pass, but every later entry waits behind this one, which may time out.
       await cluster
-        .at(host, (member) => member.ask('KV/Put', { 1: 'large', 2: randomBytes(5000) }))
+        .withMember(host, (member) => member.call('KV/Put', { 1: 'large', 2: randomBytes(5000) }))
         .catch(() => undefined)
       return undo
     },
@@ -106,8 +106,8 @@ export const chooseFaultPair = (
   random: Random,
   members: readonly number[],
 ): readonly { readonly name: string; readonly hosts: readonly number[] }[] => {
-  const names = Object.keys(LASTING_FAULTS)
-  const usesFirewall = (name: string): boolean => LASTING_FAULTS[name]!.usesFirewall === true
+  const names = Object.keys(PERSISTENT_FAULTS)
+  const usesFirewall = (name: string): boolean => PERSISTENT_FAULTS[name]!.usesFirewall === true
   const first = random.pick('first fault', names)
   const second = random.pick(
     'second fault',
@@ -116,7 +116,7 @@ export const chooseFaultPair = (
   return names
     .filter((name) => name === first || name === second)
     .map((name) => {
-      const hitsAll = LASTING_FAULTS[name]!.maySpread && random.share(`${name} spreads`) < 0.5
+      const hitsAll = PERSISTENT_FAULTS[name]!.maySpread && random.fraction(`${name} spreads`) < 0.5
       return { name, hosts: hitsAll ? members : [random.pick(`${name} host`, members)] }
     })
 }
@@ -128,7 +128,7 @@ const inputsByMode = async (cluster: Cluster): Promise<Readonly<Record<string, T
   const sshInputs = Object.keys(await cluster.inputs()).filter((input) =>
     /^(?:hosts$|ssh-|service-name|snapshot-)/.test(input),
   )
-  const { members, inputs } = cluster.wanted
+  const { members, inputs } = cluster.desired
   return {
     root: {},
     withoutRoot: { 'ssh-user': UNPRIVILEGED_USER, 'ca-key': '' },
@@ -162,7 +162,7 @@ const SETTLE_MS = 6000
 /** Throws Harm if a check vouches for something that clients have lost. Removes the faults in any case. */
 export const checkWithFaultPair = async (cluster: Cluster, random: Random): Promise<void> => {
   const { lab, service } = cluster
-  const { members } = cluster.wanted
+  const { members } = cluster.desired
   for (const host of members)
     await lab
       .on(host, `id ${UNPRIVILEGED_USER}`)
@@ -172,7 +172,9 @@ export const checkWithFaultPair = async (cluster: Cluster, random: Random): Prom
   const undos: Undo[] = []
   try {
     for (const { name, hosts } of faults)
-      undos.unshift(...(await Promise.all(hosts.map((host) => LASTING_FAULTS[name]!.inject(cluster, host)))))
+      undos.unshift(
+        ...(await Promise.all(hosts.map((host) => PERSISTENT_FAULTS[name]!.inject(cluster, host)))),
+      )
     await sleep(SETTLE_MS)
     const checks = await runChecks(cluster)
     const host = random.pick('restarted host', members)
@@ -185,11 +187,11 @@ export const checkWithFaultPair = async (cluster: Cluster, random: Random): Prom
       checks,
     )
     const passed = checks.filter(({ findings }) => findings.every(({ severity }) => severity !== 'error'))
-    cluster.ground.say(
+    cluster.context.log(
       `     ${label}; checks that pass: ${passed.map(({ mode }) => mode).join(', ') || 'none'}` +
         (lost.length > 0 ? `; clients lose: ${lost.join(', ')}` : ''),
     )
-    if (violations.length > 0) throw new Harm('false-green', `${label}: ${violations.join('; ')}`)
+    if (violations.length > 0) throw new Violation('false-green', `${label}: ${violations.join('; ')}`)
   } finally {
     for (const undo of undos) await undo()
   }

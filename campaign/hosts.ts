@@ -6,7 +6,7 @@ import { DISKS } from './desired-state.js'
 const DISK_SIZE = '4G'
 
 /** Returns the releases on the lab's mirror from 3.5 on, the oldest first. */
-export const releasesOf = (lab: Lab): readonly string[] =>
+export const mirroredReleases = (lab: Lab): readonly string[] =>
   Object.keys(lab.mirror.archives)
     .filter((release) => release >= '3.5')
     .sort()

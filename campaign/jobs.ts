@@ -5,8 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { type RunResult, start, type StartedRun, type StartOptions } from '../lab/runner.js'
 import type { Cluster } from './cluster.js'
-import { Harm } from './violations.js'
-import { HOSTS, type Texts, type Wanted, withInputs } from './desired-state.js'
+import { Violation } from './violations.js'
+import { HOSTS, type Texts, type DesiredState, withInputs } from './desired-state.js'
 
 /** One job of a workflow. */
 export interface Job {
@@ -30,11 +30,14 @@ export const DEPLOY: Job = { operation: 'deploy' }
 export const WITHOUT_PLAN = ['health', 'status', 'diagnose', 'snapshots']
 
 /** The inputs that jobs other than a deploy get, as they would in a real workflow. */
-const SHARED = /^(?:hosts|ssh-|ca-(?:cert|key)|download-|archive-|snapshot-|service-name|soak|health-|allow-)/
+const SHARED_INPUTS =
+  /^(?:hosts|ssh-|ca-(?:cert|key)|download-|archive-|snapshot-|service-name|soak|health-|allow-)/
 
-const inputsOf = async (cluster: Cluster, { operation, inputs }: Job): Promise<Texts> => {
+const jobInputs = async (cluster: Cluster, { operation, inputs }: Job): Promise<Texts> => {
   const all = Object.entries(await cluster.inputs())
-  const given = ['deploy', 'plan'].includes(operation) ? all : all.filter(([input]) => SHARED.test(input))
+  const given = ['deploy', 'plan'].includes(operation)
+    ? all
+    : all.filter(([input]) => SHARED_INPUTS.test(input))
   const merged = { ...Object.fromEntries(given), operation, ...inputs }
   return Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== ''))
 }
@@ -46,9 +49,9 @@ const LONGEST_RUN_MS = 300_000
  * Starts one run of a job, logging to the chain's directory. Throws Harm if it passes wrongly or times out.
  */
 export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = {}): Promise<StartedRun> => {
-  const inputs = await inputsOf(cluster, job)
-  const file = join(cluster.folder, `run-${String(++cluster.runs).padStart(3, '0')}-${job.operation}.log`)
-  const started = await start(inputs, { ...cluster.ground.options, ...more })
+  const inputs = await jobInputs(cluster, job)
+  const file = join(cluster.dir, `run-${String(++cluster.runs).padStart(3, '0')}-${job.operation}.log`)
+  const started = await start(inputs, { ...cluster.context.options, ...more })
   const shown = Object.entries(inputs).filter(
     ([input]) => !/^(?:ssh-|ca-(?:cert|key)|client-(?:cert|key)|archive-)/.test(input),
   )
@@ -58,9 +61,9 @@ export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = 
     const log = result.log.split('\n').filter((line) => !line.startsWith('::add-mask::'))
     const end = `exit ${result.exitCode ?? result.signal}`
     await writeFile(file, [JSON.stringify(Object.fromEntries(shown)), ...log, end, ''].join('\n'))
-    if (result.exitCode === 0 && job.mustFail) throw new Harm('false-green', job.operation)
+    if (result.exitCode === 0 && job.mustFail) throw new Violation('false-green', job.operation)
     if (result.tookMs >= LONGEST_RUN_MS)
-      throw new Harm(
+      throw new Violation(
         'endless',
         `${job.operation}, and the members ${(await cluster.serves()) ? 'serve' : 'do not serve'}`,
       )
@@ -87,25 +90,25 @@ const failureOf = ({ report }: RunResult) =>
 export const isRefused = (result: RunResult): boolean => (failureOf(result)?.kinds?.length ?? 0) > 0
 
 /** The circumstances of a job. */
-export interface Attempt {
+export interface JobContext {
   /** True if the cluster or an earlier run was disrupted, so that runs may fail temporarily. */
-  readonly isShaken: boolean
+  readonly isDisrupted: boolean
   /** The workflow before this step. */
-  readonly earlier?: Wanted | undefined
+  readonly earlier?: DesiredState | undefined
   /** The restore that was interrupted, if any. */
   readonly restore?: Job | undefined
 }
 
 /** Returns the job with the inputs of the advised runs. */
-const withAdvice = (cluster: Cluster, job: Job, runs: readonly AdvisedRun[], attempt: Attempt): Job => {
-  const { earlier = cluster.wanted, restore } = attempt
-  const hosts = earlier.members.map((host) => cluster.lineOf(host, earlier)).join('\n')
+const withAdvice = (cluster: Cluster, job: Job, runs: readonly AdvisedRun[], context: JobContext): Job => {
+  const { earlier = cluster.desired, restore } = context
+  const hosts = earlier.members.map((host) => cluster.hostLine(host, earlier)).join('\n')
   const before: Texts = { hosts, ...earlier.inputs, ...restore?.inputs }
   const inputsFor = ({ set, asBefore = [], onlyHosts }: AdvisedRun): Texts => ({
     ...Object.fromEntries(asBefore.map((input) => [input, before[input] ?? ''])),
     ...(onlyHosts && {
       hosts: HOSTS.filter((host) => onlyHosts.includes(cluster.address(host)))
-        .map((host) => cluster.lineOf(host))
+        .map((host) => cluster.hostLine(host))
         .join('\n'),
     }),
     ...set,
@@ -115,7 +118,7 @@ const withAdvice = (cluster: Cluster, job: Job, runs: readonly AdvisedRun[], att
 }
 
 /** The inputs that a host's state may prevent from changing. Every other change must succeed eventually. */
-const MAY_STAY: Texts = {
+const BLOCKED_INPUT_BY_FINDING: Texts = {
   'data-owner-unsafe': 'service-user',
   'ca-dir-in-use': 'ca-dir',
   'unit-would-come-back': 'service-name',
@@ -125,14 +128,14 @@ const MAY_STAY: Texts = {
  * Returns the job with the inputs that a refusal advises, or undefined if it advises nothing new. If the
  * advice is to drop a requested change, it is also removed from the workflow.
  */
-export const asAdvised = (cluster: Cluster, job: Job, result: RunResult): Job | undefined => {
+export const followAdvice = (cluster: Cluster, job: Job, result: RunResult): Job | undefined => {
   const runs = (failureOf(result)?.advice ?? []).filter(({ isFirst }) => !isFirst)
-  const advised = withAdvice(cluster, job, runs, { isShaken: false })
-  const staying = (failureOf(result)?.kinds ?? []).flatMap((kind) => MAY_STAY[kind] ?? [])
-  const takenBack = runs
+  const advised = withAdvice(cluster, job, runs, { isDisrupted: false })
+  const blocked = (failureOf(result)?.kinds ?? []).flatMap((kind) => BLOCKED_INPUT_BY_FINDING[kind] ?? [])
+  const withdrawn = runs
     .flatMap(({ set = {} }) => Object.entries(set))
-    .filter(([input]) => staying.includes(input))
-  cluster.wanted = withInputs(cluster.wanted, Object.fromEntries(takenBack))
+    .filter(([input]) => blocked.includes(input))
+  cluster.desired = withInputs(cluster.desired, Object.fromEntries(withdrawn))
   cluster.hasAdvisedSans ||= runs.some(({ set = {} }) => 'certificate-sans' in set)
   return isDeepStrictEqual(advised.inputs, { ...job.inputs }) ? undefined : advised
 }
@@ -144,19 +147,19 @@ export const advisedFirst = (result: RunResult): AdvisedRun | undefined =>
 /**
  * Retry delays. After a fault, members need time to start, and a lock outlives a lost connection by a minute.
  */
-const PAUSES_S = [3, 10, 20, 40]
+const RETRY_DELAYS_S = [3, 10, 20, 40]
 
 /**
  * Runs a job until it passes, following the advice of each refusal. Throws Harm if it cannot succeed.
  * `followed` is the advice that led to this job: receiving it again means that the advice is circular.
  */
-export const finishJob = async (
+export const runUntilDone = async (
   cluster: Cluster,
   given: Job,
-  attempt: Attempt,
+  context: JobContext,
   followed: readonly AdvisedRun[] = [],
 ): Promise<void> => {
-  const pauses = attempt.isShaken ? [...PAUSES_S] : []
+  const pauses = context.isDisrupted ? [...RETRY_DELAYS_S] : []
   const detours = [...followed]
   for (let job = given; ;) {
     const result = await runJob(cluster, job)
@@ -166,14 +169,14 @@ export const finishJob = async (
     }
     if (result.exitCode === 0) return void (await job.after?.(result))
     const failure = result.outputs['failure'] ?? result.log.slice(-500)
-    const [advised, first] = [asAdvised(cluster, job, result), advisedFirst(result)]
+    const [advised, first] = [followAdvice(cluster, job, result), advisedFirst(result)]
     if (advised) job = advised
     else if (job.mustFail?.test(failure)) return
     else if (first && !detours.some((run) => isDeepStrictEqual(run, first))) {
       detours.push(first)
-      const { operation, inputs = {} } = withAdvice(cluster, job, [first], attempt)
-      await finishJob(cluster, { operation, inputs }, attempt, detours)
+      const { operation, inputs = {} } = withAdvice(cluster, job, [first], context)
+      await runUntilDone(cluster, { operation, inputs }, context, detours)
     } else if (pauses.length > 0) await sleep(pauses.shift()! * 1000)
-    else throw new Harm('stuck', `${job.operation}: ${failure}`)
+    else throw new Violation('stuck', `${job.operation}: ${failure}`)
   }
 }

@@ -3,15 +3,15 @@ import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { FAILS_AT_START, START_FAILURE } from '../lab/start-failure.js'
 import type { Backup, Cluster } from './cluster.js'
-import { below, headerOf } from './etcd.js'
+import { prefixRange, headerOf } from './etcd.js'
 import { checkWithFaultPair } from './fault-pairs.js'
-import { Harm } from './violations.js'
-import { eventually, loseData, reinstall, releasesOf, removeDependent } from './hosts.js'
+import { Violation } from './violations.js'
+import { eventually, loseData, reinstall, mirroredReleases, removeDependent } from './hosts.js'
 import { DEPLOY, type Job } from './jobs.js'
-import { FIXED, judgeBackup, judgeDiagnosis, judgeStage, reportsUnreadDatabase } from './checkers.js'
+import { FIXED, checkBackup, checkDiagnosis, checkStage, reportsUnreadDatabase } from './checkers.js'
 import type { Random } from './random.js'
 import { hasOwnLayout, hasTls, spareHosts, withInputs } from './desired-state.js'
-import { type Wish, WISHES, type WishName } from './requested-changes.js'
+import { type RequestedChange, CHANGES, type ChangeName } from './requested-changes.js'
 
 export interface Operation {
   /** The values of the input `operation` that it uses. */
@@ -36,14 +36,14 @@ const UNHEALTHY: Job = {
   mustFail: /healthy|answers|is stopped/,
 }
 
-const wishing = (wish: Wish): Operation => ({
+const deployOperation = (change: RequestedChange): Operation => ({
   runs: ['deploy'],
-  inputs: wish.inputs,
-  fits: (cluster) => wish.fits?.(cluster.wanted, releasesOf(cluster.lab)) ?? true,
-  allows: wish.isFinal ? 'others' : 'back',
+  inputs: change.inputs,
+  fits: (cluster) => change.fits?.(cluster.desired, mirroredReleases(cluster.lab)) ?? true,
+  allows: change.isFinal ? 'others' : 'back',
   begin: async (cluster, random) => {
     const { service, lab } = cluster
-    cluster.wanted = wish.edit(cluster.wanted, random, releasesOf(cluster.lab))
+    cluster.desired = change.edit(cluster.desired, random, mirroredReleases(cluster.lab))
     await cluster.addAddresses()
     // A service is not renamed while units depend on its name.
     if (cluster.service !== service)
@@ -56,18 +56,18 @@ const backupJob = (cluster: Cluster, verify = 'digest'): Job => {
   let keys: Backup['keys']
   return {
     operation: 'backup',
-    inputs: { 'snapshot-download': join(cluster.folder, 'snapshots'), 'snapshot-verify': verify },
-    before: () => Promise.resolve((keys = new Set([...cluster.required, ...cluster.acknowledged()]))),
+    inputs: { 'snapshot-download': join(cluster.dir, 'snapshots'), 'snapshot-verify': verify },
+    before: () => Promise.resolve((keys = new Set([...cluster.required, ...cluster.acknowledgedKeys()]))),
     after: ({ outputs }) => {
-      cluster.backup = { file: outputs['snapshot-file']!, version: cluster.wanted.inputs['version']!, keys }
-      return judgeBackup(cluster, cluster.backup)
+      cluster.backup = { file: outputs['snapshot-file']!, version: cluster.desired.inputs['version']!, keys }
+      return checkBackup(cluster, cluster.backup)
     },
   }
 }
 
 /** Returns a backup job, unless the cluster has a backup of the release that it runs. */
 const backupIfNone = (cluster: Cluster): readonly Job[] =>
-  cluster.backup?.version === cluster.wanted.inputs['version'] ? [] : [backupJob(cluster)]
+  cluster.backup?.version === cluster.desired.inputs['version'] ? [] : [backupJob(cluster)]
 
 /** Returns a job that restores whichever backup is newest when the job starts. */
 const restoreJob = (cluster: Cluster, more: Record<string, string>, operation = 'restore'): Job => ({
@@ -85,20 +85,20 @@ const restoreJob = (cluster: Cluster, more: Record<string, string>, operation = 
  * host with a marker file from an earlier step is treated as done, so it is not checked.
  */
 const restartJob = async (
-  { lab, wanted, service }: Cluster,
+  { lab, desired, service }: Cluster,
   operation: string,
   line: string,
-  hosts = wanted.members,
+  hosts = desired.members,
 ): Promise<Job> => {
-  const unlessNoted = `[ -f /var/lib/etcd-deploy/${service}/${operation} ] || ${line}`
-  const before = await Promise.all(hosts.map((host) => lab.on(host, unlessNoted)))
+  const unlessMarked = `[ -f /var/lib/etcd-deploy/${service}/${operation} ] || ${line}`
+  const before = await Promise.all(hosts.map((host) => lab.on(host, unlessMarked)))
   return {
     operation,
     after: async () => {
       // A fault may have powered a host off after the run's last check.
       const now = await Promise.all(hosts.map((host) => lab.on(host, line).catch(() => undefined)))
       const left = hosts.filter((_, at) => now[at] === before[at])
-      if (left.length > 0) throw new Harm('false-green', `no ${operation} on host ${left.join(', ')}`)
+      if (left.length > 0) throw new Violation('false-green', `no ${operation} on host ${left.join(', ')}`)
     },
   }
 }
@@ -106,17 +106,17 @@ const restartJob = async (
 const loseDataOf = (cluster: Cluster, hosts: readonly number[]) =>
   Promise.all(hosts.map((host) => loseData(cluster.lab, host, cluster.service)))
 
-const hasThree = ({ wanted }: Cluster): boolean => wanted.members.length >= 3
+const hasThreeMembers = ({ desired }: Cluster): boolean => desired.members.length >= 3
 
-const versionChangesOf = ({ wanted, lab }: Cluster): readonly Wish[] =>
-  [WISHES.patch, WISHES.upgrade].filter((wish) => wish.fits(wanted, releasesOf(lab)))
+const versionChanges = ({ desired, lab }: Cluster): readonly RequestedChange[] =>
+  [CHANGES.patch, CHANGES.upgrade].filter((change) => change.fits(desired, mirroredReleases(lab)))
 
 const EVENTS = {
   nothing: { runs: ['deploy'], allows: 'others', begin: () => [DEPLOY] },
   health: { runs: ['health'], allows: 'others', begin: () => [{ operation: 'health' }] },
   'fault-pair': {
     runs: ['health'],
-    fits: (cluster) => hasThree(cluster) && hasTls(cluster.wanted),
+    fits: (cluster) => hasThreeMembers(cluster) && hasTls(cluster.desired),
     allows: 'others',
     hitsMembers: true,
     begin: async (cluster, random) => {
@@ -128,7 +128,7 @@ const EVENTS = {
   diagnose: {
     runs: ['diagnose'],
     allows: 'others',
-    begin: () => [{ operation: 'diagnose', isPartial: reportsUnreadDatabase, after: judgeDiagnosis }],
+    begin: () => [{ operation: 'diagnose', isPartial: reportsUnreadDatabase, after: checkDiagnosis }],
   },
   snapshots: { runs: ['snapshots'], allows: 'others', begin: () => [{ operation: 'snapshots' }] },
   backup: {
@@ -161,7 +161,7 @@ const EVENTS = {
     allows: 'others',
     begin: async (cluster, random) => {
       const when = random.pick('when', ['always', 'needed'])
-      const { members } = cluster.wanted
+      const { members } = cluster.desired
       const hosts = when === 'always' ? members : [random.pick('host', members)]
       if (when === 'needed') await cluster.lab.on(hosts[0]!, 'touch /run/reboot-required')
       const job = await restartJob(cluster, 'reboot', 'cat /proc/sys/kernel/random/boot_id', hosts)
@@ -175,16 +175,16 @@ const EVENTS = {
   staged: {
     runs: ['deploy'],
     inputs: ['version', 'stop-after'],
-    fits: (cluster) => hasThree(cluster) && versionChangesOf(cluster).length > 0,
+    fits: (cluster) => hasThreeMembers(cluster) && versionChanges(cluster).length > 0,
     allows: 'others',
     begin: (cluster, random) => {
-      const before = cluster.wanted.inputs['version']!
-      const wish = random.pick('change', versionChangesOf(cluster))
-      cluster.wanted = wish.edit(cluster.wanted, random, releasesOf(cluster.lab))
+      const before = cluster.desired.inputs['version']!
+      const change = random.pick('change', versionChanges(cluster))
+      cluster.desired = change.edit(cluster.desired, random, mirroredReleases(cluster.lab))
       const stage = (limit: '1' | 'all-but-one'): Job => ({
         ...DEPLOY,
         inputs: { 'stop-after': limit },
-        after: (result) => judgeStage(cluster, result, { limit, before }),
+        after: (result) => checkStage(cluster, result, { limit, before }),
       })
       return random.pick<readonly Job[]>('stages', [
         [{ ...stage('1'), followedBy: DEPLOY }],
@@ -195,10 +195,10 @@ const EVENTS = {
   'new-ca': {
     runs: ['deploy'],
     inputs: ['ca-cert', 'ca-key', 'ca-rotation'],
-    fits: ({ wanted }) => hasOwnLayout(wanted),
+    fits: ({ desired }) => hasOwnLayout(desired),
     allows: 'others',
     begin: async (cluster, random) => {
-      cluster.wanted = withInputs(cluster.wanted, {
+      cluster.desired = withInputs(cluster.desired, {
         ...(await cluster.newAuthority()),
         'ca-rotation': 'finish',
       })
@@ -208,23 +208,23 @@ const EVENTS = {
   },
   'lost-disk': {
     runs: ['deploy'],
-    fits: hasThree,
+    fits: hasThreeMembers,
     allows: 'others',
     hitsMembers: true,
     begin: async (cluster, random) => {
-      await loseDataOf(cluster, [random.pick('host', cluster.wanted.members)])
+      await loseDataOf(cluster, [random.pick('host', cluster.desired.members)])
       return [UNHEALTHY, DEPLOY]
     },
   },
   'lost-host': {
     runs: ['deploy'],
     inputs: ['prune'],
-    fits: (cluster) => hasThree(cluster) && spareHosts(cluster.wanted).length > 0,
+    fits: (cluster) => hasThreeMembers(cluster) && spareHosts(cluster.desired).length > 0,
     hitsMembers: true,
     begin: async (cluster, random) => {
-      const { wanted } = cluster
-      const [lost, spare] = [random.pick('host', wanted.members), random.pick('spare', spareHosts(wanted))]
-      cluster.wanted = { ...wanted, members: [...wanted.members.filter((host) => host !== lost), spare] }
+      const { desired } = cluster
+      const [lost, spare] = [random.pick('host', desired.members), random.pick('spare', spareHosts(desired))]
+      cluster.desired = { ...desired, members: [...desired.members.filter((host) => host !== lost), spare] }
       await reinstall(cluster.lab, [lost])
       await cluster.addAddresses()
       return [{ ...DEPLOY, inputs: { prune: 'true' } }]
@@ -234,24 +234,24 @@ const EVENTS = {
     runs: ['deploy'],
     allows: 'others',
     hitsMembers: true,
-    begin: async ({ lab, wanted, service }) => {
+    begin: async ({ lab, desired, service }) => {
       const stop = `systemctl kill -s KILL ${service}; systemctl stop ${service}`
-      await Promise.all(wanted.members.map((host) => lab.on(host, stop)))
+      await Promise.all(desired.members.map((host) => lab.on(host, stop)))
       return [UNHEALTHY, DEPLOY]
     },
   },
   'lost-quorum': {
     runs: ['deploy'],
     inputs: ['force-new-cluster'],
-    fits: (cluster) => hasThree(cluster) && hasOwnLayout(cluster.wanted),
+    fits: (cluster) => hasThreeMembers(cluster) && hasOwnLayout(cluster.desired),
     hitsMembers: true,
     begin: async (cluster, random) => {
-      const [survivor, ...lost] = random.shuffled('hosts', cluster.wanted.members)
+      const [survivor, ...lost] = random.shuffled('hosts', cluster.desired.members)
       let name = ''
       // The survivor has applied every write once it has answered a read, so none may be lost.
       await cluster.clients.paused(async () => {
-        await cluster.at(survivor!, (member) => member.ask('KV/Range', { 1: 'any' }))
-        name = await cluster.nameOn(survivor!)
+        await cluster.withMember(survivor!, (member) => member.call('KV/Range', { 1: 'any' }))
+        name = await cluster.memberNameOn(survivor!)
         await loseDataOf(cluster, lost)
       })
       return [
@@ -265,7 +265,7 @@ const EVENTS = {
     allows: 'back',
     hitsMembers: true,
     begin: (cluster, random) =>
-      random.share('latest') < 0.5
+      random.fraction('latest') < 0.5
         ? [backupJob(cluster), restoreJob(cluster, { confirm: cluster.id, 'restore-from': 'latest' })]
         : [...backupIfNone(cluster), restoreJob(cluster, { confirm: cluster.id })],
   },
@@ -273,10 +273,10 @@ const EVENTS = {
     runs: ['restore'],
     hitsMembers: true,
     // The units of other tools would bootstrap an empty cluster at the next boot.
-    fits: ({ wanted }) => hasOwnLayout(wanted),
+    fits: ({ desired }) => hasOwnLayout(desired),
     begin: (cluster) => [
       backupJob(cluster),
-      { ...DEPLOY, mustFail: /restore/, before: () => loseDataOf(cluster, cluster.wanted.members) },
+      { ...DEPLOY, mustFail: /restore/, before: () => loseDataOf(cluster, cluster.desired.members) },
       restoreJob(cluster, {}),
     ],
   },
@@ -285,7 +285,9 @@ const EVENTS = {
     begin: (cluster) => {
       const job = restoreJob(cluster, { 'restore-keys': FIXED }, 'restore-keys')
       const before = async () => {
-        await cluster.at(cluster.wanted.members[0]!, (member) => member.ask('KV/DeleteRange', below(FIXED)))
+        await cluster.withMember(cluster.desired.members[0]!, (member) =>
+          member.call('KV/DeleteRange', prefixRange(FIXED)),
+        )
         await job.before?.()
       }
       return [...backupIfNone(cluster), { ...job, before }]
@@ -300,7 +302,7 @@ const EVENTS = {
         operation: 'destroy',
         inputs: { confirm: cluster.id },
         // Without `version`, hosts that have no unit get the recommended release, which the mirror may lack.
-        followedBy: restoreJob(cluster, { version: cluster.wanted.inputs['version']! }),
+        followedBy: restoreJob(cluster, { version: cluster.desired.inputs['version']! }),
       },
     ],
   },
@@ -308,19 +310,21 @@ const EVENTS = {
 
 /** Writes and deletes some megabytes, and compacts them once the watcher has passed them. */
 const leaveUnusedSpace = (cluster: Cluster): Promise<void> =>
-  cluster.at(cluster.wanted.members[0]!, async (member) => {
-    for (let left = 6; left > 0; left--) await member.ask('KV/Put', { 1: 'waste', 2: randomBytes(1 << 20) })
-    const { revision } = headerOf(await member.ask('KV/DeleteRange', { 1: 'waste' }))
+  cluster.withMember(cluster.desired.members[0]!, async (member) => {
+    for (let left = 6; left > 0; left--) await member.call('KV/Put', { 1: 'waste', 2: randomBytes(1 << 20) })
+    const { revision } = headerOf(await member.call('KV/DeleteRange', { 1: 'waste' }))
     if (await eventually(() => (cluster.clients.watched.at(-1)?.revision ?? 0n) > revision, 10_000))
-      await member.ask('KV/Compact', { 1: revision, 2: true }, 30_000)
+      await member.call('KV/Compact', { 1: revision, 2: true }, 30_000)
   })
 
-export type OperationName = WishName | keyof typeof EVENTS
+export type OperationName = ChangeName | keyof typeof EVENTS
 
-const DEPLOYS = Object.fromEntries(Object.entries(WISHES).map(([name, wish]) => [name, wishing(wish)]))
+const DEPLOYS = Object.fromEntries(
+  Object.entries(CHANGES).map(([name, change]) => [name, deployOperation(change)]),
+)
 
 export const OPERATIONS: Readonly<Record<OperationName, Operation>> = {
-  ...(DEPLOYS as Record<WishName, Operation>),
+  ...(DEPLOYS as Record<ChangeName, Operation>),
   ...EVENTS,
 }
 

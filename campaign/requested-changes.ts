@@ -5,105 +5,108 @@ import {
   hasTls,
   OWN_SETTINGS,
   spareHosts,
-  type Wanted,
+  type DesiredState,
   withInputs,
   withMembers,
 } from './desired-state.js'
 
-export interface Wish {
+export interface RequestedChange {
   /** The inputs that it may change. */
   readonly inputs: readonly string[]
   /** Absent if the change applies to every cluster. `releases` are those on the mirror, oldest first. */
-  readonly fits?: (wanted: Wanted, releases: readonly string[]) => boolean
+  readonly fits?: (desired: DesiredState, releases: readonly string[]) => boolean
   /** True if restoring the earlier inputs cannot undo the change. */
   readonly isFinal?: true
-  edit(wanted: Wanted, random: Random, releases: readonly string[]): Wanted
+  edit(desired: DesiredState, random: Random, releases: readonly string[]): DesiredState
 }
 
 /** Returns a change that sets one of these inputs to another of its values. */
-const oneOf = (values: Readonly<Record<string, readonly string[]>>, fits = hasOwnLayout): Wish => ({
+const inputChange = (
+  values: Readonly<Record<string, readonly string[]>>,
+  fits = hasOwnLayout,
+): RequestedChange => ({
   inputs: Object.keys(values),
   fits,
-  edit: (wanted, random) => {
+  edit: (desired, random) => {
     const input = random.pick('input', Object.keys(values))
     const all = [OWN_SETTINGS[input] ?? [], values[input]!].flat()
-    const others = all.filter((value) => value !== wanted.inputs[input])
-    return withInputs(wanted, { [input]: random.pick('value', others) })
+    const others = all.filter((value) => value !== desired.inputs[input])
+    return withInputs(desired, { [input]: random.pick('value', others) })
   },
 })
 
 /** Returns a change that adds and removes up to these numbers of members. */
-const members = (added: number, removed: number): Wish => ({
+const membershipChange = (added: number, removed: number): RequestedChange => ({
   inputs: ['hosts'],
-  fits: (wanted) => (added > 0 ? spareHosts(wanted).length > 0 : wanted.members.length > 1),
-  edit: (wanted, random) => {
+  fits: (desired) => (added > 0 ? spareHosts(desired).length > 0 : desired.members.length > 1),
+  edit: (desired, random) => {
     const some = (hosts: readonly number[], most: number) =>
-      random.shuffled('hosts', hosts).slice(0, Math.ceil(most * (1 - random.share('number'))))
-    const leaving = some(wanted.members, Math.min(removed, wanted.members.length + added - 1))
-    const staying = wanted.members.filter((host) => !leaving.includes(host))
-    return withMembers(wanted, [...staying, ...some(spareHosts(wanted), added)])
+      random.shuffled('hosts', hosts).slice(0, Math.ceil(most * (1 - random.fraction('number'))))
+    const leaving = some(desired.members, Math.min(removed, desired.members.length + added - 1))
+    const staying = desired.members.filter((host) => !leaving.includes(host))
+    return withMembers(desired, [...staying, ...some(spareHosts(desired), added)])
   },
 })
 
 /** Returns a change that adds the hosts' IPv6 addresses to a host option, or sets it back to its default. */
-const atIpv6 = (word: 'listen' | 'peer'): Wish => ({
+const ipv6Change = (option: 'listen' | 'peer'): RequestedChange => ({
   inputs: [],
   fits: hasOwnLayout,
-  edit: (wanted) => ({ ...wanted, atIpv6: { ...wanted.atIpv6, [word]: !wanted.atIpv6?.[word] } }),
+  edit: (desired) => ({ ...desired, atIpv6: { ...desired.atIpv6, [option]: !desired.atIpv6?.[option] } }),
 })
 
 const minorOf = (version = ''): string => version.slice(0, version.lastIndexOf('.'))
-const nextMinor = ({ inputs }: Wanted, releases: readonly string[]): string | undefined =>
+const nextMinor = ({ inputs }: DesiredState, releases: readonly string[]): string | undefined =>
   releases.find((release) => minorOf(release) > minorOf(inputs['version']))
 /** The latest patch release of the previous minor version, for clusters on 3.6 or later. */
-const minorBefore = ({ inputs }: Wanted, releases: readonly string[]): string | undefined =>
+const previousMinor = ({ inputs }: DesiredState, releases: readonly string[]): string | undefined =>
   releases.findLast((release) => minorOf(release) >= '3.5' && minorOf(release) < minorOf(inputs['version']))
 const PATCHES = ['3.5.16', '3.5.30']
 
-export const WISHES = {
-  setting: oneOf(
+export const CHANGES = {
+  setting: inputChange(
     { 'etcd-args': ['--snapshot-count=20000', '--snapshot-count=500', '--max-txn-ops=256'] },
     () => true,
   ),
-  renewal: oneOf(
+  renewal: inputChange(
     {
       'certificate-sans': ['one.example.com', 'two.example.com'],
       'certificate-key': ['rsa-2048', 'ecdsa-p384'],
     },
     hasTls,
   ),
-  identity: oneOf({ 'certificate-mode': ['shared'], 'certificate-subject': ['O=second,CN=etcd'] }),
-  'common-name': oneOf({ 'certificate-subject': ['O=first,CN=member'] }),
-  unit: oneOf({
+  identity: inputChange({ 'certificate-mode': ['shared'], 'certificate-subject': ['O=second,CN=etcd'] }),
+  'common-name': inputChange({ 'certificate-subject': ['O=first,CN=member'] }),
+  unit: inputChange({
     hardening: ['false'],
     'local-http-listener': ['true'],
     'metrics-urls': ['http://{address}:2391'],
     'keep-proxy': ['true'],
   }),
-  places: oneOf({
+  places: inputChange({
     'bin-dir': ['/opt/other/bin'],
     'ca-dir': ['/etc/other/pki'],
     'service-user': ['other'],
     'service-name': ['other'],
   }),
-  ports: oneOf({ 'client-port': ['2479'], 'peer-port': ['2480'] }),
+  ports: inputChange({ 'client-port': ['2479'], 'peer-port': ['2480'] }),
   address: {
     inputs: [],
     fits: hasOwnLayout,
-    edit: (wanted, random) => {
-      const [host, { moved = [] }] = [random.pick('host', wanted.members), wanted]
+    edit: (desired, random) => {
+      const [host, { moved = [] }] = [random.pick('host', desired.members), desired]
       return {
-        ...wanted,
+        ...desired,
         moved: moved.includes(host) ? moved.filter((one) => one !== host) : [...moved, host],
       }
     },
   },
-  listen: atIpv6('listen'),
-  'peer-network': atIpv6('peer'),
-  move: oneOf({ 'data-dir': ['/srv/data-a', '/srv/data-b'], 'wal-dir': ['/srv/log'] }),
+  listen: ipv6Change('listen'),
+  'peer-network': ipv6Change('peer'),
+  move: inputChange({ 'data-dir': ['/srv/data-a', '/srv/data-b'], 'wal-dir': ['/srv/log'] }),
   users: {
     inputs: ['users', 'user-passwords'],
-    edit: (wanted, random) => {
+    edit: (desired, random) => {
       const prefix = random.pick('prefix', ['/a/', '/b/', '/c/'])
       // The members' common name is a user here, so the action refuses a password for a less privileged user.
       const users = {
@@ -111,7 +114,7 @@ export const WISHES = {
         writer: { readwrite: prefix },
         reader: { read: prefix },
       }
-      return withInputs(wanted, {
+      return withInputs(desired, {
         users: JSON.stringify(users),
         'user-passwords': `admin=${random.pick('password', ['first-password', 'second-password'])}`,
       })
@@ -121,51 +124,51 @@ export const WISHES = {
     inputs: ['authentication'],
     // In adopted layouts each member may have its own common name, so a new member would first need a user.
     fits: ({ inputs }) => 'certificate-subject' in inputs,
-    edit: (wanted) =>
-      withInputs(wanted, { authentication: String(wanted.inputs['authentication'] !== 'true') }),
+    edit: (desired) =>
+      withInputs(desired, { authentication: String(desired.inputs['authentication'] !== 'true') }),
   },
-  grow: members(2, 0),
-  shrink: members(0, 2),
-  exchange: members(1, 1),
+  grow: membershipChange(2, 0),
+  shrink: membershipChange(0, 2),
+  exchange: membershipChange(1, 1),
   patch: {
     inputs: ['version'],
     fits: ({ inputs }) => PATCHES.includes(inputs['version']!),
-    edit: (wanted) =>
-      withInputs(wanted, { version: PATCHES.find((one) => one !== wanted.inputs['version'])! }),
+    edit: (desired) =>
+      withInputs(desired, { version: PATCHES.find((one) => one !== desired.inputs['version'])! }),
   },
   upgrade: {
     inputs: ['version'],
     isFinal: true,
-    fits: (wanted, releases) => nextMinor(wanted, releases) !== undefined,
-    edit: (wanted, _, releases) => withInputs(wanted, { version: nextMinor(wanted, releases)! }),
+    fits: (desired, releases) => nextMinor(desired, releases) !== undefined,
+    edit: (desired, _, releases) => withInputs(desired, { version: nextMinor(desired, releases)! }),
   },
   // The confirmation is valid for one run, so each job takes it from the advice of its refusal.
   downgrade: {
     inputs: ['version'],
-    fits: (wanted, releases) => minorBefore(wanted, releases) !== undefined,
-    edit: (wanted, _, releases) => withInputs(wanted, { version: minorBefore(wanted, releases)! }),
+    fits: (desired, releases) => previousMinor(desired, releases) !== undefined,
+    edit: (desired, _, releases) => withInputs(desired, { version: previousMinor(desired, releases)! }),
   },
   tls: {
     inputs: ['tls'],
     isFinal: true,
     fits: ({ beganPlain, inputs }) => beganPlain === true && inputs['tls'] !== 'only',
-    edit: (wanted, random) =>
-      withInputs(wanted, { tls: hasTls(wanted) ? 'only' : random.pick('tls', ['both', 'both', 'only']) }),
+    edit: (desired, random) =>
+      withInputs(desired, { tls: hasTls(desired) ? 'only' : random.pick('tls', ['both', 'both', 'only']) }),
   },
   'own-layout': {
     inputs: ['layout'],
-    fits: (wanted) => !hasOwnLayout(wanted),
+    fits: (desired) => !hasOwnLayout(desired),
     isFinal: true,
     // The values that all layouts share. They are set explicitly, so that a later change can be undone.
-    edit: (wanted) =>
-      withInputs(wanted, {
+    edit: (desired) =>
+      withInputs(desired, {
         layout: 'own',
-        ...(wanted.beganPlain && { tls: 'only' }),
+        ...(desired.beganPlain && { tls: 'only' }),
         'service-name': 'etcd',
         'client-port': '2379',
         'peer-port': '2380',
       }),
   },
-} as const satisfies Readonly<Record<string, Wish>>
+} as const satisfies Readonly<Record<string, RequestedChange>>
 
-export type WishName = keyof typeof WISHES
+export type ChangeName = keyof typeof CHANGES

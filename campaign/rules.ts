@@ -49,20 +49,20 @@ export const readBundle = async (): Promise<Bundle> => {
   )
 }
 
-/** Returns a bundle without a rule. Throws if it does not have that rule. */
-export const without = (rule: string, bundle: Bundle): Bundle =>
-  RULES[rule]!.reduce((files, [found, instead]) => {
-    const edited = new Map([...files].map(([name, text]) => [name, text.replace(found, instead)]))
+/** Returns the bundle without a rule. Throws if the rule's code is not found. */
+export const removeRule = (rule: string, bundle: Bundle): Bundle =>
+  RULES[rule]!.reduce((files, [pattern, replacement]) => {
+    const edited = new Map([...files].map(([name, text]) => [name, text.replace(pattern, replacement)]))
     if ([...files].every(([name, text]) => edited.get(name) === text))
-      throw new Error(`the bundle has no ${found.source}, which is the rule ${rule}`)
+      throw new Error(`the bundle has no ${pattern.source}, which is the rule ${rule}`)
     return edited
   }, bundle)
 
-/** Writes the bundle without a rule into a folder, and returns that. */
-export const bundleWithout = async (rule: string, folder: string): Promise<string> => {
-  await mkdir(folder, { recursive: true })
-  for (const [name, text] of without(rule, await readBundle())) await writeFile(join(folder, name), text)
-  await copyFile(join(DIST, 'post.js'), join(folder, 'post.js'))
-  await writeFile(join(folder, 'package.json'), '{ "type": "commonjs" }\n')
-  return folder
+/** Writes the bundle without a rule into `dir`, and returns `dir`. */
+export const writeBundleWithout = async (rule: string, dir: string): Promise<string> => {
+  await mkdir(dir, { recursive: true })
+  for (const [name, text] of removeRule(rule, await readBundle())) await writeFile(join(dir, name), text)
+  await copyFile(join(DIST, 'post.js'), join(dir, 'post.js'))
+  await writeFile(join(dir, 'package.json'), '{ "type": "commonjs" }\n')
+  return dir
 }

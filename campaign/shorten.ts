@@ -1,7 +1,7 @@
 import type { Chain, Step } from './chains.js'
 
 /** Returns the variants of a chain with one element removed, those that save the most time first. */
-const smallerThan = (chain: Chain): readonly Chain[] => {
+const smallerChains = (chain: Chain): readonly Chain[] => {
   const { steps } = chain
   const withSteps = (fewer: readonly Step[]): Chain => ({ ...chain, steps: fewer })
   const without = (part: 'fault' | 'also'): readonly Chain[] =>
@@ -23,12 +23,12 @@ const smallerThan = (chain: Chain): readonly Chain[] => {
 /** Returns the smallest chain that still reproduces the failure, searching until the time is up. */
 export const shorten = async (
   chain: Chain,
-  doesHarm: (chain: Chain) => Promise<boolean>,
+  reproduces: (chain: Chain) => Promise<boolean>,
   isOver: () => boolean,
 ): Promise<Chain> => {
-  for (const smaller of smallerThan(chain)) {
+  for (const smaller of smallerChains(chain)) {
     if (isOver()) break
-    if (await doesHarm(smaller)) return shorten(smaller, doesHarm, isOver)
+    if (await reproduces(smaller)) return shorten(smaller, reproduces, isOver)
   }
   return chain
 }

@@ -1,28 +1,28 @@
 /** Runs one step of a chain: the operation, its fault, the follow-up runs, and the checks. */
 import type { Step } from './chains.js'
 import type { Cluster } from './cluster.js'
-import { type Disturbance, disturbJob, type FaultName, FAULTS } from './faults.js'
-import { Harm } from './violations.js'
+import { type FaultInjection, runJobWithFault, type FaultName, FAULTS } from './faults.js'
+import { Violation } from './violations.js'
 import { eventually, reinstall, startDependent } from './hosts.js'
 import {
   advisedFirst,
-  asAdvised,
+  followAdvice,
   DEPLOY,
-  finishJob,
+  runUntilDone,
   isRefused,
   type Job,
   runJob,
   WITHOUT_PLAN,
 } from './jobs.js'
-import { judgeService, judgeStep } from './checkers.js'
+import { waitUntilServing, checkStep } from './checkers.js'
 import { type Operation, type OperationName, OPERATIONS } from './operations.js'
-import { type Random, randomOf } from './random.js'
-import { backTo, hasOwnLayout, HOSTS, type Wanted } from './desired-state.js'
+import { type Random, seededRandom } from './random.js'
+import { rollBackTo, hasOwnLayout, HOSTS, type DesiredState } from './desired-state.js'
 
 /**
  * What actually ran in a step. It can differ from the chain if an operation does not apply to the cluster.
  */
-export interface Played {
+export interface StepRecord {
   operation: OperationName | 'bootstrap'
   also?: OperationName
   fault?: FaultName
@@ -33,15 +33,15 @@ export interface Played {
 }
 
 /** The host's rollback timer runs for `health-timeout` plus a minute. */
-const REVERT_MS = 150_000
+const ROLLBACK_MS = 150_000
 
 const fits = (cluster: Cluster, name: OperationName): boolean => OPERATIONS[name].fits?.(cluster) ?? true
 
 /** Returns the operation if it applies to the cluster, or else one that makes more operations applicable. */
-const fitting = (cluster: Cluster, name: OperationName): OperationName => {
-  const { length } = cluster.wanted.members
-  const instead = length < 3 ? 'grow' : length === HOSTS.length ? 'shrink' : 'setting'
-  return ([name, 'tls', 'own-layout'] as const).find((one) => fits(cluster, one)) ?? instead
+const applicableOperation = (cluster: Cluster, name: OperationName): OperationName => {
+  const { length } = cluster.desired.members
+  const fallback = length < 3 ? 'grow' : length === HOSTS.length ? 'shrink' : 'setting'
+  return ([name, 'tls', 'own-layout'] as const).find((one) => fits(cluster, one)) ?? fallback
 }
 
 /**
@@ -54,26 +54,26 @@ const planFirst = async (cluster: Cluster, { operation, inputs = {}, mustFail }:
   while (plan) {
     const result = await runJob(cluster, plan)
     if (result.exitCode === 0 || advisedFirst(result)) return
-    plan = asAdvised(cluster, plan, result)
-    if (!plan) throw new Harm('stuck', `plan of ${operation}: ${result.outputs['failure']}`)
+    plan = followAdvice(cluster, plan, result)
+    if (!plan) throw new Violation('stuck', `plan of ${operation}: ${result.outputs['failure']}`)
   }
 }
 
 /**
  * Runs a job with its fault. If the job is refused with advice to set an input, retries it with that input.
  */
-const disturb = async (cluster: Cluster, job: Job, disturbance: Disturbance) => {
-  const disturbed = await disturbJob(cluster, job, disturbance)
-  const advised = disturbed.point === undefined ? asAdvised(cluster, job, disturbed.result) : undefined
+const runWithFaultAndAdvice = async (cluster: Cluster, job: Job, injection: FaultInjection) => {
+  const faulted = await runJobWithFault(cluster, job, injection)
+  const advised = faulted.point === undefined ? followAdvice(cluster, job, faulted.result) : undefined
   return advised
-    ? { job: advised, ...(await disturbJob(cluster, advised, disturbance)) }
-    : { job, ...disturbed }
+    ? { job: advised, ...(await runJobWithFault(cluster, advised, injection)) }
+    : { job, ...faulted }
 }
 
 /**
  * Runs the jobs of another operation after an interruption. They may be refused, but must cause no damage.
  */
-const tryInstead = async (
+const tryOtherOperation = async (
   cluster: Cluster,
   name: OperationName,
   random: Random,
@@ -88,110 +88,120 @@ const tryInstead = async (
   return undefined
 }
 
-/** Returns the operations that a step has had so far. */
-const operationsIn = ({ operation, also, next }: Played): readonly Operation[] =>
+/** Returns the operations that a step has run so far. */
+const operationsIn = ({ operation, also, next }: StepRecord): readonly Operation[] =>
   [operation, also, next].flatMap((name) => OPERATIONS[name as OperationName] ?? [])
 
 /** Returns what can follow the interruption of an operation. */
-const nextAfter = async (cluster: Cluster, { next }: Step, played: Played): Promise<Step['next']> => {
-  const allowed = operationsIn(played).map(({ allows }) => allows)
+const chooseFollowUp = async (
+  cluster: Cluster,
+  { next }: Step,
+  record: StepRecord,
+): Promise<Step['next']> => {
+  const allowed = operationsIn(record).map(({ allows }) => allows)
   if (next === 'same' || allowed.includes(undefined)) return 'same'
   if (next === 'back') return allowed.includes('others') ? 'same' : next
   // A second member that is down would cost the quorum.
-  const isSafe = next !== 'lost-disk' || (cluster.wanted.leaving.length === 0 && (await cluster.serves()))
+  const isSafe = next !== 'lost-disk' || (cluster.desired.leaving.length === 0 && (await cluster.serves()))
   // A backup or a new restore must know which cluster it works on.
-  const isClear = played.operation !== 'restore' || !['backup', 'restore', 'lost-disk'].includes(next)
-  return isSafe && isClear && fits(cluster, next) ? next : 'same'
+  const isClusterKnown = record.operation !== 'restore' || !['backup', 'restore', 'lost-disk'].includes(next)
+  return isSafe && isClusterKnown && fits(cluster, next) ? next : 'same'
 }
 
 /** Runs the last job of an operation with a fault, and then the runs that complete the step. */
-const playDisturbed = async (
+const runInterruptedJob = async (
   cluster: Cluster,
-  { step, played, earlier }: { readonly step: Step; readonly played: Played; readonly earlier: Wanted },
+  {
+    step,
+    played: record,
+    earlier,
+  }: { readonly step: Step; readonly played: StepRecord; readonly earlier: DesiredState },
   first: Job,
 ): Promise<void> => {
-  const disturbance = { name: step.fault!, random: randomOf(step.seed), point: step.point }
-  const { job, result, point } = await disturb(cluster, first, disturbance)
-  if (point !== undefined) Object.assign(played, { fault: step.fault, point })
-  const isShaken = point !== undefined
-  if (result.exitCode === 0 && isShaken && job.isPartial?.(result))
-    return finishJob(cluster, job, { isShaken, earlier })
+  const injection = { name: step.fault!, random: seededRandom(step.seed), point: step.point }
+  const { job, result, point } = await runWithFaultAndAdvice(cluster, first, injection)
+  if (point !== undefined) Object.assign(record, { fault: step.fault, point })
+  const isDisrupted = point !== undefined
+  if (result.exitCode === 0 && isDisrupted && job.isPartial?.(result))
+    return runUntilDone(cluster, job, { isDisrupted, earlier })
   if (result.exitCode === 0) return void (await job.after?.(result))
-  if (job.mustFail && isShaken) {
-    const isLeftAlone = played.fault === 'killed' || played.fault === 'cancelled'
-    if (isLeftAlone && !(await eventually(() => cluster.serves(), REVERT_MS))) throw new Harm('revert', point)
+  if (job.mustFail && isDisrupted) {
+    const isRunnerGone = record.fault === 'killed' || record.fault === 'cancelled'
+    if (isRunnerGone && !(await eventually(() => cluster.serves(), ROLLBACK_MS)))
+      throw new Violation('revert', point)
     return
   }
   // Without a fault, a run may fail only with a refusal, which has advice.
   const failure = result.outputs['failure'] ?? ''
   if (job.mustFail?.test(failure)) return
-  if (!isShaken && !isRefused(result)) throw new Harm('stuck', `${job.operation}: ${failure}`)
-  if (!isShaken) return finishJob(cluster, job, { isShaken, earlier })
-  const next = (played.next = await nextAfter(cluster, step, played))
-  if (next === 'same') return finishJob(cluster, job, { isShaken, earlier })
-  if (next === 'back') cluster.wanted = backTo(earlier, cluster.wanted)
-  const failed = next === 'back' ? undefined : await tryInstead(cluster, next, randomOf(`${step.seed} next`))
-  await finishJob(cluster, DEPLOY, {
-    isShaken,
+  if (!isDisrupted && !isRefused(result)) throw new Violation('stuck', `${job.operation}: ${failure}`)
+  if (!isDisrupted) return runUntilDone(cluster, job, { isDisrupted, earlier })
+  const next = (record.next = await chooseFollowUp(cluster, step, record))
+  if (next === 'same') return runUntilDone(cluster, job, { isDisrupted, earlier })
+  if (next === 'back') cluster.desired = rollBackTo(earlier, cluster.desired)
+  const failed =
+    next === 'back' ? undefined : await tryOtherOperation(cluster, next, seededRandom(`${step.seed} next`))
+  await runUntilDone(cluster, DEPLOY, {
+    isDisrupted,
     earlier,
     restore: failed ?? (job.operation === 'restore' ? job : undefined),
   })
 }
 
 /** Runs a step, and records its progress in `played`. Throws Harm. */
-export const playStep = async (cluster: Cluster, step: Step, played: Played): Promise<void> => {
-  const [earlier, random] = [cluster.wanted, randomOf(step.seed)]
-  const operation = OPERATIONS[(played.operation = fitting(cluster, step.operation))]
+export const runStep = async (cluster: Cluster, step: Step, record: StepRecord): Promise<void> => {
+  const [earlier, random] = [cluster.desired, seededRandom(step.seed)]
+  const operation = OPERATIONS[(record.operation = applicableOperation(cluster, step.operation))]
   const jobs = await operation.begin(cluster, random)
-  if (step.also && step.also !== played.operation && fits(cluster, step.also))
-    await OPERATIONS[(played.also = step.also)].begin(cluster, randomOf(`${step.seed} also`))
-  const [last, { leaving: marked }] = [jobs.at(-1)!, cluster.wanted]
+  if (step.also && step.also !== record.operation && fits(cluster, step.also))
+    await OPERATIONS[(record.also = step.also)].begin(cluster, seededRandom(`${step.seed} also`))
+  const [last, { leaving: marked }] = [jobs.at(-1)!, cluster.desired]
   for (const job of jobs) {
     await job.before?.()
-    if (job === last && random.share('plan') < 1 / 3) await planFirst(cluster, job)
-    if (job === last && step.fault) await playDisturbed(cluster, { step, played, earlier }, job)
-    else await finishJob(cluster, job, { isShaken: false, earlier })
+    if (job === last && random.fraction('plan') < 1 / 3) await planFirst(cluster, job)
+    if (job === last && step.fault) await runInterruptedJob(cluster, { step, played: record, earlier }, job)
+    else await runUntilDone(cluster, job, { isDisrupted: false, earlier })
   }
-  const isShaken = played.fault !== undefined
+  const isDisrupted = record.fault !== undefined
   if (last.followedBy) {
     await last.followedBy.before?.()
-    await finishJob(cluster, last.followedBy, { isShaken })
+    await runUntilDone(cluster, last.followedBy, { isDisrupted })
   }
-  const hasHit = played.fault !== undefined && FAULTS[played.fault].hitsMembers
+  const faultHitMembers = record.fault !== undefined && FAULTS[record.fault].hitsMembers
   // A successful deploy leaves nothing to do. If a fault came after its last check, the members recover on
   // their own. The first deploy of an adopted cluster may have extra work, such as installing etcdutl.
   const isDone =
     last.operation === 'deploy'
       ? !last.mustFail
-      : !isShaken && !operation.hitsMembers && !cluster.isNewlyAdopted
+      : !isDisrupted && !operation.hitsMembers && !cluster.isNewlyAdopted
   cluster.isNewlyAdopted = false
   // This deploy also removes the address of a removed member from the certificates.
-  if (!isDone || cluster.hasAdvisedSans) await finishJob(cluster, DEPLOY, { isShaken })
+  if (!isDone || cluster.hasAdvisedSans) await runUntilDone(cluster, DEPLOY, { isDisrupted })
   cluster.hasAdvisedSans = false
-  await judgeService(cluster)
+  await waitUntilServing(cluster)
   const { outputs } = await runJob(cluster, { operation: 'plan' })
   if (outputs['plan-kind'] !== 'none')
-    throw new Harm('job-done', outputs['failure'] || `the next plan is: ${outputs['plan-summary']}`)
+    throw new Violation('job-done', outputs['failure'] || `the next plan is: ${outputs['plan-summary']}`)
 
-  const { members } = cluster.wanted
+  const { members } = cluster.desired
   const staying = members.filter((host) => earlier.members.includes(host) && !marked.includes(host))
-  const hasAccident = operationsIn(played).some(({ hitsMembers }) => hitsMembers)
-  const isCalm = !hasHit && !hasAccident
+  const hasAccident = operationsIn(record).some(({ hitsMembers }) => hitsMembers)
+  const isUndisturbed = !faultHitMembers && !hasAccident
   // A member may have been removed before its line in `hosts` was restored, and a full disk can corrupt data.
   const mayReplace =
     hasAccident ||
-    played.fault === 'disk-full' ||
-    operationsIn(played).some(({ inputs }) => inputs?.includes('hosts'))
-  const keepsUnits = isCalm || (played.operation === 'restore' && !hasHit)
-  await judgeStep(cluster, {
-    steady: isCalm ? staying : [],
+    record.fault === 'disk-full' ||
+    operationsIn(record).some(({ inputs }) => inputs?.includes('hosts'))
+  const keepsUnits = isUndisturbed || (record.operation === 'restore' && !faultHitMembers)
+  await checkStep(cluster, {
+    steady: isUndisturbed ? staying : [],
     withDependent: keepsUnits ? staying : [],
     kept: mayReplace ? [] : staying,
   })
   // Another tool's files remain on a removed host, and the action does not update them, so reinstall the
   // host.
-  const { leaving } = cluster.wanted
+  const { leaving } = cluster.desired
   if (!hasOwnLayout(earlier) && leaving.length > 0) await reinstall(cluster.lab, leaving)
-  cluster.wanted = { ...cluster.wanted, leaving: [] }
+  cluster.desired = { ...cluster.desired, leaving: [] }
   await Promise.all(members.map((host) => startDependent(cluster.lab, host, cluster.service)))
 }

@@ -1,7 +1,7 @@
 /** Adds up the results of campaigns. */
 import { median } from '../bench/figures.js'
-import type { Outcome } from './play.js'
-import type { Played } from './step.js'
+import type { Outcome } from './run-chain.js'
+import type { StepRecord } from './step.js'
 
 /** What one campaign writes into `result.json`. */
 export interface Result {
@@ -11,11 +11,11 @@ export interface Result {
   readonly outcomes: readonly Outcome[]
 }
 
-/** Returns the rate of harm that is exceeded with a chance of 5 % at most (Clopper and Pearson, one-sided). */
-export const upperBound = (harms: number, operations: number): number => {
+/** Returns the upper 95% confidence bound of the failure rate (Clopper-Pearson, one-sided). */
+export const upperBound = (failures: number, operations: number): number => {
   const chanceOfSoFew = (rate: number): number => {
     let [logTerm, sum] = [operations * Math.log1p(-rate), 0]
-    for (let count = 0; count <= harms; count++) {
+    for (let count = 0; count <= failures; count++) {
       sum += Math.exp(logTerm)
       logTerm += Math.log(((operations - count) * rate) / ((count + 1) * (1 - rate)))
     }
@@ -30,7 +30,11 @@ export const upperBound = (harms: number, operations: number): number => {
   return high
 }
 
-const tableBy = (title: string, steps: readonly Played[], nameOf: (step: Played) => string): string[] => [
+const tableBy = (
+  title: string,
+  steps: readonly StepRecord[],
+  nameOf: (step: StepRecord) => string,
+): string[] => [
   '',
   `| ${title} | times | median, s |`,
   '| --- | --- | --- |',
@@ -43,21 +47,21 @@ const tableBy = (title: string, steps: readonly Played[], nameOf: (step: Played)
 /** Indents the later lines of a message, so that they stay inside the item. */
 const listItem = (text: string): string => `- ${text.replaceAll('\n', '\n  ')}`
 
-const sumOf = (product: string, results: readonly Result[]): readonly string[] => {
+const summarizeProduct = (product: string, results: readonly Result[]): readonly string[] => {
   const outcomes = results.flatMap((result) => result.outcomes)
   const steps = outcomes.flatMap((outcome) => outcome.steps)
-  const harms = outcomes.filter(({ harm }) => harm)
+  const failures = outcomes.filter(({ harm }) => harm)
   const pairs = outcomes.flatMap((one) =>
     one.steps.slice(1).map(({ operation }, at) => `${one.steps[at]!.operation} ${operation}`),
   )
-  const bound = (100 * upperBound(harms.length, steps.length)).toPrecision(2)
+  const bound = (100 * upperBound(failures.length, steps.length)).toPrecision(2)
   return [
     `## ${product}`,
     '',
     `Seeds: ${results.map(({ seed }) => seed).join(', ')}. Chains: ${outcomes.length}.`,
     `Operations: ${steps.length}. With a fault: ${steps.filter(({ fault }) => fault).length}. ` +
       `Distinct pairs of consecutive operations: ${new Set(pairs).size}.`,
-    `Failures: ${harms.length}. The one-sided 95% upper bound for the failure rate is ${bound}% (Clopper-Pearson).`,
+    `Failures: ${failures.length}. The one-sided 95% upper bound for the failure rate is ${bound}% (Clopper-Pearson).`,
     '',
     ...outcomes.flatMap(({ chain, steps: { length }, harm, error }) => [
       ...(harm ? [listItem(`chain ${chain}, step ${length}: ${harm.what}`)] : []),
@@ -73,7 +77,7 @@ const sumOf = (product: string, results: readonly Result[]): readonly string[] =
 export const tally = (results: readonly Result[]): string =>
   [...new Set(results.map(({ product }) => product))]
     .flatMap((product) =>
-      sumOf(
+      summarizeProduct(
         product,
         results.filter((result) => result.product === product),
       ),

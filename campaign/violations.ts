@@ -1,5 +1,5 @@
 /** The invariant violations that the campaign detects, by the name of their check. */
-export const JUDGES = {
+export const CHECKERS = {
   'lost-write': 'an acknowledged write is missing, although no restore gave it up',
   revision: 'a revision is not above the one before',
   watch: 'a watch has missed an event, or got one out of order',
@@ -18,17 +18,17 @@ export const JUDGES = {
   'piled-up': 'runs have left something on a host',
 } as const
 
-export type Judge = keyof typeof JUDGES
+export type CheckerName = keyof typeof CHECKERS
 
 /** The checks whose failures a chain can continue after. */
-export const IGNORABLE: readonly string[] = ['dependents', 'piled-up'] satisfies Judge[]
+export const IGNORABLE: readonly string[] = ['dependents', 'piled-up'] satisfies CheckerName[]
 
 /** An invariant violation, which ends the chain. Any other error comes from the campaign or its machine. */
-export class Harm extends Error {
-  readonly judge: Judge
+export class Violation extends Error {
+  readonly checker: CheckerName
 
-  constructor(judge: Judge, seen: string) {
-    super(`${JUDGES[judge]}: ${seen}`)
-    this.judge = judge
+  constructor(checker: CheckerName, evidence: string) {
+    super(`${CHECKERS[checker]}: ${evidence}`)
+    this.checker = checker
   }
 }

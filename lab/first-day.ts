@@ -33,7 +33,7 @@ const LIMIT_MS = 240_000
 
 /** Sets up a new user's home directory: the CLI, an SSH key and an empty repository. */
 export const moveIn = ({ lab, from, to, home }: FirstDay) => {
-  for (const folder of ['bin', '.ssh', 'infra']) mkdirSync(join(home, folder), { mode: 0o700 })
+  for (const dir of ['bin', '.ssh', 'infra']) mkdirSync(join(home, dir), { mode: 0o700 })
   const command = `#!/bin/sh\nexec '${process.execPath}' '${BUNDLE}' "$@"\n`
   writeFileSync(join(home, 'bin/etcd-deploy'), command, { mode: 0o755 })
   copyFileSync(lab.ssh.keyFile, join(home, '.ssh/id_ed25519'))

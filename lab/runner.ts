@@ -153,14 +153,14 @@ export const start = async (
     log: () => log,
     sees: (text) =>
       new Promise((found, lost) => {
-        const look = (): void => {
+        const observe = (): void => {
           if (!log.includes(text)) return
-          listeners.delete(look)
+          listeners.delete(observe)
           found()
         }
-        listeners.add(look)
+        listeners.add(observe)
         void ended.then(() => lost(new Error(`the run ended without printing "${text}":\n${log}`)))
-        look()
+        observe()
       }),
     signal: (name) => void child.kill(name),
     done: finish(),

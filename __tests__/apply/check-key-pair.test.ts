@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { stageRestarts } from '../../src/apply/stages/change.js'
 import type { Restarted, Stage } from '../../src/plan/stage.js'
 import type { Command } from '../../src/ssh/host-session.js'
-import { names } from '../plan/world.js'
+import { names } from '../plan/fixtures.js'
 import { type Answer, hostsThat } from './context.fixture.js'
 
 const member = names[0]!

@@ -4,7 +4,7 @@ import { renderMessage } from '../../src/message.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
 import type { Command } from '../../src/ssh/host-session.js'
-import { convergedWorld, desired, members, now } from '../plan/world.js'
+import { convergedState, desired, members, now } from '../plan/fixtures.js'
 
 export interface Answer {
   readonly code?: number
@@ -39,7 +39,7 @@ export const hostsThat = (
     plan,
     cleanupSites: sites,
     startedAt: now,
-    observed: convergedWorld,
+    observed: convergedState,
     unchangedState: { state: 'as before' },
     hosts: members.map((member, index) => ({
       member,

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { unconfirmedChangesTask, memberTask, renewalTask, rollingRestartTask } from '../../src/apply/tasks.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import type { Stage } from '../../src/plan/stage.js'
-import { changed, statuses } from '../plan/change/worlds.js'
-import * as w from '../plan/world.js'
+import { changed, statuses } from '../plan/change/fixtures.js'
+import * as w from '../plan/fixtures.js'
 
 const [first, second, third] = w.names as [string, string, string]
 const observed = changed({ 1: () => ({ unconfirmed: true }) })

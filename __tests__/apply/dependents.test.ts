@@ -29,7 +29,7 @@ const afterFailedRun = (stateAfterStart: string) => {
   const roll = (...names: readonly string[]) => {
     const members = task.members.map((member) => ({ ...member, roll: names.includes(member.name) }))
     const engine = withDependentUnitChecks(context, rollingRestartEngine)
-    return engine({ ...task, members }, POLICY, run.world, run.signal, DEFAULT_RULES, {})
+    return engine({ ...task, members }, POLICY, run.driver, run.signal, DEFAULT_RULES, {})
   }
   return { cluster, roll, calls }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { clearStagedOnFailure } from '../../src/apply/apply-stages.js'
 import { siteOf } from '../host/site.js'
-import { names } from '../plan/world.js'
+import { names } from '../plan/fixtures.js'
 
 /** Sessions in which every command fails on the first host. */
 const sites = () => {

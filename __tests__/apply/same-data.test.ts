@@ -39,12 +39,12 @@ const rolling = (hashes: readonly (string | CommandResult)[], dbSize = 1) => {
     requestMs: 7000,
     run: { url: '', actor: '' },
     hook: async () => false,
-    turns: run.world.turns,
+    turns: run.driver.turns,
     writeGap: () => undefined,
     say: () => {},
   })
   const observe: ClusterDriver['observe'] = async (closely) => {
-    const view = await run.world.observe(closely)
+    const view = await run.driver.observe(closely)
     const sized = view.members.map((member) => ({
       ...member,
       status: member.status && { ...member.status, dbSize, dbSizeInUse: dbSize },

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ApplyContext } from '../../src/apply/context.js'
 import { membersToQuery } from '../../src/apply/stages/save-snapshots.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 
 const OLD = w.desired.layout.dataDir
 const NEW = '/srv/etcd'
@@ -15,7 +15,7 @@ describe('the raft snapshot of a host whose unit names an old data directory', (
     const member = w.members[0]!
     const site = { member: member.name, layout: { ...w.desired.layout, dataDir: NEW } }
     const context = {
-      observed: w.world([{ ...w.runningHost(member), hasMemberData: false, ...state }]),
+      observed: w.observedState([{ ...w.runningHost(member), hasMemberData: false, ...state }]),
       hosts: [{ member, currentMember: member, site }],
       cleanupSites: [site],
     } as unknown as ApplyContext

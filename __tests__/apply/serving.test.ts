@@ -5,7 +5,7 @@ import type { Site } from '../../src/host/site.js'
 import { OpenFailure } from '../../src/ssh/host-session.js'
 import { hostWith } from '../observe/host.fixture.js'
 import { makeCa } from '../pki/openssl.js'
-import { members } from '../plan/world.js'
+import { members } from '../plan/fixtures.js'
 
 const member = members[0]!
 const ca = makeCa({ key: 'P-256', subject: '/CN=still' })

@@ -11,14 +11,14 @@ it.each([
   ['neither a major version tag nor a release candidate', ['v1.0.0', 'v1', 'v1.1.0-rc.1', ''], 'v1.0.0'],
   ['the built-in fallback if there is no earlier tag', ['', 'v0.1.0'], '1.2.0'],
 ])('the release that the benchmark compares with is %s', (_, tagOfEachCommit, expected) => {
-  const folder = mkdtempSync(join(tmpdir(), 'last-release-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const dir = mkdtempSync(join(tmpdir(), 'last-release-'))
+  onTestFinished(() => rmSync(dir, { recursive: true }))
   const git = (...args: string[]) =>
-    execFileSync('git', ['-C', folder, '-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args])
+    execFileSync('git', ['-C', dir, '-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args])
   git('init', '-q', '-b', 'main')
   for (const tag of tagOfEachCommit) {
     git('commit', '-q', '--allow-empty', '-m', 'change')
     if (tag !== '') git('tag', tag)
   }
-  expect(lastRelease(folder)).toBe(expected)
+  expect(lastRelease(dir)).toBe(expected)
 })

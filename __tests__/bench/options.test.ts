@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { readWish } from '../../bench/options.js'
+import { readOptions } from '../../bench/options.js'
 
 it('only a long benchmark may write the published figures', () => {
-  expect(() => readWish(['--write'], {})).toThrow('--write needs --long')
-  expect(readWish(['--long', '--write'], {})).toMatchObject({ write: true })
-  expect(readWish(['--long'], {})).toMatchObject({ write: false })
+  expect(() => readOptions(['--write'], {})).toThrow('--write needs --long')
+  expect(readOptions(['--long', '--write'], {})).toMatchObject({ write: true })
+  expect(readOptions(['--long'], {})).toMatchObject({ write: false })
 })

@@ -2,16 +2,16 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { Script } from 'node:vm'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { type Chain, chainsOf } from '../../campaign/chains.js'
+import { type Chain, generateChains } from '../../campaign/chains.js'
 import { FAULTS } from '../../campaign/faults.js'
 import { OPERATION_NAMES, OPERATIONS } from '../../campaign/operations.js'
-import { asPlayed } from '../../campaign/play.js'
-import { readBundle, RULES, without } from '../../campaign/rules.js'
+import { executedChain } from '../../campaign/run-chain.js'
+import { readBundle, RULES, removeRule } from '../../campaign/rules.js'
 import { shorten } from '../../campaign/shorten.js'
 import { OPERATION_VALUES } from '../../src/cluster/operations.js'
 
 const first = (number: number, seed = 'a', only: readonly string[] = []): readonly Chain[] => {
-  const chains = chainsOf(seed, only)
+  const chains = generateChains(seed, only)
   return Array.from({ length: number }, () => chains.next().value)
 }
 
@@ -115,7 +115,7 @@ describe('shrinking a sequence of operations that violates an invariant', () => 
       atBootstrap: { fault: 'all-off' },
       steps: [step, step, step],
     } as const
-    expect(asPlayed(given, { chain: '', steps })).toEqual({
+    expect(executedChain(given, { chain: '', steps })).toEqual({
       ...given,
       atBootstrap: {},
       steps: [
@@ -130,7 +130,7 @@ describe('shrinking a sequence of operations that violates an invariant', () => 
 })
 
 it("the fault campaign can disable each of the action's safety checks, and the bundle still parses", async () => {
-  const edited = Object.keys(RULES).reduce((bundle, rule) => without(rule, bundle), await readBundle())
+  const edited = Object.keys(RULES).reduce((bundle, rule) => removeRule(rule, bundle), await readBundle())
   for (const text of edited.values()) expect(() => new Script(text)).not.toThrow()
-  expect(() => without('gate', new Map())).toThrow('the bundle has no')
+  expect(() => removeRule('gate', new Map())).toThrow('the bundle has no')
 })

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import {
-  historiesOf,
-  judgeOrder,
-  judgeQuorum,
-  judgeWatch,
+  historiesByCluster,
+  checkRevisionOrder,
+  checkQuorum,
+  checkWatch,
   reportsUnreadDatabase,
 } from '../../campaign/checkers.js'
 import { decode, encode } from '../../campaign/protobuf.js'
@@ -12,15 +12,15 @@ import { tally, upperBound } from '../../campaign/tally.js'
 const at = (...revisions: bigint[]) => revisions.map((revision) => ({ key: `k${revision}`, revision }))
 
 it('the revision checker requires increasing revisions, and allows gaps', () => {
-  judgeOrder('revision', at(1n, 2n, 1_000_000_002n))
+  checkRevisionOrder('revision', at(1n, 2n, 1_000_000_002n))
   for (const all of [at(1n, 3n, 2n), at(1n, 1n)])
-    expect(() => judgeOrder('revision', all)).toThrow('not above')
+    expect(() => checkRevisionOrder('revision', all)).toThrow('not above')
 })
 
 it('the watch checker requires each event exactly once', async () => {
-  await judgeWatch({ watched: at(1n, 2n) }, ['k2'], 0)
-  await expect(judgeWatch({ watched: at(1n, 3n) }, ['k2'], 0)).rejects.toThrow('k2')
-  await expect(judgeWatch({ watched: at(1n, 2n, 2n) }, ['k2'], 0)).rejects.toThrow('out of order')
+  await checkWatch({ watched: at(1n, 2n) }, ['k2'], 0)
+  await expect(checkWatch({ watched: at(1n, 3n) }, ['k2'], 0)).rejects.toThrow('k2')
+  await expect(checkWatch({ watched: at(1n, 2n, 2n) }, ['k2'], 0)).rejects.toThrow('out of order')
 })
 
 it('the campaign accepts a diagnosis without database details only if it lists them as not checked', () => {
@@ -34,12 +34,12 @@ describe('the quorum checker', () => {
   const seen = (down: string, longestGapMs = 0) => ({ downTogether: new Set(down.split(' ')), longestGapMs })
 
   it('allows one member to be down at a time, plus hosts that join or leave', () => {
-    judgeQuorum(seen('1 2 3 1,4'), [1, 2, 3])
-    judgeQuorum(seen('1', 60_000), [1])
+    checkQuorum(seen('1 2 3 1,4'), [1, 2, 3])
+    checkQuorum(seen('1', 60_000), [1])
   })
 
   it.each([seen('1 1,3'), seen('1', 60_000)])('reports a lost quorum for %o', (one) =>
-    expect(() => judgeQuorum(one, [1, 2, 3])).toThrow('no fault explains it'),
+    expect(() => checkQuorum(one, [1, 2, 3])).toThrow('no fault explains it'),
   )
 })
 
@@ -50,7 +50,7 @@ it('the history for the linearizability check is split by cluster ID, and keeps 
     { isWrite: true, value: '2', begin: 3, end: 4, clusterId: 'b' },
   ]
   const failedRead = { isWrite: false, value: '1', begin: 0 }
-  expect(historiesOf([read!, unread!, failedRead, old, restored])).toEqual([[old, read], [restored]])
+  expect(historiesByCluster([read!, unread!, failedRead, old, restored])).toEqual([[old, read], [restored]])
 })
 
 it("the protobuf codec matches the examples in protobuf's encoding guide", () => {

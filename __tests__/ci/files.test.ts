@@ -9,24 +9,24 @@ import { plainLog } from '../../src/ci/log.js'
 import type { Ci } from '../../src/ci/port.js'
 
 describe('the CI adapter that writes result files', () => {
-  let folder: string
+  let dir: string
   let log: string[]
   let failed: boolean
   const redact = (text: string): string => text.replaceAll('hunter22', '***')
-  const open = (maxBytes = Infinity, place = folder): Ci =>
+  const open = (maxBytes = Infinity, place = dir): Ci =>
     fileCi(plainLog({ print: (text) => void log.push(text), redact, debugging: false }), {
       directory: place,
       dialect: { ...SHELL, maxBytes },
       setFailed: () => (failed = true),
     })
-  const text = (name: string): Promise<string> => readFile(join(folder, name), 'utf8')
+  const text = (name: string): Promise<string> => readFile(join(dir, name), 'utf8')
 
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-files-'))
+    dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-files-'))
     log = []
     failed = false
   })
-  afterEach(() => rm(folder, { recursive: true }))
+  afterEach(() => rm(dir, { recursive: true }))
 
   it("writes outputs, the summary and the test report without applying the log's redaction", async () => {
     const ci = open()
@@ -41,7 +41,7 @@ describe('the CI adapter that writes result files', () => {
     )
     expect(await text('etcd-deploy-summary.md')).toBe('# hunter22')
     expect(await text('etcd-deploy-junit.xml')).toBe('<hunter22>***</hunter22>')
-    expect(await readdir(folder)).toHaveLength(3)
+    expect(await readdir(dir)).toHaveLength(3)
     expect(log).toEqual([])
     expect(failed).toBe(false)
   })
@@ -51,14 +51,14 @@ describe('the CI adapter that writes result files', () => {
     expect(await text('etcd-deploy.prom')).toBe('a 1\nb 2\n')
     expect(await text('etcd-deploy.env')).toBe('ETCD_DEPLOY_OUTPUT_METRICS=\n')
     open().output('metrics', '')
-    expect(await readdir(folder)).toEqual(['etcd-deploy.env'])
+    expect(await readdir(dir)).toEqual(['etcd-deploy.env'])
   })
 
   it('removes the result files of an earlier run', async () => {
     for (const name of ['etcd-deploy.env', 'etcd-deploy-junit.xml', 'etcd-deploy-summary.md', 'other'])
-      await writeFile(join(folder, name), 'old')
+      await writeFile(join(dir, name), 'old')
     open()
-    expect(await readdir(folder)).toEqual(['other'])
+    expect(await readdir(dir)).toEqual(['other'])
   })
 
   it('logs one note for each output that does not fit', () => {
@@ -71,10 +71,10 @@ describe('the CI adapter that writes result files', () => {
   })
 
   it('creates its directory, and warns once if files cannot be written', async () => {
-    open(Infinity, join(folder, 'a', 'b')).output('healthy', '')
-    expect(await readdir(join(folder, 'a'))).toEqual(['b'])
-    await writeFile(join(folder, 'file'), '')
-    const ci = open(Infinity, join(folder, 'file'))
+    open(Infinity, join(dir, 'a', 'b')).output('healthy', '')
+    expect(await readdir(join(dir, 'a'))).toEqual(['b'])
+    await writeFile(join(dir, 'file'), '')
+    const ci = open(Infinity, join(dir, 'file'))
     ci.output('healthy', '')
     ci.output('leader', '')
     expect(log).toEqual([expect.stringMatching(/^Warning: the outputs could not be written: E/)])

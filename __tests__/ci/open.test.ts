@@ -6,15 +6,15 @@ import { openCi } from '../../src/ci/open.js'
 import type { Ci, System } from '../../src/ci/port.js'
 
 describe('the log and output adapter for the detected CI system', () => {
-  let folder: string
+  let dir: string
   let written: string
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-open-'))
+    dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-open-'))
     written = ''
   })
   afterEach(async () => {
     process.exitCode = undefined
-    await rm(folder, { recursive: true })
+    await rm(dir, { recursive: true })
   })
 
   const open = (system: System, env: NodeJS.ProcessEnv = {}, isTTY = false): Promise<Ci> => {
@@ -28,7 +28,7 @@ describe('the log and output adapter for the detected CI system', () => {
       env,
       stdout,
       stderr: stdout,
-      directory: folder,
+      directory: dir,
     })
   }
 
@@ -56,7 +56,7 @@ describe('the log and output adapter for the detected CI system', () => {
     ci.output('members', '[{"a":1}]')
     ci.output('failure', 'no key below /app/$SYS')
     expect(written).toContain(':etcd_deploy_1\r\x1b[0KA\n')
-    expect(await readFile(join(folder, 'etcd-deploy.env'), 'utf8')).toBe(
+    expect(await readFile(join(dir, 'etcd-deploy.env'), 'utf8')).toBe(
       'ETCD_DEPLOY_OUTPUT_MEMBERS=[{"a":1}]\nETCD_DEPLOY_OUTPUT_FAILURE=no key below /app/$$SYS\n',
     )
   })
@@ -64,7 +64,7 @@ describe('the log and output adapter for the detected CI system', () => {
   it.each(['woodpecker', 'command-line'] as const)('writes outputs in shell format on %s', async (system) => {
     const ci = await open(system)
     ci.output('members', '[{"a":1}]')
-    expect(await readFile(join(folder, 'etcd-deploy.env'), 'utf8')).toBe(
+    expect(await readFile(join(dir, 'etcd-deploy.env'), 'utf8')).toBe(
       `ETCD_DEPLOY_OUTPUT_MEMBERS='[{"a":1}]'\n`,
     )
   })

@@ -12,7 +12,7 @@ import {
   type Round,
 } from '../../src/cluster/status/divergence.js'
 
-interface Said {
+interface MemberStatus {
   readonly revision: number
   readonly applied: number
   /** The commit index, if it differs from the applied index. */
@@ -21,7 +21,7 @@ interface Said {
 }
 const sample = (
   name: string,
-  { revision, applied, committed, term = 5 }: Said,
+  { revision, applied, committed, term = 5 }: MemberStatus,
   leader = 'a',
 ): DataSample => ({
   name,
@@ -35,8 +35,12 @@ const sample = (
   },
 })
 /** Returns one round of samples in query order. `a` is the leader. */
-const round = (b: Said, c: Said, a: Said): Round => [sample('b', b), sample('c', c), sample('a', a)]
-const at = (revision: number, applied: number): Said => ({ revision, applied })
+const round = (b: MemberStatus, c: MemberStatus, a: MemberStatus): Round => [
+  sample('b', b),
+  sample('c', c),
+  sample('a', a),
+]
+const at = (revision: number, applied: number): MemberStatus => ({ revision, applied })
 
 const SAME = round(at(61, 76), at(61, 76), at(61, 76))
 const OTHER = round(at(66, 76), at(66, 76), at(61, 76))
@@ -120,7 +124,7 @@ describe('detecting divergence from member statuses', () => {
         const rounds = asked.map(([moreB, moreC, moreA, gapB, gapC]) => {
           a = Math.min(a + moreA, revisions.length - 1)
           // etcd reads the revision before the index, so more entries may have been applied in between.
-          const say = (before: number, applied: number, gap: number): Said => ({
+          const say = (before: number, applied: number, gap: number): MemberStatus => ({
             revision: revisionAt(Math.max(before, applied - gap)),
             applied,
           })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { clusterNamed } from '../../src/cluster/observed.js'
 import { readyOf } from '../plan/acts.js'
-import { changed, cluster, planOf, unit } from '../plan/change/worlds.js'
+import { changed, cluster, planOf, unit } from '../plan/change/fixtures.js'
 
 describe('referring to a cluster in messages', () => {
   it.each([

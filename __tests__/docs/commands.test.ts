@@ -14,12 +14,12 @@ const commandsIn = (text: string): readonly string[] =>
   ].map(([, command = '']) => command.replaceAll('\\\n', '').replace(/\s+[#|].*/, ''))
 
 /** Splits a command into its arguments, keeping quoted text together. */
-const wordsOf = (command: string): readonly string[] =>
+const splitArguments = (command: string): readonly string[] =>
   [...command.matchAll(/(?:"[^"]*"|'[^']*'|\S)+/g)].slice(1).map(([word]) => word.replaceAll(/["']/g, ''))
 
 /** Returns the problems that the CLI would report and the flags that it would ignore, whatever their values. */
 const problemsOf = (command: string): readonly string[] => {
-  const { command: subcommand, errors, flags } = parseProgramArguments(wordsOf(command))
+  const { command: subcommand, errors, flags } = parseProgramArguments(splitArguments(command))
   const known = [...INPUT_NAMES, ...(subcommand === 'init' ? Object.keys(INIT_FLAGS) : [])]
   return [
     ...(subcommand === 'unknown' ? ['unknown operation'] : []),

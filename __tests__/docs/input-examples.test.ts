@@ -11,7 +11,7 @@ import { projectPages } from './pages.js'
 
 const IN_FILE = "# In etcd-clusters.yml, under the cluster's name"
 const IN_STEP = '# In the workflow step, under with'
-const PLACES: Readonly<Record<string, 'file' | 'step'>> = {
+const LOCATIONS: Readonly<Record<string, 'file' | 'step'>> = {
   [IN_FILE]: 'file',
   [IN_STEP]: 'step',
   '# 写在 etcd-clusters.yml 中的集群名称之下': 'file',
@@ -65,7 +65,7 @@ const readStep = (text: string): Reading => {
 }
 
 const readSection = (section: string): Reading => {
-  const place = PLACES[section.split('\n')[0]!]
+  const place = LOCATIONS[section.split('\n')[0]!]
   if (place === undefined) return { inputs: {}, problems: ['does not say where it belongs'] }
   if (place === 'step') return readStep(section)
   const hosts = /^hosts:/m.test(section) ? '' : `hosts: ${JSON.stringify(deploy['hosts'])}\n`
@@ -85,7 +85,7 @@ const problemsOf = (example: string): readonly string[] => {
     .replaceAll('/opt/packages', packages)
     .split('\n')
     .map((line) => line.slice(indent.length))
-  const starts = lines.flatMap((line, at) => (at === 0 || line in PLACES ? [at] : []))
+  const starts = lines.flatMap((line, at) => (at === 0 || line in LOCATIONS ? [at] : []))
   const readings = starts.map((start, at) => readSection(lines.slice(start, starts[at + 1]).join('\n')))
   const problems = readings.flatMap((reading) => reading.problems)
   if (problems.length > 0) return problems

@@ -12,9 +12,7 @@ import { projectPages, textOf } from './pages.js'
 import { commandsOf, firstCluster, firstFile, workflowsOn } from './quick-start.js'
 
 /** Colon-separated directories with other openssl binaries to test, such as LibreSSL or OpenSSL 1.1.1. */
-const OTHER_OPENSSL = (process.env['ETCD_DEPLOY_OPENSSL'] ?? '')
-  .split(delimiter)
-  .filter((folder) => folder !== '')
+const OTHER_OPENSSL = (process.env['ETCD_DEPLOY_OPENSSL'] ?? '').split(delimiter).filter((dir) => dir !== '')
 
 /** The pages with the commands that create the secrets, and with the first cluster file that uses them. */
 const PAGES = ['docs/manual-setup.md', 'docs/manual-setup.zh-CN.md']
@@ -25,7 +23,7 @@ const cases = PAGES.flatMap((path) =>
 
 describe.each(cases)('the commands in %s, in an empty repository, with %s', (path, _, openssl) => {
   const root = mkdtempSync(join(tmpdir(), 'etcd-deploy-quick start-'))
-  const [folder, bin, github] = ['here', 'bin', 'github'].map((name) => join(root, name)) as [
+  const [dir, bin, github] = ['here', 'bin', 'github'].map((name) => join(root, name)) as [
     string,
     string,
     string,
@@ -35,7 +33,7 @@ describe.each(cases)('the commands in %s, in an empty repository, with %s', (pat
   const calls = (): readonly string[] => readFileSync(join(root, 'calls'), 'utf8').trim().split('\n')
 
   beforeAll(() => {
-    for (const each of [folder, bin, github]) mkdirSync(each)
+    for (const each of [dir, bin, github]) mkdirSync(each)
     writeFileSync(join(bin, 'gh'), textOf('__tests__/docs/stub-gh.sh'), { mode: 0o755 })
     const stub = (name: string, body: string): void =>
       writeFileSync(join(bin, name), `#!/bin/sh\necho "${name} $*" >>"${root}/calls"\n${body}\n`, {
@@ -44,7 +42,7 @@ describe.each(cases)('the commands in %s, in an empty repository, with %s', (pat
     stub('ssh-copy-id', '[ -s "$3" ]')
     stub('ssh-keyscan', `for host; do echo "# $host:22" >&2; echo "$host ${knownHost('').trim()}"; done`)
     execFileSync('sh', ['-ec', commandsOf(path)], {
-      cwd: folder,
+      cwd: dir,
       stdio: 'pipe',
       env: {
         PATH: [bin, ...(openssl === undefined ? [] : [openssl]), process.env['PATH']].join(delimiter),
@@ -77,8 +75,8 @@ describe.each(cases)('the commands in %s, in an empty repository, with %s', (pat
       'needs.plan.outputs.digest': 'a'.repeat(64),
       'github.token': 'ghs_token',
     }
-    writeFileSync(join(folder, 'etcd-clusters.yml'), firstFile(path))
-    const described = describedInputs(join(folder, 'etcd-clusters.yml'))
+    writeFileSync(join(dir, 'etcd-clusters.yml'), firstFile(path))
+    const described = describedInputs(join(dir, 'etcd-clusters.yml'))
     const [step] = ourSteps(job)
     const inputs = { ...defaults, ...described, ...inputsOf(step!, context) }
     expect(problemsIn(inputs, { GITHUB_ACTIONS: 'true' }, new Date())).toEqual([])

@@ -4,7 +4,7 @@ import { failureOf, setUp } from './rolling.fixture.js'
 it('a rolling change blames the unhealthy member, not the member that was about to restart', async () => {
   const { go, run, cluster } = setUp(['good', 'good', 'good'])
   const swap = async (member: string) => {
-    await run.world.swap(member)
+    await run.driver.swap(member)
     cluster.takeDown(cluster.hosts[2]!, 'other', true)
     cluster.hosts[2]!.activeState = 'failed'
   }

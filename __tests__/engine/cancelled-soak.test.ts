@@ -25,26 +25,26 @@ const cancelPolicy = (signal: AbortSignal) => {
 /** The rollback takes 4 s, and the member is healthy 2.5 s later. `kind` is the signal that sets the policy. */
 const cancelWithSlowRollback = async (kind: AbortSignal) => {
   const { go, run } = setUp(['good', 'good', 'good'], '3.5.30', false)
-  const { world } = run
+  const { driver } = run
   const { signal, listener } = cancelInSoak('etcd-2')
   let cancelledAt = NaN
-  signal.addEventListener('abort', () => (cancelledAt = world.now()))
+  signal.addEventListener('abort', () => (cancelledAt = driver.now()))
   let healthyAt = 0
   const revert = async (member: string) => {
-    await world.rollBack(member)
-    await world.sleep(cancelledAt + 4000 - world.now())
-    healthyAt = world.now() + 2500
+    await driver.rollBack(member)
+    await driver.sleep(cancelledAt + 4000 - driver.now())
+    healthyAt = driver.now() + 2500
   }
   const observe = async () => {
-    const view = await world.observe()
+    const view = await driver.observe()
     const members = view.members.map((one) =>
-      world.now() < healthyAt && one.name === 'etcd-2' ? { ...one, ready: false } : one,
+      driver.now() < healthyAt && one.name === 'etcd-2' ? { ...one, ready: false } : one,
     )
     return { ...view, members }
   }
   const policy = { soakMs: 120_000, ...cancelPolicy(kind) }
   const { facts } = await failureOf(go({ rollBack: revert, observe }, policy, signal, listener))
-  return { state: facts.state, tookMs: world.now() - cancelledAt }
+  return { state: facts.state, tookMs: driver.now() - cancelledAt }
 }
 
 describe("a run that is cancelled during a member's soak time", () => {
@@ -72,12 +72,12 @@ describe("a run that is cancelled during a member's soak time", () => {
     const controller = new AbortController()
     let cancelledAt: number | undefined
     const disarm = () => {
-      cancelledAt ??= run.world.now()
+      cancelledAt ??= run.driver.now()
       controller.abort()
       return Promise.reject(new Error('connection lost'))
     }
     await failureOf(go({ disarm }, cancelPolicy(AbortSignal.abort()), controller.signal))
-    expect(run.world.now() - cancelledAt!).toBeLessThan(SHUTDOWN_MS)
+    expect(run.driver.now() - cancelledAt!).toBeLessThan(SHUTDOWN_MS)
   })
 
   it('waits the whole health-timeout for a slowly rolled-back member after Ctrl-C at a terminal', async () => {
@@ -90,7 +90,14 @@ describe("a run that is cancelled during a member's soak time", () => {
     const { signal, listener } = cancelInSoak('etcd-2')
     const policy = { ...POLICY, soakMs: 120_000 }
     const { result, cancelled } = await failureOf(
-      defragmentEngine({ ...task, act: 'defragment' }, policy, run.world, signal, DEFRAGMENT_RULES, listener),
+      defragmentEngine(
+        { ...task, act: 'defragment' },
+        policy,
+        run.driver,
+        signal,
+        DEFRAGMENT_RULES,
+        listener,
+      ),
     )
     expect([result.rolled, cancelled]).toEqual([[], true])
   })

@@ -25,20 +25,20 @@ const rolling = (version: string) => {
       return value
     }
     return {
-      hook: (when, member) => then(`${when} ${member}`, run.world.hook(when, member)),
-      swap: (member) => then(`swap ${member}`, run.world.swap(member)),
+      hook: (when, member) => then(`${when} ${member}`, run.driver.hook(when, member)),
+      swap: (member) => then(`swap ${member}`, run.driver.swap(member)),
     }
   }
   const go = (driver: Partial<ClusterDriver>, more: Partial<RolloutTask> = { upgradesFrom: OLD }) =>
     rollingRestartEngine(
       { ...task, ...more },
       { ...POLICY, timeoutMs: 60_000 },
-      { ...run.world, ...driver },
+      { ...run.driver, ...driver },
       run.signal,
       DEFAULT_RULES,
     )
   const versions = () => cluster.hosts.map(({ process }) => process?.build.version)
-  return { cluster, world: run.world, task, first, crash, after, go, versions }
+  return { cluster, world: run.driver, task, first, crash, after, go, versions }
 }
 
 describe('a member that crashes after its upgrade and is running again', () => {
@@ -61,9 +61,9 @@ describe('a member that crashes after its upgrade and is running again', () => {
   })
 
   it('is noticed without metrics too', async () => {
-    const { crash, after, go, world } = rolling('3.5.30')
+    const { crash, after, go, world: driver } = rolling('3.5.30')
     const observe: ClusterDriver['observe'] = async (closely) => {
-      const view = await world.observe(closely)
+      const view = await driver.observe(closely)
       return { ...view, members: view.members.map(({ startedAt, ...member }) => member) }
     }
     const { result } = await failureOf(go({ ...after('after etcd-2', crash), observe }))

@@ -19,8 +19,8 @@ const defragmenting = () => {
     clusterId: CLUSTER_ID,
     minorUpgrade: false,
   }
-  const go = (world: Partial<ClusterDriver> = {}, signal = run.signal, listener: RolloutListener = {}) =>
-    defragmentEngine(task, POLICY, { ...run.world, ...world }, signal, DEFRAGMENT_RULES, listener)
+  const go = (driver: Partial<ClusterDriver> = {}, signal = run.signal, listener: RolloutListener = {}) =>
+    defragmentEngine(task, POLICY, { ...run.driver, ...driver }, signal, DEFRAGMENT_RULES, listener)
   const touched = () => calls().filter((call) => /^(?:defragment|moveLeader) /.test(call))
   return { cluster, run, go, touched }
 }
@@ -78,7 +78,7 @@ describe('a defragmentation', () => {
     const failure = await failureOf(
       go({
         defragment: async (member, timeoutMs, wake) => {
-          await run.world.defragment(member, timeoutMs, wake)
+          await run.driver.defragment(member, timeoutMs, wake)
           throw new Failure({ what: 'cannot defragment it', why: 'no answer within 1m' })
         },
       }),
@@ -100,7 +100,7 @@ describe('a defragmentation', () => {
   it('reports after a cancel that the member may still be defragmenting', async () => {
     const { go, run } = defragmenting()
     const controller = new AbortController()
-    const stuck: ClusterDriver['observe'] = seeing(run.world.observe, ({ members }) => ({
+    const stuck: ClusterDriver['observe'] = seeing(run.driver.observe, ({ members }) => ({
       members: members.map((member) =>
         controller.signal.aborted && member.name === 'etcd-2' ? { ...member, ready: false } : member,
       ),
@@ -127,7 +127,7 @@ describe('a defragmentation', () => {
     const raised = (alarm: string) => async () => {
       const { go, run } = defragmenting()
       return go({
-        observe: seeing(run.world.observe, ({ members }) => ({
+        observe: seeing(run.driver.observe, ({ members }) => ({
           alarms: [{ memberId: members[1]!.status!.memberId, alarm }],
         })),
       })

@@ -201,9 +201,9 @@ describe('the cluster health check between restarts', () => {
 
   it('compares each database with the quota of its own member', () => {
     const view = viewOf([memberOf('b', { status: statusOf('b', { dbSize: 5000 }) })])
-    const judge = (ofB: number, ofOthers: number) =>
+    const evaluate = (ofB: number, ofOthers: number) =>
       checkCluster(view, { ...WANT, task: taskWithQuota((name) => (name === 'b' ? ofB : ofOthers)) }).ok
-    expect([judge(10_000, 2000), judge(2000, 10_000)]).toEqual([true, false])
+    expect([evaluate(10_000, 2000), evaluate(2000, 10_000)]).toEqual([true, false])
   })
 
   it('uses the requested quota, not the quota that the change replaces', () =>

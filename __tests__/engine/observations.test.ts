@@ -39,7 +39,7 @@ describe('health polls during a rolling change', () => {
     const { go, run, cluster } = setUp(['good', 'good', 'good'], '3.5.30', false)
     const slowly = async (first: string, second: never, third: never) => {
       cluster.advance(ms)
-      return run.world[call](first, second, third)
+      return run.driver[call](first, second, third)
     }
     await go({ [call]: slowly })
     const names = run.done.map(({ name }) => name).filter((name) => name !== 'hook')
@@ -58,9 +58,9 @@ describe('health polls during a rolling change', () => {
     const [first, second] = cluster.hosts
     let served = 0
     const observe: ClusterDriver['observe'] = async (closely) => {
-      const view = await run.world.observe(closely)
+      const view = await run.driver.observe(closely)
       if (view.members.some(({ status }) => status?.version === '3.5.30')) served += 1
-      return served > 1 ? withoutLink(run.world, first!.name, second!.memberId)() : view
+      return served > 1 ? withoutLink(run.driver, first!.name, second!.memberId)() : view
     }
     expect((await failureOf(go({ observe }, { soakMs: 0 }))).result.reverted).toBe('etcd-2')
   })
@@ -71,9 +71,9 @@ describe('health polls during a rolling change', () => {
     const began = cluster.now
     let rolledAt = Infinity
     const observe: ClusterDriver['observe'] = async () => {
-      if (second!.files.id === 'old') return run.world.observe()
+      if (second!.files.id === 'old') return run.driver.observe()
       rolledAt = Math.min(rolledAt, cluster.now)
-      const view = await withoutLink(run.world, second!.name, third!.memberId)()
+      const view = await withoutLink(run.driver, second!.name, third!.memberId)()
       if (cluster.now < rolledAt + 15_000) return view
       const silent = { activeState: '', subState: '', status: undefined, ready: false, reason: '' }
       const members = view.members.map((one) => (one.name === second!.name ? { ...one, ...silent } : one))
@@ -88,7 +88,7 @@ describe('health polls during a rolling change', () => {
   it('select the highest revision of any member for the data comparison, since a member may have lost writes', async () => {
     const { go, run } = setUp(['good', 'good', 'good'])
     const observe: ClusterDriver['observe'] = async (closely) => {
-      const view = await run.world.observe(closely)
+      const view = await run.driver.observe(closely)
       const revisions = ['100', '99', '1']
       const members = view.members.map(({ status, ...member }, index) => ({
         ...member,
@@ -99,7 +99,7 @@ describe('health polls during a rolling change', () => {
     const asked: string[] = []
     const hashKv: ClusterDriver['hashKv'] = (revision, ...others) => {
       asked.push(revision)
-      return run.world.hashKv(revision, ...others)
+      return run.driver.hashKv(revision, ...others)
     }
     await go({ observe, hashKv })
     expect(asked).toEqual(['100', '100'])
@@ -115,7 +115,7 @@ describe('health polls during a rolling change', () => {
   ])('are followed by hashing the data %s', async (_name, dbSizeInUse, pace) => {
     const { go, run } = setUp(['good', 'good', 'good'])
     const observe: ClusterDriver['observe'] = async (closely) => {
-      const view = await run.world.observe(closely)
+      const view = await run.driver.observe(closely)
       const members = view.members.map(({ status, ...member }, index) => ({
         ...member,
         status: status && { ...status, dbSize: 2 ** 30, dbSizeInUse: index === 1 ? dbSizeInUse : 1 },
@@ -127,7 +127,7 @@ describe('health polls during a rolling change', () => {
       observe,
       hashKv: (revision, at, members) => {
         asked.push(at)
-        return run.world.hashKv(revision, at, members)
+        return run.driver.hashKv(revision, at, members)
       },
     })
     expect(asked).toEqual([pace, pace])

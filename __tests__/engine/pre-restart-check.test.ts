@@ -6,7 +6,7 @@ describe('the final health check before a member is restarted', () => {
   const disturbed = async (touch: 'etcd-2 too' | 'etcd-3 alone') => {
     const { go, run, cluster, calls } = setUp(['good', 'good', 'good'])
     const swap = async (member: string) => {
-      await run.world.swap(member)
+      await run.driver.swap(member)
       const [, inHand, other] = cluster.hosts
       if (touch === 'etcd-2 too') cluster.kill(inHand!)
       cluster.takeDown(other!, 'other', true)
@@ -31,7 +31,7 @@ describe('the final health check before a member is restarted', () => {
     const [, inHand, other] = cluster.hosts
     for (const host of [inHand!, other!]) cluster.takeDown(host, 'other', true)
     const swap = async (member: string) => {
-      await run.world.swap(member)
+      await run.driver.swap(member)
       cluster.start(inHand!)
       cluster.advance(5_000)
     }

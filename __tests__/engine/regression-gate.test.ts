@@ -22,15 +22,15 @@ const gated = (read: (host: Host, now: number) => HostReading, version?: string)
   const { cluster, run, go } = setUp(['good', 'good', 'good'], version, false)
   const markers = new Map<string, HealthBaseline>()
   const warnings: string[] = []
-  const health = simulatedHealthHosts(run.world, markers, (member) =>
+  const health = simulatedHealthHosts(run.driver, markers, (member) =>
     read(
       cluster.hosts.find(({ name }) => name === member)!,
       cluster.now,
     ),
   )
-  const roll = (world: Partial<ClusterDriver> = {}, policy: Partial<RolloutPolicy> = {}) => {
+  const roll = (driver: Partial<ClusterDriver> = {}, policy: Partial<RolloutPolicy> = {}) => {
     for (const host of cluster.hosts) host.prepared = true
-    return go({ health, ...world }, policy, run.signal, { skipped: (text) => warnings.push(text) })
+    return go({ health, ...driver }, policy, run.signal, { skipped: (text) => warnings.push(text) })
   }
   return { cluster, run, roll, markers, warnings }
 }
@@ -96,13 +96,13 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
     const ports = new Map<string, HostReading>()
     const hooked: string[] = []
     const health = simulatedHealthHosts(
-      run.world,
+      run.driver,
       markers,
       (member) => ports.get(member) ?? portReading(true),
     )
     const restart = (member: string) => {
       ports.set(member, portReading(false))
-      return run.world.restart(member)
+      return run.driver.restart(member)
     }
     const hosts: RestartHosts = {
       isDue: () => Promise.resolve(true),
@@ -124,7 +124,7 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
       return [
         { ...task, act },
         policy,
-        { ...run.world, health, restart, hook },
+        { ...run.driver, health, restart, hook },
         run.signal,
         RESTART_RULES,
       ] as const
@@ -252,7 +252,7 @@ describe('an error from a cluster-wide health check during a rolling change', ()
   const rollWithOtherTerm = (differs: (host: Host, now: number) => boolean) => {
     const { roll, run, cluster } = gated(() => portReading(true))
     const observe: ClusterDriver['observe'] = async (closely) => {
-      const view = await run.world.observe(closely)
+      const view = await run.driver.observe(closely)
       const third = view.members[2]!
       if (!third.status || !differs(cluster.hosts[1]!, cluster.now)) return view
       return {

@@ -34,19 +34,19 @@ const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
   }
   const go = ({
     prove = taken,
-    world = {},
+    driver = {},
     policy = {},
     signal = run.signal,
   }: {
     readonly prove?: VerifyCertificate
-    readonly world?: Partial<ClusterDriver>
+    readonly driver?: Partial<ClusterDriver>
     readonly policy?: Partial<RolloutPolicy>
     readonly signal?: AbortSignal
   } = {}) =>
     createRenewalEngine(prove)(
       task,
       { ...POLICY, ...policy },
-      { ...run.world, ...world },
+      { ...run.driver, ...driver },
       signal,
       RENEW_RULES,
     )
@@ -123,10 +123,10 @@ describe('a certificate renewal', () => {
   it('rolls back a certificate if the member does not stay healthy with it', async () => {
     const { go, run, cluster } = renewing()
     const swap = async (member: string): Promise<void> => {
-      await run.world.swap(member)
+      await run.driver.swap(member)
       cluster.takeDown(cluster.hosts[1]!, 'other', true)
     }
-    const failure = await failureOf(go({ world: { swap } }))
+    const failure = await failureOf(go({ driver: { swap } }))
     expect(failure.facts.where).toBe('etcd-2')
     expect(failure.facts.what).toMatchInlineSnapshot(`"etcd-2 did not stay healthy with its new certificate"`)
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'old', 'old'])
@@ -137,14 +137,14 @@ describe('a certificate renewal', () => {
     async (step) => {
       const { go, run, calls, cluster } = renewing()
       const swap = async (member: string): Promise<void> => {
-        await run.world.swap(member)
+        await run.driver.swap(member)
         cluster.restart(cluster.hosts[1]!, 'other')
         cluster.advance(2_000)
         cluster.takeDown(cluster.hosts[2]!, 'other', true)
         if (step === 'its host') cluster.hosts[1]!.cutUntil = cluster.now + 10_200
         if (step === 'the swap') throw new Error('the connection was lost')
       }
-      const failure = await failureOf(go({ world: { swap }, prove: run.prove }))
+      const failure = await failureOf(go({ driver: { swap }, prove: run.prove }))
       expect(failure.facts).toMatchObject({ where: 'etcd-2', member: 'etcd-3' })
       expect(calls()).not.toContain('revert etcd-2')
       expect(cluster.hosts[1]).toMatchObject({ stops: 0, timerAt: undefined })
@@ -153,7 +153,7 @@ describe('a certificate renewal', () => {
 
   it('reports that the host rolled back the certificate before it could be confirmed', async () => {
     const { go } = renewing()
-    const failure = await failureOf(go({ world: { disarm: () => Promise.resolve('reverted') } }))
+    const failure = await failureOf(go({ driver: { disarm: () => Promise.resolve('reverted') } }))
     expect(failure.facts.where).toBe('etcd-2')
     expect(failure.facts.what).toMatchInlineSnapshot(
       `"its host rolled back its certificate before the new one could be confirmed"`,
@@ -164,11 +164,11 @@ describe('a certificate renewal', () => {
     const controller = new AbortController()
     const { go, run, cluster } = renewing()
     const arm = async (member: string, seconds: number): Promise<number> => {
-      const pid = await run.world.arm(member, seconds)
+      const pid = await run.driver.arm(member, seconds)
       controller.abort()
       return pid
     }
-    const failure = await failureOf(go({ world: { arm }, signal: controller.signal }))
+    const failure = await failureOf(go({ driver: { arm }, signal: controller.signal }))
     expect(failure.cancelled).toBe(true)
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'old', 'old'])
   })
@@ -176,13 +176,13 @@ describe('a certificate renewal', () => {
   it('is not blocked by alarms or full databases', async () => {
     const { go, run } = renewing()
     const observe = async () => {
-      const view = await run.world.observe()
+      const view = await run.driver.observe()
       const members = view.members.map((member) =>
         member.status ? { ...member, status: { ...member.status, dbSize: 99, dbSizeQuota: 100 } } : member,
       )
       return { ...view, members, alarms: [{ memberId: view.members[0]!.status!.memberId, alarm: 'NOSPACE' }] }
     }
-    expect((await go({ world: { observe } })).rolled).toHaveLength(3)
+    expect((await go({ driver: { observe } })).rolled).toHaveLength(3)
   })
 })
 
@@ -193,7 +193,7 @@ describe('a certificate renewal for members that their peers reject', () => {
   const deafUntil =
     (enough: number, { run, cluster }: ReturnType<typeof renewing>) =>
     async () => {
-      const view = await run.world.observe()
+      const view = await run.driver.observe()
       if (cluster.hosts.filter(({ files }) => files.id === 'new').length >= enough) return view
       const members = view.members.map((member) => ({
         ...member,
@@ -207,45 +207,45 @@ describe('a certificate renewal for members that their peers reject', () => {
     }
 
   it('does not wait for a quorum that the renewal itself restores', async () => {
-    const world = renewing(CUT, '')
-    const began = world.cluster.now
-    const result = await world.go({ world: { observe: deafUntil(2, world) } })
+    const driver = renewing(CUT, '')
+    const began = driver.cluster.now
+    const result = await driver.go({ driver: { observe: deafUntil(2, driver) } })
     expect(result.rolled).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
-    expect(world.asked).toEqual([
+    expect(driver.asked).toEqual([
       'etcd-1 by nobody, peers alone',
       'etcd-2 by etcd-1, peers alone',
       'etcd-3 by etcd-1 etcd-2, peers alone',
     ])
-    expect(world.calls().filter((call) => call.startsWith('restart'))).toEqual([])
-    expect(world.cluster.now - began).toBeLessThan(POLICY.timeoutMs)
+    expect(driver.calls().filter((call) => call.startsWith('restart'))).toEqual([])
+    expect(driver.cluster.now - began).toBeLessThan(POLICY.timeoutMs)
   })
 
   it('succeeds and logs the reason if the quorum does not return', async () => {
-    const world = renewing(CUT, '')
-    expect((await world.go({ world: { observe: deafUntil(4, world) } })).rolled).toHaveLength(3)
-    expect(world.run.said.at(-1)).toMatch(/^the new certificates are served, but etcd-1: /)
+    const driver = renewing(CUT, '')
+    expect((await driver.go({ driver: { observe: deafUntil(4, driver) } })).rolled).toHaveLength(3)
+    expect(driver.run.said.at(-1)).toMatch(/^the new certificates are served, but etcd-1: /)
   })
 
   it('starts a member whose process had exited', async () => {
-    const world = renewing({
+    const driver = renewing({
       'etcd-3': { cutOff: true },
       'etcd-1': { roll: false },
       'etcd-2': { roll: false },
     })
-    const host = world.cluster.hosts[2]!
-    world.cluster.takeDown(host, 'other', true)
+    const host = driver.cluster.hosts[2]!
+    driver.cluster.takeDown(host, 'other', true)
     host.activeState = 'failed'
-    expect((await world.go()).rolled).toEqual(['etcd-3'])
-    expect(world.calls()).toContain('restart etcd-3')
-    expect(world.cluster.isHealthy(host)).toBe(true)
+    expect((await driver.go()).rolled).toEqual(['etcd-3'])
+    expect(driver.calls()).toContain('restart etcd-3')
+    expect(driver.cluster.isHealthy(host)).toBe(true)
   })
 
   it('keeps the new certificate of a member that was down, even if a peer link then turns out to be missing', async () => {
-    const world = renewing({ 'etcd-1': { roll: false }, 'etcd-2': { roll: false } })
-    const host = world.cluster.hosts[2]!
-    world.cluster.takeDown(host, 'other', true)
+    const driver = renewing({ 'etcd-1': { roll: false }, 'etcd-2': { roll: false } })
+    const host = driver.cluster.hosts[2]!
+    driver.cluster.takeDown(host, 'other', true)
     const observe = async () => {
-      const view = await world.run.world.observe()
+      const view = await driver.run.driver.observe()
       const members = view.members.map((member) =>
         member.name === 'etcd-1'
           ? { ...member, peers: (member.peers ?? []).filter((id) => id !== host.memberId) }
@@ -253,7 +253,7 @@ describe('a certificate renewal for members that their peers reject', () => {
       )
       return { ...view, members }
     }
-    const failure = await failureOf(world.go({ world: { observe } }))
+    const failure = await failureOf(driver.go({ driver: { observe } }))
     expect(failure.facts).toMatchObject({ where: 'etcd-1', why: missingLink('etcd-3') })
     expect(failure.facts.what).toMatchInlineSnapshot(
       `"the new certificates are served, but the cluster is not healthy"`,
@@ -263,7 +263,7 @@ describe('a certificate renewal for members that their peers reject', () => {
   })
 
   it('renews the rejected members before the healthy ones', async () => {
-    const world = renewing({ 'etcd-3': { cutOff: true } })
-    expect((await world.go()).rolled).toEqual(['etcd-3', 'etcd-2', 'etcd-1'])
+    const driver = renewing({ 'etcd-3': { cutOff: true } })
+    expect((await driver.go()).rolled).toEqual(['etcd-3', 'etcd-2', 'etcd-1'])
   })
 })

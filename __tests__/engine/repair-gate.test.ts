@@ -14,14 +14,14 @@ describe.each(['roll', 'renew'] as const)(
         member.name === third!.name ? { ...member, wasDown } : member,
       )
       const go = (driver: Partial<ClusterDriver>) => {
-        const args = [{ ...task, act, members }, POLICY, { ...run.world, ...driver }, run.signal] as const
+        const args = [{ ...task, act, members }, POLICY, { ...run.driver, ...driver }, run.signal] as const
         return act === 'roll'
           ? rollingRestartEngine(...args)
           : createRenewalEngine(async () => {})(...args, RENEW_RULES)
       }
       /** Returns an `observe` in which `from` cannot connect to etcd-1 until etcd-3 has its new files. */
       const cutUntilRepair = (from: string) => () =>
-        third!.files.id === 'old' ? withoutLink(run.world, from, first!.memberId)() : run.world.observe()
+        third!.files.id === 'old' ? withoutLink(run.driver, from, first!.memberId)() : run.driver.observe()
       return { cluster, run, third: third!, calls, go, cutUntilRepair }
     }
 
@@ -37,7 +37,7 @@ describe.each(['roll', 'renew'] as const)(
         const isAtGate =
           act === 'roll' ? run.done.some(({ name }) => name === 'hook-before') : closely?.length === 1
         if (isAtGate && third.files.id === 'old' && third.process) cluster.takeDown(third, 'other', true)
-        return run.world.observe(closely)
+        return run.driver.observe(closely)
       }
       expect((await go({ observe })).rolled).toEqual(['etcd-3', 'etcd-2', 'etcd-1'])
     })

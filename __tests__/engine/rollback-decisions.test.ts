@@ -12,12 +12,12 @@ const TIMER_SECONDS = 60
 /** Starts the rollback timer of a member, and swaps in the files of `version`. */
 const startChange = async (version?: string) => {
   const { cluster, run, task, calls } = setUp(['good', 'good', 'good'], version)
-  await run.world.arm(MEMBER, TIMER_SECONDS)
+  await run.driver.arm(MEMBER, TIMER_SECONDS)
   const armedUntil = cluster.now + TIMER_SECONDS * 1000
-  await run.world.swap(MEMBER)
+  await run.driver.swap(MEMBER)
   const stateWith = (driver: Partial<ClusterDriver> = {}) =>
-    createState(task, POLICY, { ...run.world, ...driver }, run.signal, DEFAULT_RULES, {})
-  return { cluster, driver: run.world, calls, armedUntil, stateWith }
+    createState(task, POLICY, { ...run.driver, ...driver }, run.signal, DEFAULT_RULES, {})
+  return { cluster, driver: run.driver, calls, armedUntil, stateWith }
 }
 
 describe('a failed member in a minor upgrade', () => {
@@ -64,7 +64,7 @@ it('a rollback writes the old peer URL back to the member list', async () => {
   )
   const written: string[] = []
   const driver: ClusterDriver = {
-    ...run.world,
+    ...run.driver,
     updatePeerUrls: (_, peerUrl) => Promise.resolve(void written.push(peerUrl)),
     restart: () => Promise.reject(new Error('systemd refused')),
   }
@@ -75,8 +75,8 @@ it('a rollback writes the old peer URL back to the member list', async () => {
 
 it("a run stops if a host has rolled back an earlier run's change since the plan", async () => {
   const { cluster, run, task } = setUp(['good', 'good', 'good'])
-  await run.world.arm(MEMBER, TIMER_SECONDS)
-  await run.world.swap(MEMBER)
+  await run.driver.arm(MEMBER, TIMER_SECONDS)
+  await run.driver.swap(MEMBER)
   cluster.advance(2 * TIMER_SECONDS * 1000)
   const members = task.members.map((one) => ({
     ...one,
@@ -84,7 +84,7 @@ it("a run stops if a host has rolled back an earlier run's change since the plan
     roll: false,
     unconfirmed: one.name === MEMBER,
   }))
-  const failure = await failureOf(rollingRestartEngine({ ...task, members }, POLICY, run.world, run.signal))
+  const failure = await failureOf(rollingRestartEngine({ ...task, members }, POLICY, run.driver, run.signal))
   expect(failure.message).toContain('its host has rolled it back since')
 })
 

@@ -8,7 +8,7 @@ import { Cluster } from '../simulation/cluster.js'
 import type { Behaviour, Build } from '../simulation/host.js'
 import { CLUSTER_ID } from '../simulation/observe.js'
 import { QUIET } from '../simulation/scenario.js'
-import { startRun } from '../simulation/world.js'
+import { startRun } from '../simulation/simulated-run.js'
 
 export const POLICY: RolloutPolicy = {
   timeoutMs: 20_000,
@@ -42,7 +42,7 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
     minorUpgrade: version.startsWith('3.6'),
   }
   const go = (
-    world: Partial<ClusterDriver> = {},
+    driver: Partial<ClusterDriver> = {},
     policy: Partial<RolloutPolicy> = {},
     signal = run.signal,
     listener: RolloutListener = {},
@@ -50,7 +50,7 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
     rollingRestartEngine(
       task,
       { ...POLICY, ...policy },
-      { ...run.world, ...world },
+      { ...run.driver, ...driver },
       signal,
       DEFAULT_RULES,
       listener,
@@ -59,7 +59,7 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
   const goUntil = (name: 'arm' | 'restart', policy: Partial<RolloutPolicy> = {}) => {
     const controller = new AbortController()
     const call = async (member: string, seconds: number): Promise<number> => {
-      const pid = await run.world[name](member, seconds)
+      const pid = await run.driver[name](member, seconds)
       controller.abort()
       return pid ?? 0
     }
@@ -79,10 +79,10 @@ export const failureOf = async (rolling: Promise<unknown>): Promise<RolloutFailu
   return error
 }
 
-/** Returns the default advice of a failure. stop.test.ts checks its wording. */
+/** Returns the default advice of a failure. rollout-failure.test.ts checks its wording. */
 export const defaultAdvice = (cancelled = false): string | undefined => {
   const { task, run } = setUp(['good'])
-  const work = createState(task, POLICY, run.world, run.signal, DEFAULT_RULES, {})
+  const work = createState(task, POLICY, run.driver, run.signal, DEFAULT_RULES, {})
   return rolloutFailure(work, { what: '', cancelled }).facts.next
 }
 
@@ -90,8 +90,8 @@ export const defaultAdvice = (cancelled = false): string | undefined => {
 export const missingLink = (to: string): unknown => mentioning('connection', to, '"dial"')
 
 /** Returns an `observe` in which the link from one member to another is down in that direction only. */
-export const withoutLink = (world: ClusterDriver, from: string, to: string) => async () => {
-  const view = await world.observe()
+export const withoutLink = (driver: ClusterDriver, from: string, to: string) => async () => {
+  const view = await driver.observe()
   const members = view.members.map((member) =>
     member.name === from ? { ...member, peers: (member.peers ?? []).filter((id) => id !== to) } : member,
   )

@@ -10,7 +10,7 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
   const { run, task, calls } = setting
   let looks = 0
   const observe: ClusterDriver['observe'] = async (closely) => {
-    const view = await run.world.observe(closely)
+    const view = await run.driver.observe(closely)
     const ready = !isSlow(calls(), ++looks)
     return {
       ...view,
@@ -23,13 +23,13 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
     restartEngine({
       isDue: () => Promise.resolve(true),
       openTurn: () => Promise.resolve(),
-      restartFrozen: (member) => run.world.restart(member),
+      restartFrozen: (member) => run.driver.restart(member),
       reboot: () => Promise.resolve(),
       closeTurn: () => Promise.resolve(closed()).then(() => undefined),
     })(
       { ...task, act: 'restart', members: task.members.map((one) => ({ ...one, version: '' })) },
       POLICY,
-      { ...run.world, observe, ...more },
+      { ...run.driver, observe, ...more },
       run.signal,
       RESTART_RULES,
       listener,

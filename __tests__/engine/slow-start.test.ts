@@ -20,7 +20,7 @@ describe('a member that is still starting when health-timeout ends', () => {
     const { cluster, task, run } = setUp(['good', 'good', 'good'], '3.5.16')
     const host = cluster.hosts[1]!
     host.files = { ...host.files, startMs: SLOW_MS }
-    const restart = (member: string) => run.world.restart(member)
+    const restart = (member: string) => run.driver.restart(member)
     const engine = restartEngine({
       isDue: () => Promise.resolve(true),
       openTurn: () => Promise.resolve(),
@@ -29,7 +29,7 @@ describe('a member that is still starting when health-timeout ends', () => {
       closeTurn: () => Promise.resolve(undefined),
     })
     const { facts } = await failureOf(
-      engine({ ...task, act: 'restart' }, POLICY, run.world, run.signal, RESTART_RULES),
+      engine({ ...task, act: 'restart' }, POLICY, run.driver, run.signal, RESTART_RULES),
     )
     expect(facts.next).toMatch(
       /^etcd-2 was still starting.*larger health-timeout.*; otherwise check its journal/,

@@ -12,9 +12,9 @@ const successor = async (
   changed: Partial<RolloutTask> = {},
 ): Promise<string | undefined> => {
   const { cluster, run, task } = setUp(['good', 'good', 'good'])
-  const work = createState({ ...task, ...changed }, POLICY, run.world, run.signal, DEFAULT_RULES, {})
+  const work = createState({ ...task, ...changed }, POLICY, run.driver, run.signal, DEFAULT_RULES, {})
   work.changed.push(...done)
-  const view = await run.world.observe()
+  const view = await run.driver.observe()
   const members = view.members.map((member, index) => ({
     ...member,
     status: { ...member.status!, version: ['3.5.33', ...versions][index]! },

@@ -6,7 +6,7 @@ import { resolveUnconfirmedEngine, rollingRestartEngine } from '../../src/engine
 import type { Behaviour } from '../simulation/host.js'
 import { QUIET } from '../simulation/scenario.js'
 import { finishTurnsStage, withHooks } from '../simulation/turns.js'
-import { startRun } from '../simulation/world.js'
+import { startRun } from '../simulation/simulated-run.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 interface RunOptions {
@@ -16,7 +16,7 @@ interface RunOptions {
   /** The member in whose soak the run is cancelled. */
   readonly cancelIn?: string
   readonly policy?: Partial<RolloutPolicy>
-  readonly driver?: (world: ClusterDriver) => Partial<ClusterDriver>
+  readonly driver?: (driver: ClusterDriver) => Partial<ClusterDriver>
   /** False leaves out the stage `finish-turns`, as a plan does that has to revive a member first. */
   readonly hasStage?: boolean
 }
@@ -28,7 +28,7 @@ const upgrading = (version = '3.5.30', behaviours: readonly Behaviour[] = ['good
   const events: string[] = []
   const begin = ({ hooks = true, failing, cancelIn, policy, driver }: RunOptions) => {
     events.length = 0
-    const { world, done } = startRun(cluster, { ...QUIET, hooks }, () => 0.5)
+    const { driver: world, done } = startRun(cluster, { ...QUIET, hooks }, () => 0.5)
     const controller = new AbortController()
     const listener: RolloutListener = {
       began: (member, phase) => {
@@ -174,16 +174,16 @@ describe('a member that a killed run upgraded but did not confirm', () => {
       needsHook: true,
       mayBeDrained: true,
     } as const
-    await run.world.turns.save(turn)
-    await run.world.arm('etcd-2', 120)
-    await run.world.swap('etcd-2')
-    await run.world.restart('etcd-2')
-    const disarm = vi.fn(run.world.disarm)
+    await run.driver.turns.save(turn)
+    await run.driver.arm('etcd-2', 120)
+    await run.driver.swap('etcd-2')
+    await run.driver.restart('etcd-2')
+    const disarm = vi.fn(run.driver.disarm)
     const members = task.members.map((member) => ({ ...member, roll: member.name !== 'etcd-2' }))
     await resolveUnconfirmedEngine(
       { ...task, members },
       withHooks(POLICY, true),
-      { ...run.world, disarm },
+      { ...run.driver, disarm },
       run.signal,
     )
     expect(disarm).toHaveBeenCalledWith('etcd-2', 'rolled, serves 3.5.30', undefined)

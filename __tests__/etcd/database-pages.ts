@@ -8,13 +8,13 @@ const SCRIPT = shellScript('. lib/database-pages.sh\ndatabase_pages "$1"\n')
 
 /** Returns the database pages as the host script prints them. */
 export const pagesIn = (database: Buffer, shell = 'sh'): readonly string[] => {
-  const folder = mkdtempSync(join(tmpdir(), 'database-'))
+  const dir = mkdtempSync(join(tmpdir(), 'database-'))
   try {
-    const file = join(folder, 'db')
+    const file = join(dir, 'db')
     writeFileSync(file, database)
     const text = execFileSync(shell, ['-c', SCRIPT, 'etcd-deploy', file], { encoding: 'utf8' })
     return text.split('\n').filter((line) => line !== '')
   } finally {
-    rmSync(folder, { recursive: true })
+    rmSync(dir, { recursive: true })
   }
 }

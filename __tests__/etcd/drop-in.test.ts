@@ -5,9 +5,9 @@ import { resolveSettings } from '../../src/etcd/settings/settings.js'
 import { foreignSettings, type ForeignStart } from '../../src/etcd/unit/foreign-start.js'
 import { expectWording } from '../plan/findings.js'
 
-const folder = '/etc/systemd/system/etcd.service.d'
+const dropInDir = '/etc/systemd/system/etcd.service.d'
 type Texts = Record<string, string | undefined>
-type Wish = Partial<DropInSpec>
+type SpecOverrides = Partial<DropInSpec>
 
 const unit = (line: string, path = '/lib/etcd.service') => ({ path, text: `[Service]\nExecStart=${line}\n` })
 const started = (line: string, variables: Texts = {}, running?: string): ForeignStart => ({
@@ -19,30 +19,30 @@ const configured = (text: string): ForeignStart => ({
   ...started('/bin/etcd --config-file /etc/etcd.yml'),
   configs: [{ path: '/etc/etcd.yml', text }],
 })
-const args = (flags: Record<string, string>): Wish => ({
+const args = (flags: Record<string, string>): SpecOverrides => ({
   args: Object.entries(flags).map(([name, value]) => ({ name, value })),
 })
-const upgrade = (runs: string, version: string): Wish => ({ runs, version, program: '/opt/etcd' })
+const upgrade = (runs: string, version: string): SpecOverrides => ({ runs, version, program: '/opt/etcd' })
 const [TO_36, TO_37] = [upgrade('3.5.30', '3.6.14'), upgrade('3.6.14', '3.7.1')]
 const COUNT = args({ 'snapshot-count': '7' })
 
-const plan = (start: ForeignStart, wish: Wish = {}) =>
+const plan = (start: ForeignStart, requested: SpecOverrides = {}) =>
   planDropIn(start, {
-    folder,
+    folder: dropInDir,
     runs: '3.5.30',
     version: '3.5.30',
     orElse: ', or set layout to own',
-    ...wish,
+    ...requested,
   })
-const applied = (start: ForeignStart, wish: Wish): ForeignStart => {
-  const { files, findings } = plan(start, wish)
+const applied = (start: ForeignStart, requested: SpecOverrides): ForeignStart => {
+  const { files, findings } = plan(start, requested)
   expect(findings).toEqual([])
-  return startAfterDropIn(start, folder, files!)
+  return startAfterDropIn(start, dropInDir, files!)
 }
 const settings = (start: ForeignStart): Texts =>
   Object.fromEntries(foreignSettings(start).all.map(({ name, value }) => [name, value]))
-const expectEmpty = (start: ForeignStart, wish: Wish = {}): void => {
-  const { files, findings, changes } = plan(start, wish)
+const expectEmpty = (start: ForeignStart, requested: SpecOverrides = {}): void => {
+  const { files, findings, changes } = plan(start, requested)
   expect({ files, findings, changes }).toEqual({ findings: [], changes: [] })
 }
 /** Replaces the adopted member's original files, and keeps our drop-in and config copy. */
@@ -126,8 +126,8 @@ it('a drop-in repeats the original ExecStart line, and unsets the variable of ea
 it('a config file is copied only to change a setting, and its secrets stay out of drop-in and plan', () => {
   const start = configured('initial-cluster-token: hush\nenable-v2: no\nproxy: "off"\nwal-dir:\n')
   expect(Object.keys(plan(start, TO_36).files!)).toEqual(['dropIn'])
-  const wish = args({ 'auto-compaction-retention': '8', 'grpc-keepalive-timeout': '1m30s' })
-  const { files, ...rest } = plan(start, wish)
+  const requested = args({ 'auto-compaction-retention': '8', 'grpc-keepalive-timeout': '1m30s' })
+  const { files, ...rest } = plan(start, requested)
   expect(JSON.stringify([rest, files?.dropIn])).not.toContain('hush')
   expect(files?.config).toMatchInlineSnapshot(`
     "# Copy of /etc/etcd.yml
@@ -143,7 +143,7 @@ it('a config file is copied only to change a setting, and its secrets stay out o
   `)
 })
 
-it.each<[string, ForeignStart, Wish, Texts]>([
+it.each<[string, ForeignStart, SpecOverrides, Texts]>([
   [
     'removed flags that had no effect',
     started('/bin/etcd --enable-v2=false --proxy off --proxy-read-timeout 5'),
@@ -183,11 +183,14 @@ it.each<[string, ForeignStart, Wish, Texts]>([
     TO_36,
     {},
   ],
-])('the drop-in for an upgrade translates %s, and the next plan is empty', (_, start, wish, expected) => {
-  const after = applied(start, wish)
-  expect(settings(after)).toEqual(expected)
-  expectEmpty(after, { runs: wish.version!, version: wish.version! })
-})
+])(
+  'the drop-in for an upgrade translates %s, and the next plan is empty',
+  (_, start, requested, expected) => {
+    const after = applied(start, requested)
+    expect(settings(after)).toEqual(expected)
+    expectEmpty(after, { runs: requested.version!, version: requested.version! })
+  },
+)
 
 it('a drop-in does not revive a variable that the running release already ignores', () =>
   expectEmpty(started('/bin/etcd', { ETCD_DEBUG: 'true' })))
@@ -215,18 +218,18 @@ it.each([
 )
 
 const [TLS, PLAIN, METRICS] = ['https://10.0.0.1:9', 'http://127.0.0.1:9', 'http://127.0.0.1:2381']
-const CLOSE: Wish = { localHttpListener: false }
+const CLOSE: SpecOverrides = { localHttpListener: false }
 
 /** Returns a member with a drop-in from an older release of the action, which only appended its flags. */
-const withOlderDropIn = (start: ForeignStart, wish: Wish): ForeignStart => {
-  const { dropIn, config } = plan(start, wish).files!
-  return startAfterDropIn(start, folder, {
+const withOlderDropIn = (start: ForeignStart, requested: SpecOverrides): ForeignStart => {
+  const { dropIn, config } = plan(start, requested).files!
+  return startAfterDropIn(start, dropInDir, {
     dropIn: dropIn.replace(/.*replaced\.invalid.*\n/, ''),
     ...(config && { config: config.replace(/auto-compaction-mode.*\n/, '') }),
   })
 }
 
-describe.each<[string, string, string, Wish, string, string]>([
+describe.each<[string, string, string, SpecOverrides, string, string]>([
   [
     'a variable',
     '--listen-client-urls https://${IP}:9,' + PLAIN,
@@ -252,24 +255,24 @@ describe.each<[string, string, string, Wish, string, string]>([
     'http://a:1',
     'etcd-args',
   ],
-])('a drop-in that keeps one URL of a list from %s', (_, line, running, wish, expected, input) => {
+])('a drop-in that keeps one URL of a list from %s', (_, line, running, requested, expected, input) => {
   const start = started(`/bin/etcd ${line}`, {}, `/bin/etcd ${running}`)
   const name = /[a-z-]+/.exec(running.slice(2))![0]
   const inProcess = ({ argv = [] }: ForeignStart) => resolveSettings({ argv }).get(name).value
 
   it('replaces the list, although etcd ignores a URL that is already in it', () => {
-    const after = applied(start, wish)
+    const after = applied(start, requested)
     expect(after.argv?.slice(-2)).toEqual([`--${name}=http://replaced.invalid:1`, `--${name}=${expected}`])
     expect([inProcess(after), settings(after)[name]]).toEqual([expected, expected])
-    expectEmpty(after, wish)
+    expectEmpty(after, requested)
     expectEmpty(after)
   })
 
   it('detects that an older drop-in had no effect, and replaces it', () => {
-    const older = withOlderDropIn(start, wish)
+    const older = withOlderDropIn(start, requested)
     expect(inProcess(older)).toBe(inProcess(start))
     expect(plan(older).unmet).toEqual([input])
-    expect(inProcess(applied(older, wish))).toBe(expected)
+    expect(inProcess(applied(older, requested))).toBe(expected)
   })
 })
 
@@ -285,23 +288,23 @@ it('an older drop-in whose URL list is in effect is kept', () => {
 it('a drop-in lets $ARGS override earlier flags, and merges feature gates', () => {
   const running = '/bin/etcd --max-wals 3 --max-wals 4 --feature-gates=CompactHashCheck=true'
   const start = started('/bin/etcd --max-wals 3 $ARGS', {}, running)
-  const wish = {
+  const requested = {
     runs: '3.6.14',
     version: '3.6.14',
     ...args({ 'max-wals': '3', 'feature-gates': 'LeaseCheckpoint=true' }),
   }
-  expect(plan(start, wish).changes).toEqual([
+  expect(plan(start, requested).changes).toEqual([
     '--max-wals: 4 -> 3',
     '--feature-gates: CompactHashCheck=true -> CompactHashCheck=true,LeaseCheckpoint=true',
   ])
-  expectEmpty(applied(start, wish), wish)
+  expectEmpty(applied(start, requested), requested)
 })
 
 describe('a setting in a copied config file', () => {
   const RETENTION = args({ 'auto-compaction-retention': '1' })
   const ON_36 = { ...RETENTION, runs: '3.6.14', version: '3.6.14' }
 
-  it.each<[string, Wish, Texts]>([
+  it.each<[string, SpecOverrides, Texts]>([
     ['name: a', RETENTION, { 'auto-compaction-mode': 'periodic' }],
     ['auto-compaction-mode: ""', RETENTION, { 'auto-compaction-mode': 'periodic' }],
     ['auto-compaction-mode: revision', RETENTION, { 'auto-compaction-mode': 'revision' }],
@@ -310,10 +313,10 @@ describe('a setting in a copied config file', () => {
       args({ 'experimental-enable-distributed-tracing': 'true' }),
       { 'experimental-distributed-tracing-address': 'localhost:4317' },
     ],
-  ])('gets the same defaults as the equivalent flag (%#)', (text, wish, expected) => {
-    const after = applied(configured(text), wish)
+  ])('gets the same defaults as the equivalent flag (%#)', (text, requested, expected) => {
+    const after = applied(configured(text), requested)
     expect(settings(after)).toMatchObject(expected)
-    expectEmpty(after, wish)
+    expectEmpty(after, requested)
   })
 
   it('is corrected under an older drop-in only where etcd ignores it', () => {
@@ -344,20 +347,20 @@ it.each([
 })
 
 it('peer-cert-allowed-cn is written to a config file as a list', () => {
-  const wish = { ...args({ 'peer-cert-allowed-cn': 'a,b' }), version: '3.5.15' }
-  const start = applied(configured('name: a'), wish)
+  const requested = { ...args({ 'peer-cert-allowed-cn': 'a,b' }), version: '3.5.15' }
+  const start = applied(configured('name: a'), requested)
   expect(start.configs?.at(-1)?.text).toMatch(/peer-transport-security:\s+allowed-cn:\s+- "a"\s+- "b"/)
-  expectEmpty(start, wish)
+  expectEmpty(start, requested)
 })
 
-const REFUSED: [string, ForeignStart, Wish][] = [
+const REFUSED: [string, ForeignStart, SpecOverrides][] = [
   ['setting-dropped', started('/bin/etcd', { ETCD_ENABLE_V2: 'true' }), TO_36],
   ['setting-dropped', configured('experimental-enable-v2v3: /a'), TO_36],
   ['flag-from-variable', started('/bin/etcd $ARGS', {}, '/bin/etcd --enable-v2=false'), TO_36],
   ['start-wrapped', started('/bin/bash -c "/bin/etcd 2>>/var/log/etcd"'), COUNT],
   [
     'drop-in-overridden',
-    { variables: [], units: [unit('/bin/etcd'), unit('/bin/etcd', `${folder}/zzz.conf`)] },
+    { variables: [], units: [unit('/bin/etcd'), unit('/bin/etcd', `${dropInDir}/zzz.conf`)] },
     COUNT,
   ],
   ['flag-has-no-key', configured('name: a'), args({ 'raft-read-timeout': '5s' })],
@@ -377,8 +380,8 @@ const REFUSED: [string, ForeignStart, Wish][] = [
   ],
 ]
 
-it.each(REFUSED)('a drop-in is refused as %s (%#)', (kind, start, wish) => {
-  const { findings, files } = plan(start, wish)
+it.each(REFUSED)('a drop-in is refused as %s (%#)', (kind, start, requested) => {
+  const { findings, files } = plan(start, requested)
   expect([findings.map((one) => one.kind), files]).toEqual([[kind], undefined])
   if (kind !== 'changed-below-drop-in') expectEmpty(start)
 })
@@ -386,7 +389,7 @@ it.each(REFUSED)('a drop-in is refused as %s (%#)', (kind, start, wish) => {
 it('every drop-in refusal has the expected wording', () =>
   expectWording(
     'drop-in',
-    REFUSED.flatMap(([, start, wish]) => plan(start, wish).findings),
+    REFUSED.flatMap(([, start, requested]) => plan(start, requested).findings),
   ))
 
 describe('the drop-in for a downgrade', () => {

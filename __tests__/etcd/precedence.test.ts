@@ -21,7 +21,7 @@ const written: fc.Arbitrary<Written> = fc.tuple(
 )
 const environment = fc.dictionary(name, value)
 
-const wordsOf = ([flag, text, form]: Written): readonly string[] =>
+const toArguments = ([flag, text, form]: Written): readonly string[] =>
   form === 'two words' ? [`--${flag}`, text] : [`${form === 'equals' ? '--' : '-'}${flag}=${text}`]
 
 /**
@@ -51,7 +51,7 @@ it('flags, variables and the config file are resolved with the same precedence a
         value: text,
         source: flag,
       }))
-      const argv = ['/opt/kube/bin/etcd', ...flags.flatMap(wordsOf)]
+      const argv = ['/opt/kube/bin/etcd', ...flags.flatMap(toArguments)]
       const setting = resolveSettings({ argv, variables }).get(asked)
       expect(setting.value).toBe(etcd(flags, given)(asked))
       expect(setting.value === undefined).toBe(setting.from === 'config file' || setting.from === 'default')

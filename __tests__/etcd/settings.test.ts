@@ -95,8 +95,8 @@ it.each([
   [flags(['data-dir', 'data']), undefined, 'data'],
   [flags(['name', 'a']), '/srv', '/srv/a.etcd'],
   [flags(), '/', '/default.etcd'],
-])('etcd with the flags %j, started in %s, has its data in %s', (argv, folder, dataDir) =>
-  expect(resolveSettings({ argv, folder }).dataDir).toBe(dataDir),
+])('etcd with the flags %j, started in %s, has its data in %s', (argv, dir, dataDir) =>
+  expect(resolveSettings({ argv, folder: dir }).dataDir).toBe(dataDir),
 )
 
 it.each([

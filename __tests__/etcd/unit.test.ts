@@ -157,9 +157,9 @@ describe("the unit's sandbox", () => {
     existsSync(analyze) &&
     Number(/\d+/.exec(execFileSync(analyze, ['--version'], { encoding: 'utf8' }))?.[0]) >= 250
   it.runIf(canAnalyze)('gets an exposure level below 2.0 from systemd-analyze security', () => {
-    const folder = mkdtempSync(join(tmpdir(), 'unit-'))
+    const dir = mkdtempSync(join(tmpdir(), 'unit-'))
     try {
-      const file = join(folder, 'etcd-under-test.service')
+      const file = join(dir, 'etcd-under-test.service')
       writeFileSync(file, unitOf().unit)
       const report = execFileSync(analyze, ['security', '--offline=yes', '--no-pager', file], {
         encoding: 'utf8',
@@ -167,7 +167,7 @@ describe("the unit's sandbox", () => {
       const exposure = /exposure level for .*: (\d+\.\d+)/.exec(report)?.[1]
       expect(Number(exposure)).toBeLessThan(2)
     } finally {
-      rmSync(folder, { recursive: true })
+      rmSync(dir, { recursive: true })
     }
   })
 })

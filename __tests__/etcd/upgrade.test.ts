@@ -13,7 +13,7 @@ import {
 const members = (...versions: readonly string[]): readonly MemberVersion[] =>
   versions.map((version, index) => ({ member: `m${index + 1}`, version }))
 const v2 = (member: string, kind: V2Fact['kind'], reason = ''): V2Fact => ({ member, kind, reason })
-const judge = (from: readonly string[], to: string, more: Partial<UpgradeRequest> = {}) =>
+const evaluate = (from: readonly string[], to: string, more: Partial<UpgradeRequest> = {}) =>
   checkUpgrade({ from: members(...from), to, flags: [], ...more })
 
 describe('the upgrade check allows', () => {
@@ -36,7 +36,7 @@ describe('the upgrade check allows', () => {
     // A member with an unknown version does not hide the versions of the others.
     [['', '3.5.33'], '3.6.14', true, [/none can downgrade/, /v2 API/]],
   ])('members on %j to move to %s', (from, to, minor, notes) => {
-    const judgement = judge(from, to)
+    const judgement = evaluate(from, to)
     expect(judgement).toMatchObject({ ok: true, minor })
     if (!judgement.ok) return
     expect(judgement.notes).toHaveLength(notes.length)
@@ -45,10 +45,12 @@ describe('the upgrade check allows', () => {
 
   it('an upgrade with fewer notes once authentication and v2 data have been checked', () => {
     const one = [expect.stringContaining('none can downgrade')]
-    expect(judge(['3.4.45'], '3.5.33', { facts: { authentication: false } })).toMatchObject({
+    expect(evaluate(['3.4.45'], '3.5.33', { facts: { authentication: false } })).toMatchObject({
       notes: [...one, expect.stringContaining('to return to 3.4')],
     })
-    expect(judge(['3.5.33'], '3.6.14', { facts: { v2: [v2('m1', 'none')] } })).toMatchObject({ notes: one })
+    expect(evaluate(['3.5.33'], '3.6.14', { facts: { v2: [v2('m1', 'none')] } })).toMatchObject({
+      notes: one,
+    })
   })
 })
 
@@ -82,7 +84,7 @@ describe('the upgrade check', () => {
     [['3.3.27'], '3.4.45', /no rule is known/, ''],
     [['', ''], '3.6.14', /no member reports/, ''],
   ])('refuses %j to %s', (from, to, reason, path) => {
-    const judgement = judge(from, to)
+    const judgement = evaluate(from, to)
     expect(judgement).toMatchObject({
       ok: false,
       reason: expect.stringMatching(reason),
@@ -96,13 +98,13 @@ describe('the upgrade check', () => {
 
   it('refuses 3.4 to 3.5 with authentication enabled, and explains the workaround', () => {
     const facts = { authentication: true }
-    expect(judge(['3.4.45'], '3.5.33', { facts })).toEqual({
+    expect(evaluate(['3.4.45'], '3.5.33', { facts })).toEqual({
       ok: false,
       reason: expect.stringContaining('authentication is enabled'),
       path: [],
       next: expect.stringMatching(/authentication: false, .* authentication: true/),
     })
-    expect(judge(['3.5.33'], '3.6.14', { facts })).toMatchObject({ ok: true })
+    expect(evaluate(['3.5.33'], '3.6.14', { facts })).toMatchObject({ ok: true })
   })
 
   it.each([
@@ -110,7 +112,7 @@ describe('the upgrade check', () => {
     ['detected custom content in v2store', /^delete the keys of the v2 API .* then run again/],
   ])('refuses 3.6 if a member has v2 data (%s), and explains how to remove it', (reason, next) => {
     const facts = { v2: [v2('m1', 'none'), v2('m2', 'found', reason)] }
-    expect(judge(['3.5.33', '3.5.33'], '3.6.14', { facts })).toEqual({
+    expect(evaluate(['3.5.33', '3.5.33'], '3.6.14', { facts })).toEqual({
       ok: false,
       setsFlags: reason.includes('WAL') ? undefined : ['enable-v2'],
       reason: expect.stringMatching(
@@ -119,12 +121,12 @@ describe('the upgrade check', () => {
       path: [],
       next: expect.stringMatching(next),
     })
-    expect(judge(['3.6.14'], '3.7.1', { facts })).toMatchObject({ ok: true })
+    expect(evaluate(['3.6.14'], '3.7.1', { facts })).toMatchObject({ ok: true })
   })
 
   it('allows 3.6 if the v2 data check is inconclusive, with a note for each member', () => {
     const facts = { v2: [v2('m1', 'unread-log', 'x'), v2('m2', 'unknown', 'its disk is away')] }
-    expect(judge(['3.5.30', '3.5.30', '3.5.30'], '3.6.14', { facts })).toMatchObject({
+    expect(evaluate(['3.5.30', '3.5.30', '3.5.30'], '3.6.14', { facts })).toMatchObject({
       ok: true,
       notes: [
         expect.stringContaining('none can downgrade'),
@@ -185,7 +187,7 @@ describe('the upgrade rules', () => {
   it('never skip a minor version or start below the minimum patch, and suggest only valid paths', () => {
     fc.assert(
       fc.property(anyMembers, anyVersion, (from, to) => {
-        const judgement = judge(from, to)
+        const judgement = evaluate(from, to)
         if (judgement.ok) {
           for (const version of from) {
             const crossed = parseVersion(to)!.minor - parseVersion(version)!.minor
@@ -197,7 +199,7 @@ describe('the upgrade rules', () => {
         }
         const path = judgement.ok ? [] : judgement.path
         path.slice(1).forEach((version, index) => {
-          expect(judge([path[index]!], version)).toMatchObject({ ok: true })
+          expect(evaluate([path[index]!], version)).toMatchObject({ ok: true })
         })
       }),
       { numRuns: 2000 },

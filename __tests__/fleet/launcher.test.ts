@@ -11,16 +11,16 @@ const launch = async (
   concurrency: Partial<Concurrency>,
   onLine?: (line: string) => void,
 ) => {
-  const folder = mkdtempSync(join(tmpdir(), 'side-by-side-'))
+  const dir = mkdtempSync(join(tmpdir(), 'side-by-side-'))
   const lines: string[] = []
   const print = (line: string): void => {
     lines.push(line)
     onLine?.(line)
   }
-  const launcher = openLauncher(plainLog({ print, redact: String, debugging: false }), { FOLDER: folder })
+  const launcher = openLauncher(plainLog({ print, redact: String, debugging: false }), { FOLDER: dir })
   onTestFinished(() => {
     launcher.close()
-    rmSync(folder, { recursive: true })
+    rmSync(dir, { recursive: true })
   })
   const tools = `process.chdir(process.env.FOLDER); const say = console.error, mark = (n) => fs.writeFileSync(n, '')
     const after = (n, act) => fs.existsSync(n) ? act() : setTimeout(after, 20, n, act);`

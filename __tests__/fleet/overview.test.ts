@@ -6,7 +6,7 @@ import { makeOverview, overviewFailure, overviewLines, overviewPage } from '../.
 import { parseReportSummary, readReports, type ReportSummary } from '../../src/fleet/reports.js'
 import { renderReportJson } from '../../src/report/json.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { blockedPlan, endpoint, outcome, rollPlan, sick, verdict } from '../report/samples.js'
+import { blockedPlan, endpoint, outcome, rollPlan, unhealthyEndpoint, verdict } from '../report/samples.js'
 
 const NOW = new Date('2027-01-10T12:00:00Z')
 const hoursAgo = (hours: number): string => new Date(NOW.getTime() - hours * 3_600_000).toISOString()
@@ -28,7 +28,10 @@ const rowOf = (...texts: readonly string[]) => overviewOf(['a'], texts).clusters
 
 const DOWN = {
   failure: { what: 'the cluster is not healthy' },
-  verdict: verdict({ healthy: false, endpoints: [endpoint(1), endpoint(2), sick(3, 'refused')] }),
+  verdict: verdict({
+    healthy: false,
+    endpoints: [endpoint(1), endpoint(2), unhealthyEndpoint(3, 'refused')],
+  }),
 }
 const listed = (...found: readonly object[]) =>
   ({ snapshots: { found, hosts: 3, hostsRead: 3 } }) as Partial<Outcome>
@@ -171,32 +174,32 @@ describe('the fleet overview', () => {
 
 describe('the directory of run reports that the fleet overview reads', () => {
   const folderWith = (files: Readonly<Record<string, string | Buffer>>): string => {
-    const folder = mkdtempSync(join(tmpdir(), 'reports-'))
-    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const dir = mkdtempSync(join(tmpdir(), 'reports-'))
+    onTestFinished(() => rmSync(dir, { recursive: true }))
     for (const [path, text] of Object.entries(files)) {
-      mkdirSync(dirname(join(folder, path)), { recursive: true })
-      writeFileSync(join(folder, path), text)
+      mkdirSync(dirname(join(dir, path)), { recursive: true })
+      writeFileSync(join(dir, path), text)
     }
-    return folder
+    return dir
   }
 
   it('is read recursively, with byte order marks and UTF-16, without following directory symlinks', () => {
-    const folder = folderWith({
+    const dir = folderWith({
       'a.json': `\ufeff${report('a').replaceAll('\n', '\r\n')}`,
       'x/y/b.JSON': Buffer.from(`\ufeff${report('b')}`, 'utf16le'),
       'x/summary.md': 'not a report',
     })
-    symlinkSync(folder, join(folder, 'loop'))
-    expect(readReports(folder)).toMatchObject({
+    symlinkSync(dir, join(dir, 'loop'))
+    expect(readReports(dir)).toMatchObject({
       summaries: [{ cluster: 'a' }, { cluster: 'b' }],
       unreadable: [],
     })
-    expect(readReports(join(folder, 'missing'))).toEqual({ summaries: [], unreadable: [] })
+    expect(readReports(join(dir, 'missing'))).toEqual({ summaries: [], unreadable: [] })
   })
 
   it('fails the overview if files are unusable, and lists each of them', () => {
     const altered = (more: object) => JSON.stringify({ ...(JSON.parse(report('a')) as object), ...more })
-    const folder = folderWith({
+    const dir = folderWith({
       'good.json': report('a'),
       'cut.json': report('a').slice(0, 99),
       'empty.json': '',
@@ -206,8 +209,8 @@ describe('the directory of run reports that the fleet overview reads', () => {
       'package.json': '{}',
       'undecided.json': altered({ failure: undefined }),
     })
-    truncateSync(join(folder, 'huge.json'), 17 * 1024 * 1024)
-    const overview = makeOverview([{ name: 'a', wave: 1 }], readReports(folder), NOW)
+    truncateSync(join(dir, 'huge.json'), 17 * 1024 * 1024)
+    const overview = makeOverview([{ name: 'a', wave: 1 }], readReports(dir), NOW)
     expect(overviewFailure(overview)?.message).toMatchInlineSnapshot(`
       "1 cluster: 1 green; 7 reports cannot be used:
       - cut.json cannot be used: it is not JSON, or is cut off

@@ -16,10 +16,10 @@ export const releasedComment = (commit: string, digest: string): string =>
 /** Starts a server, and returns it with the environment of a job for `PULL`. Both end with the test. */
 export const startJob = async (prefix = '') => {
   const github = await startGitHub(prefix)
-  const folder = mkdtempSync(join(tmpdir(), 'etcd-deploy-event-'))
+  const dir = mkdtempSync(join(tmpdir(), 'etcd-deploy-event-'))
   onTestFinished(() => {
     github.close()
-    rmSync(folder, { recursive: true })
+    rmSync(dir, { recursive: true })
   })
   const env = {
     GITHUB_API_URL: github.url,
@@ -28,7 +28,7 @@ export const startJob = async (prefix = '') => {
     GITHUB_RUN_ID: '42',
     GITHUB_SHA: MERGE,
     GITHUB_REF: 'refs/heads/main',
-    GITHUB_EVENT_PATH: join(folder, 'event.json'),
+    GITHUB_EVENT_PATH: join(dir, 'event.json'),
   }
   writeFileSync(
     env.GITHUB_EVENT_PATH,
@@ -39,5 +39,5 @@ export const startJob = async (prefix = '') => {
     info: (line: string) => void lines.push(line),
     warning: (text: string) => void warnings.push(text),
   }
-  return { github, env, folder, lines, warnings, access: { env, token: TOKEN, ci } }
+  return { github, env, folder: dir, lines, warnings, access: { env, token: TOKEN, ci } }
 }

@@ -9,46 +9,46 @@ import { readFacts } from '../../src/host/facts.js'
 import { checkMemberFiles } from '../../src/host/find-etcds.js'
 import { resolveOwnAddresses, decodeSocket, readRunningFacts } from '../../src/host/network.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 import { siteOf } from './site.js'
 
-let folder: string
-beforeEach(() => (folder = ownFolder('late-')))
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+let tempDir: string
+beforeEach(() => (tempDir = privateDirectory('late-')))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 describe.each(SHELLS)('host searches, sockets and addresses under $name', ({ argv }) => {
   const sessionWith = (programs: Readonly<Record<string, string>>) => {
-    mkdirSync(join(folder, 'stub'), { recursive: true })
+    mkdirSync(join(tempDir, 'stub'), { recursive: true })
     for (const [name, script] of Object.entries({
       systemctl: 'echo LoadState=loaded; echo MainPID=0',
       ...programs,
     }))
-      writeFileSync(join(folder, 'stub', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
-    return localSession(argv, { ...process.env, PATH: `${folder}/stub:${process.env['PATH']}` })
+      writeFileSync(join(tempDir, 'stub', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+    return localSession(argv, { ...process.env, PATH: `${tempDir}/stub:${process.env['PATH']}` })
   }
   /** Only the command that contains this word times out. Other commands with a time limit find nothing. */
   const lateAt = (word: string) => sessionWith({ timeout: `case "$*" in *${word}*) exit 124 ;; esac` })
   const layout = () => ({
-    binDir: folder,
-    caDir: folder,
-    dataDir: folder,
+    binDir: tempDir,
+    caDir: tempDir,
+    dataDir: tempDir,
     walDir: '',
     serviceName: 'etcd',
     serviceUser: 'root',
   })
   const giveData = (): void => {
-    mkdirSync(join(folder, 'member/wal'), { recursive: true })
-    writeFileSync(join(folder, 'member/wal/0000000000000000-0000000000000000.wal'), 'x')
+    mkdirSync(join(tempDir, 'member/wal'), { recursive: true })
+    writeFileSync(join(tempDir, 'member/wal/0000000000000000-0000000000000000.wal'), 'x')
   }
 
   it.each([
     ['cmdline', 'processes'],
     ['-lsE', 'units'],
   ])('a host is not treated as empty if the search with %s times out', async (word, what) => {
-    const look = () => readFacts(siteOf(lateAt(word), layout()), { ports: [] })
-    await expect(look()).rejects.toMatchObject({ facts: { kinds: ['search-incomplete'] } })
+    const observe = () => readFacts(siteOf(lateAt(word), layout()), { ports: [] })
+    await expect(observe()).rejects.toMatchObject({ facts: { kinds: ['search-incomplete'] } })
     giveData()
-    expect((await look()).host.unsearched).toEqual([what])
+    expect((await observe()).host.unsearched).toEqual([what])
   })
 
   it('reading member history from the WAL fails if it times out', async () => {
@@ -59,7 +59,7 @@ describe.each(SHELLS)('host searches, sockets and addresses under $name', ({ arg
   })
 
   it('a file read that times out is an error, not a missing file', async () => {
-    const path = join(folder, 'etcd.yml')
+    const path = join(tempDir, 'etcd.yml')
     writeFileSync(path, 'name: a')
     const root = { pid: 0, uid: 0, gid: 0, groups: '', container: '' }
     await expect(checkMemberFiles(lateAt('head'), root, [{ kind: 'text', path }])).rejects.toThrow('too long')
@@ -70,7 +70,7 @@ describe.each(SHELLS)('host searches, sockets and addresses under $name', ({ arg
     await once(server, 'listening')
     const socket = { address: '127.0.0.2', port: (server.address() as AddressInfo).port }
     const of = async (pid: number) =>
-      (await readRunningFacts(siteOf(localSession(argv), { serviceName: `pid:${pid}`, caDir: folder })))
+      (await readRunningFacts(siteOf(localSession(argv), { serviceName: `pid:${pid}`, caDir: tempDir })))
         .sockets ?? []
     const [own, parents] = await Promise.all([of(process.pid), of(process.ppid)]).finally(() =>
       server.close(),

@@ -14,8 +14,8 @@ const contents = (path: string): string => {
 }
 
 /** Lists everything on the host, so that any write, rename or change of permissions shows. */
-const inodesOf = ({ folder }: Host): string =>
-  execFileSync('find', [folder, '-printf', '%p %i %m %u %s %C@\n'], { encoding: 'utf8' })
+const inodesOf = ({ folder: dir }: Host): string =>
+  execFileSync('find', [dir, '-printf', '%p %i %m %u %s %C@\n'], { encoding: 'utf8' })
 
 let host: Host | undefined
 afterEach(() => host?.remove())

@@ -12,15 +12,15 @@ const PATIENT_SECONDS = 25
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
   'measuring disk sync times under $name',
   ({ argv }) => {
-    let folder = ''
+    let dir = ''
     beforeEach(() => {
-      folder = mkdtempSync('/var/lib/etcd-deploy-test-')
-      mkdirSync(join(folder, 'data'))
+      dir = mkdtempSync('/var/lib/etcd-deploy-test-')
+      mkdirSync(join(dir, 'data'))
     })
-    afterEach(() => rmSync(folder, { recursive: true, force: true }))
+    afterEach(() => rmSync(dir, { recursive: true, force: true }))
     const layout = (walDir = '') => ({
       serviceUser: 'root',
-      dataDir: join(folder, 'data'),
+      dataDir: join(dir, 'data'),
       walDir,
     })
     /**
@@ -39,18 +39,18 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
     }
 
     it('returns the duration of each write and leaves no file, not even that of a killed measurement', async () => {
-      writeFileSync(join(folder, 'data/.etcd-deploy-sync'), 'left')
+      writeFileSync(join(dir, 'data/.etcd-deploy-sync'), 'left')
       const times = await measureSyncTimes(siteOf(patient(), layout()))
       expect(times.length).toBeGreaterThan(0)
       expect(times.every((ms) => ms > 0 && ms < PATIENT_SECONDS * 1000)).toBe(true)
-      expect(readdirSync(join(folder, 'data'))).toEqual([])
+      expect(readdirSync(join(dir, 'data'))).toEqual([])
     })
 
     it('writes to an unlinked file, which a power loss cannot leave behind', async () => {
       const { stdout } = await patient().run({
         label: 'check how fast its disk is',
         script: sh['sync-times'].replace('at=$((at + 1))', 'echo "files: [$(ls -A)]"; exit'),
-        args: ['root', join(folder, 'data'), '3', '2'],
+        args: ['root', join(dir, 'data'), '3', '2'],
         timeoutMs: 55_000,
       })
       expect(parseSyncTimes(stdout)).toHaveLength(1)
@@ -61,14 +61,14 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       const { stdout } = await patient().run({
         label: 'check how fast its disk is',
         script: sh['sync-times'],
-        args: ['root', join(folder, 'data'), '3', '2'],
+        args: ['root', join(dir, 'data'), '3', '2'],
         timeoutMs: 55_000,
       })
       expect(parseSyncTimes(stdout)).toHaveLength(3)
     })
 
     it('fails if it cannot write to the directory', async () => {
-      const asked = measureSyncTimes(siteOf(localSession(argv), layout(join(folder, 'none'))))
+      const asked = measureSyncTimes(siteOf(localSession(argv), layout(join(dir, 'none'))))
       await expect(asked).rejects.toThrow('cannot measure the speed of its disk')
     })
   },

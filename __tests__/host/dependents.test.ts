@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { sh } from '../../src/host/scripts.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
 /** A stub systemctl. The file `UNIT` holds the unit's state, and a start copies `UNIT.next` over it. */
 const SYSTEMCTL = `#!/bin/sh
@@ -45,8 +45,8 @@ describe.each(SHELLS)(
       expect(await resume(DB, POOL)).toBe(`${DB}\tactive\n${POOL}\t${state}\n`)
     }
     beforeEach(() => {
-      root = ownFolder('dependents-')
-      for (const folder of ['bin', 'units', 'state']) mkdirSync(`${root}/${folder}`, { mode: 0o700 })
+      root = privateDirectory('dependents-')
+      for (const dir of ['bin', 'units', 'state']) mkdirSync(`${root}/${dir}`, { mode: 0o700 })
       put('bin/systemctl', SYSTEMCTL)
       put('bin/systemd-run', '#!/bin/sh')
       put('units/etcd.service', 'active')

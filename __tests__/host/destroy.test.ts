@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { sh } from '../../src/host/scripts.js'
 import { localSession } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
 /** A stub systemctl that reports every service as loaded and stopped. */
 const SYSTEMCTL = `#!/bin/sh
@@ -17,27 +17,17 @@ it.skipIf(process.getuid?.() !== 0).each([
 ])(
   'destroy keeps only drop-ins that a later restore needs: one with "%s" is kept: %s',
   async (request, stays) => {
-    const folder = ownFolder('destroy-')
-    onTestFinished(() => rmSync(folder, { recursive: true }))
-    const dropIn = join(folder, 'units/etcd.service.d/zz-etcd-deploy.conf')
+    const dir = privateDirectory('destroy-')
+    onTestFinished(() => rmSync(dir, { recursive: true }))
+    const dropIn = join(dir, 'units/etcd.service.d/zz-etcd-deploy.conf')
     for (const path of ['units/etcd.service.d', 'state/destroyed'])
-      mkdirSync(join(folder, path), { recursive: true })
+      mkdirSync(join(dir, path), { recursive: true })
     writeFileSync(dropIn, `${request}\n`)
-    writeFileSync(join(folder, 'systemctl'), SYSTEMCTL, { mode: 0o755 })
+    writeFileSync(join(dir, 'systemctl'), SYSTEMCTL, { mode: 0o755 })
     const { code, stderr } = await localSession().run({
       label: 'rename the data directory',
-      script: `PATH=${folder}:$PATH\n${sh['destroy-data']}`,
-      args: [
-        `${folder}/state`,
-        `${folder}/units`,
-        'etcd',
-        `${folder}/data`,
-        '',
-        'c1',
-        'now',
-        'set-aside',
-        '',
-      ],
+      script: `PATH=${dir}:$PATH\n${sh['destroy-data']}`,
+      args: [`${dir}/state`, `${dir}/units`, 'etcd', `${dir}/data`, '', 'c1', 'now', 'set-aside', ''],
       timeoutMs: 30_000,
     })
     expect([code, existsSync(dropIn)], stderr).toEqual([0, stays])

@@ -3,12 +3,12 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { shellScript } from '../../script/generators/shell-json.js'
 import { localSession, SHELLS, SYNC } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
 describe.each(SHELLS)('crash-safe file changes under $name', ({ argv }) => {
   let root: string
   beforeEach(() => {
-    root = ownFolder('durable-')
+    root = privateDirectory('durable-')
     for (const name of ['bin', 'a', 'b c']) mkdirSync(`${root}/${name}`)
     for (const name of ['a/one', 'a/two']) writeFileSync(`${root}/${name}`, name)
     // Each wrapper prints its arguments and runs the real program. The file `broken` makes every sync fail.

@@ -6,8 +6,7 @@ import { oneMember } from './one-member.js'
 
 let host: ReturnType<typeof oneMember>
 const sh = (line: string): string => execFileSync('sh', ['-ec', line], { cwd: host.folder, encoding: 'utf8' })
-const listing = (folder: string) =>
-  sh(`find ${folder} -printf '%p %y %m %U:%G\\n' | sort`).trimEnd().split('\n')
+const listing = (dir: string) => sh(`find ${dir} -printf '%p %y %m %U:%G\\n' | sort`).trimEnd().split('\n')
 const at = (path: string, mode = '640') => ({
   path: `${host.folder}/${path}`,
   mode,

@@ -45,11 +45,11 @@ describe.each(SHELLS)('running etcdctl on a host under $name', ({ argv }) => {
   })
 
   it('syncs a large snapshot while it is being saved, and stops when etcdctl exits', async () => {
-    const folder = await mkdtemp(join(tmpdir(), 'paced '))
-    onTestFinished(() => rm(folder, { recursive: true }))
-    const [path, log] = [join(folder, 'snapshot.db'), join(folder, 'log')]
-    await writeFile(join(folder, 'sync'), `#!/bin/sh\necho "$PPID $*" >>'${log}'\n`, { mode: 0o755 })
-    const site = siteThatRuns(localSession(argv, { PATH: `${folder}:${process.env['PATH']}` }))
+    const dir = await mkdtemp(join(tmpdir(), 'paced '))
+    onTestFinished(() => rm(dir, { recursive: true }))
+    const [path, log] = [join(dir, 'snapshot.db'), join(dir, 'log')]
+    await writeFile(join(dir, 'sync'), `#!/bin/sh\necho "$PPID $*" >>'${log}'\n`, { mode: 0o755 })
+    const site = siteThatRuns(localSession(argv, { PATH: `${dir}:${process.env['PATH']}` }))
     const save = ': >"$0.part"; until [ "$(wc -l <"$1")" -ge 2 ]; do sleep 0.02; done 2>/dev/null; exit 5'
     const command = { argv: ['etcdctl', '/bin/sh', '-c', save, path, log], timeoutMs: 20_000 }
     expect((await saveSnapshotPaced(site, path, command)).code).toBe(5)

@@ -8,21 +8,21 @@ import { localSession } from './local-session.js'
 it.each(['unit', 'ca', 'certificate', 'marker'])(
   'reading host facts truncates an oversized file: %s',
   async (label) => {
-    const folder = mkdtempSync(join(tmpdir(), 'facts-'))
+    const dir = mkdtempSync(join(tmpdir(), 'facts-'))
     try {
-      mkdirSync(join(folder, 'state'))
+      mkdirSync(join(dir, 'state'))
       const files: Readonly<Record<string, string>> = {
-        unit: join(folder, 'etcd.service'),
-        ca: join(folder, 'ca.pem'),
-        certificate: join(folder, 'etcd.pem'),
-        marker: join(folder, 'state/marker'),
+        unit: join(dir, 'etcd.service'),
+        ca: join(dir, 'ca.pem'),
+        certificate: join(dir, 'etcd.pem'),
+        marker: join(dir, 'state/marker'),
       }
       writeFileSync(files[label] ?? '', ' '.repeat(1 << 20))
-      const places = [join(folder, 'bin'), folder, join(folder, 'data'), '', 'nobody', '1']
+      const places = [join(dir, 'bin'), dir, join(dir, 'data'), '', 'nobody', '1']
       const { code, stdout } = await localSession().run({
         label: 'read host facts',
         script: sh.facts,
-        args: ['etcd', ...places, files['marker'] ?? '', folder, folder],
+        args: ['etcd', ...places, files['marker'] ?? '', dir, dir],
         timeoutMs: 60_000,
       })
       expect(code).toBe(0)
@@ -33,7 +33,7 @@ it.each(['unit', 'ca', 'certificate', 'marker'])(
           ?.split('\t')[2] ?? ''
       expect(Buffer.from(coded, 'base64')).toHaveLength(1 << 18)
     } finally {
-      rmSync(folder, { recursive: true })
+      rmSync(dir, { recursive: true })
     }
   },
 )

@@ -3,12 +3,12 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readFacts } from '../../src/host/facts.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 import { siteThatRuns } from './site.js'
 
-let folder: string
-beforeEach(() => (folder = ownFolder('asks-')))
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+let tempDir: string
+beforeEach(() => (tempDir = privateDirectory('asks-')))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 /** Returns the results of commands on a host whose service is in the given state. */
 const runCommands = async (
@@ -16,7 +16,7 @@ const runCommands = async (
   commands: readonly (readonly string[])[],
   { state = 'active', timeoutMs = 20_000 } = {},
 ) => {
-  const bin = join(folder, 'stub')
+  const bin = join(tempDir, 'stub')
   mkdirSync(bin)
   writeFileSync(
     join(bin, 'systemctl'),
@@ -29,7 +29,7 @@ const runCommands = async (
     ETCDCTL_ENDPOINTS: 'elsewhere',
     https_proxy: 'http://proxy',
   }
-  const places = { caDir: folder, dataDir: folder, walDir: '' }
+  const places = { caDir: tempDir, dataDir: tempDir, walDir: '' }
   const found = await readFacts(
     siteThatRuns(localSession(shell, env), { ...places, serviceName: 'etcd', serviceUser: 'root' }),
     {

@@ -9,15 +9,15 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { type FactsRequest, readFacts as readHost } from '../../src/host/facts.js'
 import type { Site } from '../../src/host/site.js'
 import { type LocalSession, localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 import { siteOf } from './site.js'
 
-let folder: string
+let tempDir: string
 
 beforeEach(() => {
-  folder = ownFolder('facts of ')
+  tempDir = privateDirectory('facts of ')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 const readFacts = async (
   session: LocalSession,
@@ -25,9 +25,9 @@ const readFacts = async (
 ) => (await readHost(siteOf(session, layout), request)).host
 
 const layout = (walDir = '') => ({
-  binDir: join(folder, 'bin'),
-  caDir: join(folder, 'my ssl'),
-  dataDir: join(folder, 'data'),
+  binDir: join(tempDir, 'bin'),
+  caDir: join(tempDir, 'my ssl'),
+  dataDir: join(tempDir, 'data'),
   walDir,
   serviceName: 'no-such-service-here',
   serviceUser: userInfo().username,
@@ -69,8 +69,8 @@ describe.each(SHELLS)("gathering a host's facts under $name", ({ argv }) => {
 
   it('lists the addresses that a host can bind, or returns undefined if it cannot list them all', async () => {
     const seenWith = async (script: string) => {
-      put(join(folder, 'stub/ip'), `#!/bin/sh\n${script}\n`, 0o755)
-      const env = { ...process.env, PATH: `${join(folder, 'stub')}:${process.env['PATH']}` }
+      put(join(tempDir, 'stub/ip'), `#!/bin/sh\n${script}\n`, 0o755)
+      const env = { ...process.env, PATH: `${join(tempDir, 'stub')}:${process.env['PATH']}` }
       const { addresses } = await readFacts(localSession(argv, env), { layout: layout(), ports: [] })
       // The /0 entries depend on this machine's kernel settings.
       return addresses?.filter((one) => !one.endsWith('/0'))
@@ -90,15 +90,15 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
 
   it('reports the first directory in each path that non-root users can write to', async () => {
     expect((await read()).exposed).toBeUndefined()
-    mkdirSync(join(folder, 'shared/wal'), { recursive: true })
-    chmodSync(join(folder, 'shared'), 0o1777)
-    symlinkSync('shared', join(folder, 'link'))
+    mkdirSync(join(tempDir, 'shared/wal'), { recursive: true })
+    chmodSync(join(tempDir, 'shared'), 0o1777)
+    symlinkSync('shared', join(tempDir, 'link'))
     const how = expect.stringMatching(/^drwxrwxrwt, owner \S+$/)
-    const path = join(folder, 'shared')
+    const path = join(tempDir, 'shared')
     const facts = await readFacts(session, {
-      layout: { ...layout(join(folder, 'link/wal')), caDir: path, binDir: join(folder, 'gone/shared') },
+      layout: { ...layout(join(tempDir, 'link/wal')), caDir: path, binDir: join(tempDir, 'gone/shared') },
       ports: [],
-      snapshotDir: join(folder, 'link/snapshots/new'),
+      snapshotDir: join(tempDir, 'link/snapshots/new'),
     })
     expect(facts.exposed).toEqual(
       (['ca', 'wal', 'snapshot'] as const).map((of) => ({ of, path, how, isEtcds: false })),
@@ -117,7 +117,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     const facts = await readFacts(session, {
       layout: { ...layout('/dev/shm'), caDir: '/proc/self' },
       ports: [],
-      snapshotDir: join(folder, 'no', 'such'),
+      snapshotDir: join(tempDir, 'no', 'such'),
     })
     expect(facts.account).toEqual({
       uid: String(userInfo().uid),
@@ -161,8 +161,8 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
 
   it('hashes an unrecorded etcd binary and reads its version', async () => {
     const etcd = '#!/bin/sh\necho etcd Version: 3.5.16\necho Git SHA: 123\n'
-    put(join(folder, 'bin/etcd'), etcd, 0o755)
-    put(join(folder, 'bin/etcdctl'), 'ctl', 0o755)
+    put(join(tempDir, 'bin/etcd'), etcd, 0o755)
+    put(join(tempDir, 'bin/etcdctl'), 'ctl', 0o755)
     expect((await read()).binaries).toEqual({
       etcd: { sha256: sha256(etcd), version: '3.5.16' },
       etcdctl: { sha256: '-', version: '' },
@@ -174,15 +174,15 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     ['prints something else', '#!/bin/sh\necho hello\n'],
     ['fails', '#!/bin/sh\necho etcd Version: x >&2; exit 1\n'],
   ])('reports no version for an etcd binary that %s', async (_name, script) => {
-    put(join(folder, 'bin/etcd'), script, 0o755)
+    put(join(tempDir, 'bin/etcd'), script, 0o755)
     expect((await read()).binaries.etcd).toEqual({ sha256: sha256(script), version: '' })
   })
 
   it('uses the recorded digest of an unchanged binary, and hashes a changed one', async () => {
     const { size, ctime } = recordRelease()
-    writeFileSync(join(folder, 'bin/.etcd/v1/.manifest'), `etcd ${'a'.repeat(64)} 3.5.16 ${size} ${ctime}\n`)
+    writeFileSync(join(tempDir, 'bin/.etcd/v1/.manifest'), `etcd ${'a'.repeat(64)} 3.5.16 ${size} ${ctime}\n`)
     expect((await read()).binaries.etcd).toEqual({ sha256: 'a'.repeat(64), version: '3.5.16' })
-    writeFileSync(join(folder, 'bin/.etcd/v1/etcd'), '#!/bin/sh\necho 2\n')
+    writeFileSync(join(tempDir, 'bin/.etcd/v1/etcd'), '#!/bin/sh\necho 2\n')
     expect((await read()).binaries.etcd?.sha256).toBe(sha256('#!/bin/sh\necho 2\n'))
   })
 
@@ -191,7 +191,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     ['another binary', '/bin/cat', /^[0-9a-f]{64}$/],
   ])('detects that the process runs %s, although no digest was recorded', async (_, installed, digest) => {
     const { size, ctime } = recordRelease(readFileSync(installed))
-    writeFileSync(join(folder, 'bin/.etcd/v1/.manifest'), `etcd - 3.5.16 ${size} ${ctime}\n`)
+    writeFileSync(join(tempDir, 'bin/.etcd/v1/.manifest'), `etcd - 3.5.16 ${size} ${ctime}\n`)
     const child = spawn('/bin/sleep', ['60'])
     const facts = await readFacts(session, {
       layout: { ...layout(), serviceName: `pid:${child.pid}` },
@@ -209,7 +209,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     ['rm snap/db wal/*', 'wal', false],
     ['rm wal/1.wal', undefined, false],
   ])('reports the deleted files of a running member after %s', async (command, path, isRewritable) => {
-    const cwd = join(folder, 'data/member')
+    const cwd = join(tempDir, 'data/member')
     for (const file of ['snap/db', 'snap/1-1.snap', 'wal/1.wal', 'wal/2.wal']) put(join(cwd, file), '')
     const script = `exec 3<snap/db 4<wal/1.wal 5<wal/2.wal; ${command}; echo; exec sleep 60`
     const child = spawn('sh', ['-c', script], { cwd })
@@ -228,15 +228,15 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     ['in a wal-dir that is not configured', 'wal', '', false],
     ['outside the member directory', 'data/wal', '', false],
   ])('decides whether a WAL file %s is member data', async (_name, place, walDir, expected) => {
-    put(join(folder, place, '0000000000000000-0000000000000000.wal'), '')
-    const facts = await read(walDir === '' ? '' : join(folder, walDir))
+    put(join(tempDir, place, '0000000000000000-0000000000000000.wal'), '')
+    const facts = await read(walDir === '' ? '' : join(tempDir, walDir))
     expect(facts.hasMemberData).toBe(expected)
   })
 
   it('reads the WAL in the configured wal-dir, not an old one in the data directory', async () => {
-    put(join(folder, 'data/member/wal/0.wal'), 'old')
-    put(join(folder, 'wal/wal/0.wal'), 'new')
-    const { logHead } = await readHost(siteOf(session, layout(join(folder, 'wal'))), { ports: [] })
+    put(join(tempDir, 'data/member/wal/0.wal'), 'old')
+    put(join(tempDir, 'wal/wal/0.wal'), 'new')
+    const { logHead } = await readHost(siteOf(session, layout(join(tempDir, 'wal'))), { ports: [] })
     expect(logHead.toString()).toBe('new')
   })
 
@@ -246,8 +246,8 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     ['a hidden file', ['.hidden'], false],
     ['a file', ['some file'], false],
   ])('decides whether a directory that contains %s is empty', async (_name, files, empty) => {
-    mkdirSync(join(folder, 'data'))
-    for (const file of files) put(join(folder, 'data', file), '')
+    mkdirSync(join(tempDir, 'data'))
+    for (const file of files) put(join(tempDir, 'data', file), '')
     expect((await read()).dataDir).toMatchObject({ exists: true, empty })
   })
 
@@ -296,9 +296,9 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
 
 /** Installs a release under `bin` and links to it. Returns the size and ctime of etcd for the manifest. */
 const recordRelease = (program: string | Buffer = '#!/bin/sh\necho 1\n'): { size: number; ctime: string } => {
-  const path = join(folder, 'bin/.etcd/v1/etcd')
+  const path = join(tempDir, 'bin/.etcd/v1/etcd')
   put(path, program, 0o755)
-  symlinkSync('.etcd/v1/etcd', join(folder, 'bin/etcd'))
+  symlinkSync('.etcd/v1/etcd', join(tempDir, 'bin/etcd'))
   const { size, ctimeNs } = statSync(path, { bigint: true })
   return {
     size: Number(size),

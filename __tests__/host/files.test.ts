@@ -9,25 +9,25 @@ import { type FileToPut, putFiles } from '../../src/host/files.js'
 import type { Command } from '../../src/ssh/host-session.js'
 import { IS_LONG_RUN } from '../long.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
 const owner = execFileSync('id', ['-un'], { encoding: 'utf8' }).trim()
-let folder: string
+let tempDir: string
 
 beforeEach(() => {
-  folder = ownFolder('put files ')
+  tempDir = privateDirectory('put files ')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 const fileOf = (name: string, content: string | Uint8Array, mode = '600'): FileToPut => ({
-  path: join(folder, name),
+  path: join(tempDir, name),
   mode,
   owner,
   group: '',
   content,
 })
-const read = (name: string): string => readFileSync(join(folder, name), 'utf8')
-const modeOf = (name: string): string => (statSync(join(folder, name)).mode & 0o7777).toString(8)
+const read = (name: string): string => readFileSync(join(tempDir, name), 'utf8')
+const modeOf = (name: string): string => (statSync(join(tempDir, name)).mode & 0o7777).toString(8)
 
 describe.each(SHELLS)('writing files to a host under $name', ({ argv }) => {
   const session = localSession(argv)
@@ -38,34 +38,34 @@ describe.each(SHELLS)('writing files to a host under $name', ({ argv }) => {
       fileOf('etcd.pem', '', '640'),
       fileOf('etcd-key.pem', 'key\n', '600'),
     ])
-    expect(readdirSync(folder).sort()).toEqual(['ca.pem', 'etcd-key.pem', 'etcd.pem'])
+    expect(readdirSync(tempDir).sort()).toEqual(['ca.pem', 'etcd-key.pem', 'etcd.pem'])
     expect([read('ca.pem'), read('etcd.pem'), read('etcd-key.pem')]).toEqual(['ca\n', '', 'key\n'])
     expect([modeOf('ca.pem'), modeOf('etcd.pem'), modeOf('etcd-key.pem')]).toEqual(['644', '640', '600'])
   })
 
   it('replaces a file by renaming, so that readers of the old file are not affected', async () => {
-    writeFileSync(join(folder, 'unit'), 'old')
-    const before = statSync(join(folder, 'unit')).ino
+    writeFileSync(join(tempDir, 'unit'), 'old')
+    const before = statSync(join(tempDir, 'unit')).ino
     await putFiles(session, [fileOf('unit', 'new')])
     expect(read('unit')).toBe('new')
-    expect(statSync(join(folder, 'unit')).ino).not.toBe(before)
+    expect(statSync(join(tempDir, 'unit')).ino).not.toBe(before)
   })
 
   it('deletes the temporary file of a killed attempt, whatever its mode', async () => {
-    writeFileSync(join(folder, '.key.etcd-deploy-99999'), 'half', { mode: 0o666 })
-    chmodSync(join(folder, '.key.etcd-deploy-99999'), 0o666)
+    writeFileSync(join(tempDir, '.key.etcd-deploy-99999'), 'half', { mode: 0o666 })
+    chmodSync(join(tempDir, '.key.etcd-deploy-99999'), 0o666)
     await putFiles(session, [fileOf('key', 'whole')])
-    expect(readdirSync(folder)).toEqual(['key'])
+    expect(readdirSync(tempDir)).toEqual(['key'])
   })
 
   it('fails if the second path is a directory, and leaves the first file unchanged', async () => {
-    writeFileSync(join(folder, 'a'), 'old')
-    mkdirSync(join(folder, 'b'))
+    writeFileSync(join(tempDir, 'a'), 'old')
+    mkdirSync(join(tempDir, 'b'))
     await expect(putFiles(session, [fileOf('a', 'new'), fileOf('b', 'new')])).rejects.toThrow(
       /cannot write .*\/b: a directory is in its place; the old files are untouched/,
     )
     expect(read('a')).toBe('old')
-    expect(readdirSync(folder).sort()).toEqual(['a', 'b'])
+    expect(readdirSync(tempDir).sort()).toEqual(['a', 'b'])
   })
 
   it('reports a missing parent directory', async () => {
@@ -75,12 +75,12 @@ describe.each(SHELLS)('writing files to a host under $name', ({ argv }) => {
   })
 
   it('reports an unknown owner without printing the content, and keeps the old file', async () => {
-    writeFileSync(join(folder, 'a'), 'old')
+    writeFileSync(join(tempDir, 'a'), 'old')
     const failed = putFiles(session, [{ ...fileOf('a', 'SECRET'), owner: 'no-such-user' }])
     await expect(failed).rejects.toThrow(/cannot write .*invalid (user|spec).*the old files are untouched/)
     await expect(failed).rejects.not.toThrow(/SECRET/)
     expect(read('a')).toBe('old')
-    expect(readdirSync(folder)).toEqual(['a'])
+    expect(readdirSync(tempDir)).toEqual(['a'])
   })
 
   it('writes arbitrary bytes under arbitrary file names', async () => {
@@ -100,10 +100,10 @@ describe.each(SHELLS)('writing files to a host under $name', ({ argv }) => {
             files.map((file) => fileOf(file.name, file.bytes)),
           )
           for (const file of files) {
-            expect(readFileSync(join(folder, file.name)).equals(file.bytes)).toBe(true)
-            rmSync(join(folder, file.name))
+            expect(readFileSync(join(tempDir, file.name)).equals(file.bytes)).toBe(true)
+            rmSync(join(tempDir, file.name))
           }
-          expect(readdirSync(folder)).toEqual([])
+          expect(readdirSync(tempDir)).toEqual([])
         },
       ),
       { numRuns: IS_LONG_RUN ? 25 : 8 },
@@ -115,7 +115,7 @@ describe.each(SHELLS)('writing files to a host under $name', ({ argv }) => {
     const modes = new Set<string>()
     const done = putFiles(slowly(session, 3), [fileOf('key', content)]).then(() => true)
     for (let over = false; !over; over = await Promise.race([done, sleep(1).then(() => false)])) {
-      for (const name of readdirSync(folder)) {
+      for (const name of readdirSync(tempDir)) {
         try {
           modes.add(modeOf(name))
         } catch {
@@ -132,22 +132,22 @@ describe.each(SHELLS)('writing files to a host under $name', ({ argv }) => {
     ['the shell is killed', 'SIGKILL'],
     ['the shell receives SIGTERM', 'SIGTERM'],
   ] as const)('keeps the old files if %s during the transfer', async (_name, signal) => {
-    writeFileSync(join(folder, 'cert'), 'old cert')
-    writeFileSync(join(folder, 'key'), 'old key')
+    writeFileSync(join(tempDir, 'cert'), 'old cert')
+    writeFileSync(join(tempDir, 'key'), 'old key')
     const stalled = {
       ...session,
       run: (command: Command) => session.run({ ...command, stdin: stall(command) }),
     }
     const failed = putFiles(stalled, [fileOf('cert', 'new cert'), fileOf('key', 'new key')])
     const outcome = expect(failed).rejects.toThrow()
-    await vi.waitUntil(() => readdirSync(folder).some((name) => name.startsWith('.key')), 30_000)
+    await vi.waitUntil(() => readdirSync(tempDir).some((name) => name.startsWith('.key')), 30_000)
     for (const child of session.running) child.kill(signal)
     // The shell's child process is still reading, and exits only when the test closes the pipe.
     for (const child of session.running) child.stdin?.destroy()
     await outcome
     expect([read('cert'), read('key')]).toEqual(['old cert', 'old key'])
     await putFiles(session, [fileOf('cert', 'new cert'), fileOf('key', 'new key')])
-    expect(readdirSync(folder).sort()).toEqual(['cert', 'key'])
+    expect(readdirSync(tempDir).sort()).toEqual(['cert', 'key'])
     expect([read('cert'), read('key')]).toEqual(['new cert', 'new key'])
   })
 
@@ -159,16 +159,16 @@ describe.each(SHELLS)('writing files to a host under $name', ({ argv }) => {
     const failed = putFiles(stalled, [fileOf('cert', 'new cert'), fileOf('key', 'new key')]).catch(
       () => undefined,
     )
-    await vi.waitUntil(() => readdirSync(folder).some((name) => name.startsWith('.key')), 30_000)
+    await vi.waitUntil(() => readdirSync(tempDir).some((name) => name.startsWith('.key')), 30_000)
     for (const { stdin, stdout, stderr } of session.running) {
       for (const stream of [stdout, stderr, stdin]) stream?.destroy()
     }
     await failed
-    expect(readdirSync(folder)).toEqual([])
+    expect(readdirSync(tempDir)).toEqual([])
   })
 
   it('keeps the old files if the connection ends during the last file', async () => {
-    writeFileSync(join(folder, 'key'), 'old key')
+    writeFileSync(join(tempDir, 'key'), 'old key')
     const cut = {
       ...session,
       run: (command: Command) =>
@@ -177,7 +177,7 @@ describe.each(SHELLS)('writing files to a host under $name', ({ argv }) => {
     await expect(putFiles(cut, [fileOf('cert', 'new cert'), fileOf('key', 'new key')])).rejects.toThrow(
       /cannot write .*\/key: the transfer was cut off; the old files are untouched/,
     )
-    expect(readdirSync(folder)).toEqual(['key'])
+    expect(readdirSync(tempDir)).toEqual(['key'])
     expect(read('key')).toBe('old key')
   })
 })

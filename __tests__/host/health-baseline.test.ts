@@ -5,7 +5,7 @@ import { sh } from '../../src/host/scripts.js'
 import { parseServiceState } from '../../src/host/service.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { localSession } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
 const USER = userInfo().username
 
@@ -13,7 +13,7 @@ let root: string
 let marker: string
 
 beforeEach(() => {
-  root = ownFolder('baseline-')
+  root = privateDirectory('baseline-')
   marker = `${root}/etcd/health-before`
   for (const directory of ['bin', 'etcd']) mkdirSync(`${root}/${directory}`, { mode: 0o700 })
   writeFileSync(`${root}/bin/systemctl`, '#!/bin/sh\necho LoadState=not-found\n', { mode: 0o755 })

@@ -10,7 +10,7 @@ import { inspectMemberHost } from '../../src/observe/health/host-signals.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { failed, ok } from '../cluster/answers.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 import { siteOf } from './site.js'
 
 const SEGMENT = '0000000000000000-0000000000000000.wal'
@@ -63,11 +63,11 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
   describe('of other runs', () => {
     const info = { run: 'https://ci/7', actor: 'octocat', since: '2026-11-23T08:00:00Z', operation: 'reboot' }
     const setUp = ({ onTestFinished }: TestContext) => {
-      const folder = ownFolder('other-runs-')
-      onTestFinished(() => rmSync(folder, { recursive: true }))
-      const files = { lock: lockFilePath('etcd', folder), turn: join(folder, 'turn') }
+      const dir = privateDirectory('other-runs-')
+      onTestFinished(() => rmSync(dir, { recursive: true }))
+      const files = { lock: lockFilePath('etcd', dir), turn: join(dir, 'turn') }
       const site = siteOf(localSession(argv), { serviceName: 'pid:0' })
-      const take = () => holdLock(site, { serviceName: 'etcd', info, directory: folder })
+      const take = () => holdLock(site, { serviceName: 'etcd', info, directory: dir })
       return { files, take, read: () => inspectMemberHost(site, files) }
     }
 

@@ -9,21 +9,21 @@ import { readRaftSnapshot } from '../../src/host/raft-members.js'
 import { readUnfinishedRestores } from '../../src/host/restore.js'
 import type { Site } from '../../src/host/site.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 import { siteOf } from './site.js'
 
-let folder: string
-beforeEach(() => (folder = ownFolder('incomplete-')))
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+let tempDir: string
+beforeEach(() => (tempDir = privateDirectory('incomplete-')))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 const facts = (site: Site) => readFacts(site, { ports: [] })
 
 describe.each(SHELLS)('incomplete output of a script under $name', ({ argv }) => {
   const siteWith = (programs: Readonly<Record<string, string>>): Site => {
     for (const [name, script] of Object.entries(programs))
-      writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
-    const session = localSession(argv, { PATH: `${folder}:${process.env['PATH']}` })
-    const paths = { binDir: folder, caDir: folder, dataDir: folder, walDir: '' }
+      writeFileSync(join(tempDir, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+    const session = localSession(argv, { PATH: `${tempDir}:${process.env['PATH']}` })
+    const paths = { binDir: tempDir, caDir: tempDir, dataDir: tempDir, walDir: '' }
     return siteOf(session, { ...paths, serviceName: 'no-such-service-here', serviceUser: 'root' })
   }
 

@@ -6,7 +6,7 @@ import { streamKeySizes } from '../../src/host/diagnosis.js'
 import { boltFile, type Revision, VALUE_BYTE } from '../etcd/bolt-file.js'
 import { BIG_ENDIAN_SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 import { siteOf } from './site.js'
 
 const revisions = fc.array(
@@ -25,7 +25,7 @@ const bytesOf = (all: readonly Revision[]): number =>
   all.reduce((sum, { key, valueBytes = 0 }) => sum + key.length + valueBytes, 0)
 
 describe.each(SHELLS)('key sizes read from the database file under $name', ({ argv }) => {
-  const dataDir = ownFolder('key-sizes-')
+  const dataDir = privateDirectory('key-sizes-')
   mkdirSync(`${dataDir}/member/snap`, { recursive: true })
   afterAll(() => rmSync(dataDir, { recursive: true }))
   const read = async (file: Buffer) => {

@@ -6,21 +6,21 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { type HeldLock, holdLock } from '../../src/host/lock.js'
 import type { Command } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
 const info = { run: 'https://ci/run "7"', actor: "o'neil", since: '2026-11-23T08:00:00Z' }
-let folder: string
+let tempDir: string
 
 beforeEach(() => {
-  folder = ownFolder('locks-')
+  tempDir = privateDirectory('locks-')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 describe.each(SHELLS)('the run lock on a host under $name', ({ argv }) => {
   const session = () => localSession(argv)
   const take = (on = session(), serviceName = 'etcd'): Promise<HeldLock> =>
-    holdLock(on, { serviceName, info, directory: folder })
-  const content = (): string => readFileSync(join(folder, 'etcd-deploy-etcd.lock'), 'utf8')
+    holdLock(on, { serviceName, info, directory: tempDir })
+  const content = (): string => readFileSync(join(tempDir, 'etcd-deploy-etcd.lock'), 'utf8')
 
   it('rejects a second run and reports which run holds the lock', async () => {
     const lock = await take()
@@ -35,7 +35,7 @@ describe.each(SHELLS)('the run lock on a host under $name', ({ argv }) => {
     const lock = await holdLock(session(), {
       serviceName: 'etcd',
       info: { ...info, actor: '' },
-      directory: folder,
+      directory: tempDir,
     })
     await expect(take()).rejects.toThrow('https://ci/run "7", since 2026-11-23T08:00:00Z;')
     await lock.release()
@@ -75,7 +75,7 @@ describe.each(SHELLS)('the run lock on a host under $name', ({ argv }) => {
       ...on,
       hold: (command: Command) => on.hold({ ...command, stdin: new Readable({ read: () => {} }) }),
     }
-    const lock = await holdLock(cut, { serviceName: 'etcd', info, directory: folder, heartbeatMs: 250 })
+    const lock = await holdLock(cut, { serviceName: 'etcd', info, directory: tempDir, heartbeatMs: 250 })
     await lock.ended
     await (await take()).release()
   })
@@ -84,7 +84,7 @@ describe.each(SHELLS)('the run lock on a host under $name', ({ argv }) => {
     const lock = await holdLock(session(), {
       serviceName: 'etcd',
       info,
-      directory: folder,
+      directory: tempDir,
       heartbeatMs: 1000,
     })
     let over = false

@@ -5,7 +5,7 @@ import { shellScript } from '../../script/generators/shell-json.js'
 import { ensureUser } from '../../src/host/files.js'
 import { parseAccount } from '../../src/host/parse-facts.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
 const canMount = spawnSync('unshare', ['--mount', 'true']).status === 0
 
@@ -15,7 +15,7 @@ const UNFINISHED = 'etcd:x:990:970::/nonexistent:/usr/sbin/nologin'
 describe.skipIf(!canMount).each(SHELLS)('the service user under $name', ({ argv }) => {
   let etc: string
   beforeEach(() => {
-    etc = ownFolder('accounts-')
+    etc = privateDirectory('accounts-')
     writeFileSync(`${etc}/passwd`, 'root:x:0:0::/root:/bin/sh\n')
     writeFileSync(`${etc}/group`, 'root:x:0:\nusers:x:100:\n')
     for (const name of ['shadow', 'gshadow']) writeFileSync(`${etc}/${name}`, '')

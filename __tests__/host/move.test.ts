@@ -39,12 +39,12 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('moving member data under
   })
 
   it('is rolled back completely if etcd has not written to the copy', async () => {
-    const before = host.world()
+    const before = host.hostState()
     put(host.path('refuses'), '')
     await expect(toDisk()).rejects.toThrow('etcd did not start')
     expect(await host.settle()).toBe(false)
     expect(host.data()).toEqual({ 'old/member/snap/db': 'keys', 'old/member/wal/0.wal': 'first restart' })
-    expect(host.world()).toEqual(before)
+    expect(host.hostState()).toEqual(before)
   })
 
   it('rolls back without losing what etcd has written to the copy', async () => {

@@ -8,11 +8,11 @@ import type { HostSession } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf } from './site.js'
 
-let folder: string
+let tempDir: string
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'clients-'))
+  tempDir = mkdtempSync(join(tmpdir(), 'clients-'))
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 /** Sample output of iproute2's ss. */
 const TO_HERE = [
@@ -29,9 +29,9 @@ const FROM_HERE = [
 
 describe.each(SHELLS)("listing a member's connected clients under $name", ({ argv }) => {
   const seenWith = (script: string) => {
-    writeFileSync(join(folder, 'ss'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+    writeFileSync(join(tempDir, 'ss'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
     return readConnectedClients(
-      localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` }),
+      localSession(argv, { ...process.env, PATH: `${tempDir}:${process.env['PATH']}` }),
       2379,
     )
   }
@@ -69,22 +69,22 @@ it("a health check reads the member's certificate and CA file if they exist", as
 it('a health check detects an unfinished restore of any service on the host', async () => {
   const local = localSession()
   const run: HostSession['run'] = ({ args = [], ...command }) =>
-    local.run({ ...command, args: args.map((word) => (word === STATE_DIR ? folder : word)) })
+    local.run({ ...command, args: args.map((word) => (word === STATE_DIR ? tempDir : word)) })
   const site = siteOf({ ...local, run }, { serviceName: 'no-such-etcd', caDir })
-  mkdirSync(join(folder, 'other'))
+  mkdirSync(join(tempDir, 'other'))
   expect((await readRunningFacts(site)).isRestoring).toBe(false)
-  writeFileSync(join(folder, 'other/restore'), '{}\n')
+  writeFileSync(join(tempDir, 'other/restore'), '{}\n')
   expect((await readRunningFacts(site)).isRestoring).toBe(true)
 })
 
 it('a health check detects an unverified switch to authentication', async () => {
   const local = localSession()
   const run: HostSession['run'] = ({ args = [], ...command }) =>
-    local.run({ ...command, args: args.map((word) => (word === STATE_DIR ? folder : word)) })
+    local.run({ ...command, args: args.map((word) => (word === STATE_DIR ? tempDir : word)) })
   const site = siteOf({ ...local, run }, { serviceName: 'no-such-etcd', caDir })
-  mkdirSync(join(folder, 'no-such-etcd/authentication'), { recursive: true })
+  mkdirSync(join(tempDir, 'no-such-etcd/authentication'), { recursive: true })
   expect((await readRunningFacts(site)).authTimer).toBeUndefined()
-  writeFileSync(join(folder, 'no-such-etcd/authentication/cluster'), 'abc\n')
+  writeFileSync(join(tempDir, 'no-such-etcd/authentication/cluster'), 'abc\n')
   expect((await readRunningFacts(site)).authTimer).toBe('gone')
 })
 

@@ -5,7 +5,7 @@ import { removeOldDirectory } from '../../src/host/old-data.js'
 import { findSnapshotOnHost, inspectSnapshot } from '../../src/host/stored-snapshots.js'
 import { listOldData } from '../../src/observe/old-data.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
 const OLD = 'member.removed-a1-20261201T030000Z'
 const LINK = 'member.removed-a2-20261201T030000Z'
@@ -19,9 +19,9 @@ describe.each(SHELLS)('old data directories under $name', ({ argv }) => {
     writeFileSync(`${root}/${path}`, text)
   }
   beforeEach(() => {
-    root = ownFolder('old-')
-    for (const folder of ['data/member', `data/${OLD}`, 'data/member.removed-1', `former/${MOVED}`, 'other'])
-      put(`${folder}/snap/db`)
+    root = privateDirectory('old-')
+    for (const dir of ['data/member', `data/${OLD}`, 'data/member.removed-1', `former/${MOVED}`, 'other'])
+      put(`${dir}/snap/db`)
     // Like a directory of the etcd user, this one is writable by someone other than root.
     chmodSync(`${root}/data`, 0o770)
     symlinkSync(`${root}/other`, `${root}/data/${LINK}`)

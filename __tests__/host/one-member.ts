@@ -21,7 +21,7 @@ import { armRollbackTimer, disarmRollbackTimer, rollBackNow } from '../../src/ho
 import { type StagedFiles, stageNext, swapStaged } from '../../src/host/staged-files.js'
 import { changeState } from './change-state.js'
 import { localSession } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 import { siteOf } from './site.js'
 import { stubSystemd } from './stub-systemd.js'
 
@@ -59,17 +59,17 @@ const isRunning = (pid: number): boolean => {
 
 /** Creates a deployed member in a separate directory, with the next release already uploaded. */
 export const oneMember = (shell: readonly string[]) => {
-  const folder = ownFolder('change-')
-  const systemd = stubSystemd(folder)
+  const dir = privateDirectory('change-')
+  const systemd = stubSystemd(dir)
   const layout: Layout = {
-    binDir: join(folder, 'bin'),
-    caDir: join(folder, 'ssl'),
-    dataDir: join(folder, 'data'),
+    binDir: join(dir, 'bin'),
+    caDir: join(dir, 'ssl'),
+    dataDir: join(dir, 'data'),
     walDir: '',
     serviceName: 'etcd',
     serviceUser: 'daemon',
   }
-  const roots = { stateDir: join(folder, 'state'), unitDir: systemd.units }
+  const roots = { stateDir: join(dir, 'state'), unitDir: systemd.units }
   const env = { ...process.env, PATH: systemd.path }
   const session = localSession(shell, env)
 
@@ -100,7 +100,7 @@ export const oneMember = (shell: readonly string[]) => {
   const arm = (seconds = LONG) => armRollbackTimer(siteOf(session, layout), seconds, roots)
   const swap = () => swapStaged(siteOf(session, layout), roots)
   return {
-    folder,
+    folder: dir,
     layout,
     roots,
     systemd,
@@ -138,7 +138,7 @@ export const oneMember = (shell: readonly string[]) => {
       }
     },
     /** Returns everything that a rolling change replaces, with modes and owners. */
-    world: (): unknown => ({
+    hostState: (): unknown => ({
       links: ['etcd', 'etcdctl', 'etcdutl'].map((tool) => {
         const path = join(layout.binDir, tool)
         return lstatSync(path, { throwIfNoEntry: false }) ? readlinkSync(path) : undefined
@@ -164,8 +164,8 @@ export const oneMember = (shell: readonly string[]) => {
         }
       }
       // A detached reload may still write to the log, which would recreate a file during the deletion.
-      renameSync(folder, `${folder}.gone`)
-      rmSync(`${folder}.gone`, { recursive: true, force: true })
+      renameSync(dir, `${dir}.gone`)
+      rmSync(`${dir}.gone`, { recursive: true, force: true })
     },
   }
 }

@@ -42,12 +42,12 @@ const checksumOf = (path: string) => ({
 })
 
 /** Packs a release whose binaries only print their version, and returns the path of the archive. */
-const packRelease = ({ folder }: Host): string => {
-  mkdirSync(join(folder, 'release'))
+const packRelease = ({ folder: dir }: Host): string => {
+  mkdirSync(join(dir, 'release'))
   for (const tool of ['etcd', 'etcdctl'])
-    put(join(folder, 'release', tool), '#!/bin/sh\necho etcd Version: 3.5.30\n')
-  execFileSync('tar', ['-czf', 'release.tar.gz', 'release'], { cwd: folder })
-  return join(folder, 'release.tar.gz')
+    put(join(dir, 'release', tool), '#!/bin/sh\necho etcd Version: 3.5.30\n')
+  execFileSync('tar', ['-czf', 'release.tar.gz', 'release'], { cwd: dir })
+  return join(dir, 'release.tar.gz')
 }
 
 /** The stand-in for etcd refuses every pair, so `refused` shows that the script has come as far as starting it. */
@@ -136,17 +136,17 @@ export const WORKS: Readonly<Record<string, Work>> = {
     result: 'refused',
   },
   'verifying a certificate and key': {
-    where: ({ folder }) => join(folder, 'scratches'),
+    where: ({ folder: dir }) => join(dir, 'scratches'),
     go: (host) => tryPair(host, join(host.folder, 'scratches', 'next'), { privateKeyPem: () => '' }),
     result: 'refused',
   },
   'taking the lock of a service': {
-    where: ({ folder }) => join(folder, 'run'),
-    go: ({ session, folder }) =>
+    where: ({ folder: dir }) => join(dir, 'run'),
+    go: ({ session, folder: dir }) =>
       holdLock(session, {
         serviceName: 'etcd',
         info: { run: '', actor: '', since: '' },
-        directory: join(folder, 'run'),
+        directory: join(dir, 'run'),
       }),
   },
   'staging a change': {

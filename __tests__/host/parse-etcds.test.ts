@@ -180,7 +180,7 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
     put(`${dir}/member/snap/db`, '')
     return join(folder, dir)
   }
-  const look = async () => {
+  const observe = async () => {
     // The script allows five seconds for searching all processes, which may be too short on a busy machine.
     chmodSync(put('patient/timeout', '#!/bin/sh\nshift\nexec "$@"\n'), 0o755)
     const env = { ...process.env, PATH: `${folder}/patient:${ENVIRONMENT.PATH}` }
@@ -252,7 +252,7 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
     // The first unit does not run etcd, and our own unit is reported separately.
     put('units/backup.service', '[Service]\nExecStart=/usr/bin/tar -cf /x /var/lib/etcd\n')
     put('units/etcd.service', '[Service]\nExecStart=/usr/bin/etcd\n')
-    const { unit, dormantEtcd } = await look()
+    const { unit, dormantEtcd } = await observe()
     expect(unit('by-flags.service')).toMatchObject({ dataDir: flags, dataIn: [flags] })
     expect(unit('by-file.service')).toMatchObject({ configFile: yml, dataDir: file, dataIn: [file] })
     expect(unit('by-env.service')).toMatchObject({ dataDir: variable, dataIn: [variable] })
@@ -271,7 +271,7 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
     put('units/many@.service.d/10.conf', `[Service]\nEnvironmentFile=${folder}/%p-%i.*\n`)
     put('units/many@one.service.d/20.conf', '[Service]\nExecStart=\nExecStart=/opt/etcd --wal-dir=%S/%i\n')
     put('many-one.env', `ETCD_DATA_DIR = "${folder}/\\\none"\n`)
-    const { unit, dormantEtcd } = await look()
+    const { unit, dormantEtcd } = await observe()
     expect(unit('many@one.service')).toMatchObject({ dataDir: data, walDir: '/var/lib/one', dataIn: [data] })
     expect(dormantEtcd.filter(({ name }) => name.startsWith('many@'))).toHaveLength(1)
   })
@@ -280,7 +280,7 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
     const packaged = put('lib/db.service', '[Service]\nExecStart=/usr/bin/etcd --name=packaged\n')
     symlinkSync(packaged, join(folder, 'units/db2.service'))
     put('units/db.service', '[Service]\nExecStart=/opt/etcd --name=ours\n')
-    expect((await look()).dormantEtcd.filter(({ name }) => name.startsWith('db'))).toMatchObject([
+    expect((await observe()).dormantEtcd.filter(({ name }) => name.startsWith('db'))).toMatchObject([
       { unitText: expect.stringContaining('ours') as string },
     ])
   })
@@ -289,7 +289,7 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
     member('home/default.etcd')
     put('units/relative.service', `[Service]\nWorkingDirectory=${folder}/home\nExecStart=/usr/bin/etcd\n`)
     put('units/empty.service', `[Service]\nExecStart=/usr/bin/etcd --data-dir=${folder}/nothing\n`)
-    const { unit } = await look()
+    const { unit } = await observe()
     expect(unit('relative.service')?.dataIn).toEqual([`${folder}/home/default.etcd`])
     expect(unit('empty.service')?.dataIn).toEqual([])
   })
@@ -300,13 +300,13 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
       'units/boxed.service',
       `[Service]\nExecStart=/usr/bin/docker run --rm -v ${folder}/given:/bitnami/etcd bitnami/etcd:3.5\n`,
     )
-    expect((await look()).unit('boxed.service')?.dataIn).toEqual([data])
+    expect((await observe()).unit('boxed.service')?.dataIn).toEqual([data])
   })
 
   it('finds the data directory in the unit of a stopped member', async () => {
     const [data, log] = [member('old'), join(folder, 'gone')]
     put('units/etcd.service', `[Service]\nExecStart=/x/etcd --data-dir=${data} \\\n  --wal-dir=${log}\n`)
-    expect((await look()).ownHolds).toEqual([data])
+    expect((await observe()).ownHolds).toEqual([data])
   })
 
   it.each([
@@ -327,7 +327,7 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
       cwd: folder,
     })
     try {
-      const { foreignEtcd } = await look()
+      const { foreignEtcd } = await observe()
       const found = foreignEtcd.find(({ pid }) => pid === child.pid)
       expect(found !== undefined).toBe(expected)
       if (expected) expect(found).toMatchObject({ variables: { ETCD_DATA_DIR: '/srv/e' }, folder })
@@ -351,7 +351,7 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
       })
       try {
         await once(child.stdout, 'data')
-        const { foreignEtcd } = await look()
+        const { foreignEtcd } = await observe()
         expect(foreignEtcd.some(({ pid }) => pid === child.pid)).toBe(expected)
       } finally {
         child.kill('SIGKILL')

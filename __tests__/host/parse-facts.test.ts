@@ -9,15 +9,15 @@ import { environmentFile, nextStartVariables } from '../../src/etcd/settings/env
 import { estimateClockSkew, parseEnvironment, parseFacts } from '../../src/host/parse-facts.js'
 import { localSession, SHELLS } from './local-session.js'
 
-let folder: string
+let tempDir: string
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'environment-'))
+  tempDir = mkdtempSync(join(tmpdir(), 'environment-'))
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 const put = (path: string, ...lines: readonly string[]): string => {
-  const file = join(folder, path)
+  const file = join(tempDir, path)
   mkdirSync(join(file, '..'), { recursive: true })
   writeFileSync(file, lines.join('\n'))
   return file
@@ -29,7 +29,7 @@ describe.each(SHELLS)("reading the service's environment under $name", ({ argv }
     const { stdout, stderr } = await session.run({
       label: 'environment',
       script: shellScript('service=$1 unit_dir=$2 pid=$3 unit=$2/$1.service\n. facts/environment.sh'),
-      args: [service, folder, String(pid)],
+      args: [service, tempDir, String(pid)],
       timeoutMs: 30_000,
     })
     // Ignores the errors of systemctl on a machine without systemd.
@@ -162,7 +162,7 @@ describe.each(SHELLS)("reading the service's environment under $name", ({ argv }
 
   it('expands specifiers, and reads the drop-ins of a template and of a prefix', async () => {
     put(`${hostname()}/kv-etcd/100%i/one.env`, 'ETCD_A=%i')
-    put('kv-etcd@.service.d/10.conf', '[Service]', `EnvironmentFile=${folder}/%H/%p/100%%i/%i.env`)
+    put('kv-etcd@.service.d/10.conf', '[Service]', `EnvironmentFile=${tempDir}/%H/%p/100%%i/%i.env`)
     put('kv-.service.d/20.conf', '[Service]', 'Environment=ETCD_B=%S/%j/%I ETCD_C=%%i%z')
     put('kv-etcd@.service.d/30.conf', '[Service]', 'Environment=ETCD_D=template')
     put('kv-etcd@one.service.d/30.conf', '[Service]', 'Environment=ETCD_E=%N')

@@ -3,18 +3,18 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, test } from 'vitest'
 import { shellScript } from '../../script/generators/shell-json.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
 /** A user that every system has and that is not root. */
 const SOMEBODY = 1
-let folder: string
+let tempDir: string
 
 beforeEach(() => {
-  folder = ownFolder('ways of ')
+  tempDir = privateDirectory('ways of ')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
-const at = (...names: readonly string[]): string => join(folder, ...names)
+const at = (...names: readonly string[]): string => join(tempDir, ...names)
 const make = (name: string, mode = 0o755, owner?: number): string => {
   mkdirSync(at(name), { recursive: true })
   chmodSync(at(name), mode)
@@ -37,7 +37,7 @@ describe.each(SHELLS)('the path safety check under $name', ({ argv }) => {
       args: [how, path],
       timeoutMs: 20_000,
     })
-    return (stdout + stderr).replaceAll(folder, '~')
+    return (stdout + stderr).replaceAll(tempDir, '~')
   }
 
   test.skipIf(process.getuid?.() !== 0)('caches as safe only the exact paths that it verified', async () => {

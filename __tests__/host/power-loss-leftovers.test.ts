@@ -38,12 +38,12 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('after a power loss under
       shadow('rm', 'case $* in *etcd-deploy-revert-*) ;; *) exec /bin/rm "$@" ;; esac')
       await host.confirm()
       unshadow('rm')
-      const confirmed = host.world()
+      const confirmed = host.hostState()
       expect(find('etcd-deploy-revert-*.service*')).toHaveLength(2)
 
       await cleanUp()
       expect(find('etcd-deploy-revert-*.service*')).toEqual([])
-      expect(host.world()).toEqual(confirmed)
+      expect(host.hostState()).toEqual(confirmed)
       expect(readFileSync(host.systemd.log, 'utf8')).toMatch(/daemon-reload\n$/)
       expect(host.restarts()).toBe(0)
     })
@@ -59,24 +59,24 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('after a power loss under
     })
 
     it('keeps all that the rollback of an unconfirmed change needs', async () => {
-      const before = host.world()
+      const before = host.hostState()
       await host.change()
       writeFileSync(`${host.layout.caDir}/.etcd-key.pem.etcd-deploy-roll`, '')
       const files = find('*etcd-deploy-r*')
       await cleanUp()
       expect(find('*etcd-deploy-r*')).toEqual(files)
       await host.timer().runOut()
-      expect(host.world()).toEqual(before)
+      expect(host.hostState()).toEqual(before)
     })
 
     it('removes the key and the symlinks that a change had not yet renamed into place', async () => {
-      const before = host.world()
+      const before = host.hostState()
       writeFileSync(`${host.layout.caDir}/.etcd-key.pem.etcd-deploy-roll`, '')
       for (const directory of ['', '/.etcd'])
         symlinkSync('missing', `${host.layout.binDir}${directory}/.link-etcd`)
       await cleanUp()
       expect([...host.leftovers(), ...find('.link-*')]).toEqual([])
-      expect(host.world()).toEqual(before)
+      expect(host.hostState()).toEqual(before)
     })
   })
 

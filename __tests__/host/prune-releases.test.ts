@@ -5,18 +5,18 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { pruneReleases } from '../../src/host/release.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 import { siteOf } from './site.js'
 
-let folder: string
-const bin = (): string => join(folder, 'bin')
-const states = (): string => join(folder, 'state')
+let tempDir: string
+const bin = (): string => join(tempDir, 'bin')
+const states = (): string => join(tempDir, 'state')
 const left = async (): Promise<readonly string[]> => (await readdir(join(bin(), '.etcd'))).sort()
 const prune = (argv: readonly string[], ...keep: readonly string[]) =>
   pruneReleases(siteOf(localSession(argv), { binDir: bin() }), keep, states())
 
 beforeEach(async () => {
-  folder = ownFolder('etcd-deploy-store-')
+  tempDir = privateDirectory('etcd-deploy-store-')
   for (const name of ['v3.4.23-aa', 'v3.5.3-bb', 'v3.5.30-cc', 'v3.6.14-dd', 'v3.7.1-ee', 'replaced']) {
     await mkdir(join(bin(), '.etcd', name), { recursive: true })
     await writeFile(join(bin(), '.etcd', name, 'etcd'), '')
@@ -25,7 +25,7 @@ beforeEach(async () => {
   await mkdir(join(states(), 'etcd'), { recursive: true })
   await symlink('.etcd/v3.6.14-dd/etcd', join(bin(), 'etcd'))
 })
-afterEach(() => rm(folder, { recursive: true }))
+afterEach(() => rm(tempDir, { recursive: true }))
 
 describe.each(SHELLS)('deleting old etcd releases from a host under $name', ({ argv }) => {
   it('keeps requested releases, the linked release and directories that it did not create', async () => {
@@ -35,10 +35,10 @@ describe.each(SHELLS)('deleting old etcd releases from a host under $name', ({ a
   })
 
   it('leaves a half-deleted release under a temporary name, which a later deploy deletes', async () => {
-    await writeFile(join(folder, 'rm'), '#!/bin/sh\ncase $1 in -rf) exit 1 ;; esac\nexec /bin/rm "$@"\n', {
+    await writeFile(join(tempDir, 'rm'), '#!/bin/sh\ncase $1 in -rf) exit 1 ;; esac\nexec /bin/rm "$@"\n', {
       mode: 0o755,
     })
-    const interrupted = localSession(argv, { PATH: `${folder}:${process.env['PATH']}` })
+    const interrupted = localSession(argv, { PATH: `${tempDir}:${process.env['PATH']}` })
     await pruneReleases(siteOf(interrupted, { binDir: bin() }), ['3.5.3', '3.5.30'], states())
     expect((await left()).filter((name) => name.includes('v3.4.23'))).toEqual(['.upload-v3.4.23-aa'])
   })

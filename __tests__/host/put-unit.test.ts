@@ -4,28 +4,28 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { putUnit } from '../../src/host/files.js'
 import type { HostSession } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 import { siteOf } from './site.js'
 
-let folder: string
+let tempDir: string
 let units: string
 
 beforeEach(() => {
-  folder = ownFolder('put unit ')
-  units = join(folder, 'units')
+  tempDir = privateDirectory('put unit ')
+  units = join(tempDir, 'units')
   mkdirSync(units)
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 /** A stub `systemctl` that logs its arguments and the unit's content at the time of the call. */
 const withSystemctl = (argv: readonly string[], script = 'exit 0'): HostSession => {
-  const stub = join(folder, 'stub')
+  const stub = join(tempDir, 'stub')
   mkdirSync(stub)
-  const noted = `echo "$* $(cat '${units}/etcd.service')" >>'${folder}/log'`
+  const noted = `echo "$* $(cat '${units}/etcd.service')" >>'${tempDir}/log'`
   writeFileSync(join(stub, 'systemctl'), `#!/bin/sh\n${noted}\n${script}\n`, { mode: 0o755 })
   return localSession(argv, { ...process.env, PATH: `${stub}:${process.env['PATH']}` })
 }
-const log = (): string => readFileSync(join(folder, 'log'), 'utf8')
+const log = (): string => readFileSync(join(tempDir, 'log'), 'utf8')
 const unit = (): string => join(units, 'etcd.service')
 
 // Changing file owners requires root. The end-to-end tests always cover this on real hosts.

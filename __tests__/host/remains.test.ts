@@ -11,11 +11,11 @@ import { RECORDED } from '../etcd/wal.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf } from './site.js'
 
-const folder = mkdtempSync(join(tmpdir(), 'remains-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const tempDir = mkdtempSync(join(tmpdir(), 'remains-'))
+afterAll(() => rmSync(tempDir, { recursive: true, force: true }))
 
 const memberIn = (name: string, before: Buffer) => {
-  const dataDir = join(folder, name)
+  const dataDir = join(tempDir, name)
   for (const part of ['wal', 'snap']) mkdirSync(join(dataDir, 'member', part), { recursive: true })
   const log = join(dataDir, 'member/wal/0000000000000001-0000000000000007.wal')
   writeFileSync(join(dataDir, 'member/wal/0000000000000000-0000000000000000.wal'), 'older')
@@ -58,7 +58,7 @@ describe.each(SHELLS)("reading membership from a member's data files under $name
   })
 
   it('returns empty excerpts if the data directory does not exist', async () => {
-    const layout = { ...desiredOf().layout, dataDir: join(folder, 'none'), walDir: '' }
+    const layout = { ...desiredOf().layout, dataDir: join(tempDir, 'none'), walDir: '' }
     expect(await readDataExcerpts(siteOf(localSession(argv), layout))).toEqual({
       head: Buffer.alloc(0),
       end: Buffer.alloc(0),

@@ -22,7 +22,7 @@ import { unwantedServicesFile } from '../../src/plan/restart/neighbours.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
 /** The real programs that the scripts may use. Programs that report on packages and disks are stubs. */
 const TOOLS =
@@ -43,10 +43,10 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
   })
   const real = (name: string): string =>
     ENVIRONMENT.PATH.split(':')
-      .map((folder) => `${folder}/${name}`)
+      .map((dir) => `${dir}/${name}`)
       .find(existsSync)!
   beforeEach(() => {
-    root = ownFolder('restarts-')
+    root = privateDirectory('restarts-')
     mkdirSync(`${root}/bin`)
     for (const name of TOOLS.split(' ')) symlinkSync(real(name), `${root}/bin/${name}`)
     program('systemctl', '')

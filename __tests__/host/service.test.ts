@@ -7,20 +7,20 @@ import type { Site } from '../../src/host/site.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf } from './site.js'
 
-let folder: string
+let tempDir: string
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'audit-'))
+  tempDir = mkdtempSync(join(tmpdir(), 'audit-'))
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 describe.each(SHELLS)('writing an audit entry to the journal under $name', ({ argv }) => {
   const session = () =>
     ({
-      ...localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` }),
+      ...localSession(argv, { ...process.env, PATH: `${tempDir}:${process.env['PATH']}` }),
       layout: { serviceName: 'events' },
     }) as unknown as Site
   const program = (text: string): void =>
-    writeFileSync(join(folder, 'systemd-cat'), `#!/bin/sh\n${text}\n`, { mode: 0o755 })
+    writeFileSync(join(tempDir, 'systemd-cat'), `#!/bin/sh\n${text}\n`, { mode: 0o755 })
 
   it.each([
     [
@@ -39,10 +39,10 @@ describe.each(SHELLS)('writing an audit entry to the journal under $name', ({ ar
       'etcd-local: a b c service=events\n',
     ],
   ])('logs %s', async (_name, entry, line) => {
-    program(`echo "$*" >'${folder}/words'; cat >'${folder}/line'`)
+    program(`echo "$*" >'${tempDir}/words'; cat >'${tempDir}/line'`)
     await writeAuditEntry(session(), entry)
-    expect(readFileSync(join(folder, 'line'), 'utf8')).toBe(line)
-    expect(readFileSync(join(folder, 'words'), 'utf8')).toBe('-t etcd-deploy -p notice\n')
+    expect(readFileSync(join(tempDir, 'line'), 'utf8')).toBe(line)
+    expect(readFileSync(join(tempDir, 'words'), 'utf8')).toBe('-t etcd-deploy -p notice\n')
   })
 
   it('fails if the journal cannot be written', async () => {
@@ -56,12 +56,12 @@ describe.each(SHELLS)('writing an audit entry to the journal under $name', ({ ar
 describe.each(SHELLS)('reading the state of the etcd service under $name', ({ argv }) => {
   /** Queries a stub systemd that reports `start` for the first `starting` calls, and then `next`. */
   const asked = async (starting: number, next: string, options?: { awaitsStart: boolean }, first = '') => {
-    const count = join(folder, 'count')
+    const count = join(tempDir, 'count')
     const shown = `[ "$(wc -l <'${count}')" -le ${starting} ] && echo SubState=start || echo SubState=${next}`
-    writeFileSync(join(folder, 'systemctl'), `#!/bin/sh\n${first}\necho >>'${count}'\n${shown}\n`, {
+    writeFileSync(join(tempDir, 'systemctl'), `#!/bin/sh\n${first}\necho >>'${count}'\n${shown}\n`, {
       mode: 0o755,
     })
-    const session = localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` })
+    const session = localSession(argv, { ...process.env, PATH: `${tempDir}:${process.env['PATH']}` })
     const { subState } = await readServiceState(siteOf(session), options)
     return [subState, readFileSync(count).length]
   }

@@ -16,13 +16,13 @@ import { checkSnapshot, discardSnapshot, keepSnapshot, prepareSnapshot } from '.
 import { listSnapshots, protectSnapshot, unprotectSnapshots } from '../../src/host/stored-snapshots.js'
 import { IS_LONG_RUN } from '../long.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
-let folder: string
+let tempDir: string
 beforeEach(() => {
-  folder = ownFolder('snapshots ')
+  tempDir = privateDirectory('snapshots ')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 /** power-loss-leftovers.test.ts covers the marker directory. */
 const NO_MARKERS = ''
@@ -51,7 +51,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
     }
 
     it('creates a private directory and stores the snapshot there with mode 600 and its digest', async () => {
-      const dir = join(folder, 'to be made', 'etcd')
+      const dir = join(tempDir, 'to be made', 'etcd')
       const kept = await keep(dir, 'etcd-c1-20260101T000000Z-rev7.db', [], asSent('content'))
       expect(kept).toEqual({
         path: join(dir, 'etcd-c1-20260101T000000Z-rev7.db'),
@@ -72,8 +72,8 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
         (time) => `etcd-c1-${time}-rev7.db`,
       )
       for (const name of names)
-        expect((await keep(folder, names[0]!, [], asSent(name))).path).toBe(join(folder, name))
-      expect(await listSnapshots(session, folder)).toMatchObject(
+        expect((await keep(tempDir, names[0]!, [], asSent(name))).path).toBe(join(tempDir, name))
+      expect(await listSnapshots(session, tempDir)).toMatchObject(
         names.map((name) => ({ name, sha256: digest(asSent(name)) })),
       )
     })
@@ -85,31 +85,31 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
           .map(nameOf)
           .flatMap((name) => [name, `.${name}.info`])
           .sort()
-      await keep(folder, nameOf(1))
-      await protectSnapshot(session, folder, nameOf(1))
-      await keep(folder, nameOf(2), [nameOf(1)])
-      await keep(folder, nameOf(3), [1, 2].map(nameOf))
-      expect((await listSnapshots(session, folder)).map(({ inUse }) => inUse)).toEqual([true, undefined])
-      await unprotectSnapshots(session, folder)
-      expect(readdirSync(folder).sort()).toEqual(withRecords(1, 3))
-      await keep(folder, nameOf(4), [1, 3].map(nameOf))
-      expect(readdirSync(folder).sort()).toEqual(withRecords(4))
+      await keep(tempDir, nameOf(1))
+      await protectSnapshot(session, tempDir, nameOf(1))
+      await keep(tempDir, nameOf(2), [nameOf(1)])
+      await keep(tempDir, nameOf(3), [1, 2].map(nameOf))
+      expect((await listSnapshots(session, tempDir)).map(({ inUse }) => inUse)).toEqual([true, undefined])
+      await unprotectSnapshots(session, tempDir)
+      expect(readdirSync(tempDir).sort()).toEqual(withRecords(1, 3))
+      await keep(tempDir, nameOf(4), [1, 3].map(nameOf))
+      expect(readdirSync(tempDir).sort()).toEqual(withRecords(4))
     })
 
     it('deletes only the listed files, and never a symlink, a directory or the new snapshot', async () => {
       const [link, directory, old, unnamed, name] = [1, 2, 3, 4, 5].map(
         (day) => `etcd-c1-2026010${day}T000000Z-rev1.db`,
       ) as [string, string, string, string, string]
-      for (const file of [old, unnamed, 'mine.db']) writeFileSync(join(folder, file), '')
-      symlinkSync('mine.db', join(folder, link))
-      mkdirSync(join(folder, directory))
-      const { deleted } = await keep(folder, name, [link, directory, old, name, 'gone.db'])
-      expect(deleted).toEqual([join(folder, old)])
-      for (const file of [link, directory, unnamed, name]) expect(existsSync(join(folder, file))).toBe(true)
+      for (const file of [old, unnamed, 'mine.db']) writeFileSync(join(tempDir, file), '')
+      symlinkSync('mine.db', join(tempDir, link))
+      mkdirSync(join(tempDir, directory))
+      const { deleted } = await keep(tempDir, name, [link, directory, old, name, 'gone.db'])
+      expect(deleted).toEqual([join(tempDir, old)])
+      for (const file of [link, directory, unnamed, name]) expect(existsSync(join(tempDir, file))).toBe(true)
     })
 
     it('records who took the snapshot, whether its member was compared, and the number to keep', async () => {
-      const saved = await prepareSnapshot(session, folder, 1, NO_MARKERS)
+      const saved = await prepareSnapshot(session, tempDir, 1, NO_MARKERS)
       writeFileSync(saved, asSent('content'))
       const more = {
         compared: false,
@@ -117,25 +117,25 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
         keep: { count: 1000, time: '2026-01-01T00:00:00.000Z' },
       }
       const record = { ...(await checkSnapshot(session, saved)), release: '3.6.15', proven: false, ...more }
-      await keepSnapshot(session, { dir: folder, saved, name: 'a.db', deletes: [], record }, NO_MARKERS)
-      expect(await listSnapshots(session, folder)).toMatchObject([more])
+      await keepSnapshot(session, { dir: tempDir, saved, name: 'a.db', deletes: [], record }, NO_MARKERS)
+      expect(await listSnapshots(session, tempDir)).toMatchObject([more])
     })
 
     it('reports the free and required space if the disk is too full, and leaves no files', async () => {
-      await expect(prepareSnapshot(session, folder, 1e15, NO_MARKERS)).rejects.toThrow(
+      await expect(prepareSnapshot(session, tempDir, 1e15, NO_MARKERS)).rejects.toThrow(
         /cannot take a snapshot: .* has \d+\.\d MiB free, the snapshot needs 953674316\.\d MiB; no member was touched; free some space there, or choose another snapshot-dir/,
       )
-      expect(readdirSync(folder)).toEqual([])
+      expect(readdirSync(tempDir)).toEqual([])
     })
 
     it('deletes the files of a killed attempt and of a discarded snapshot', async () => {
-      const first = await prepareSnapshot(session, folder, 1, NO_MARKERS)
+      const first = await prepareSnapshot(session, tempDir, 1, NO_MARKERS)
       writeFileSync(first, 'half')
-      const second = await prepareSnapshot(session, folder, 1, NO_MARKERS)
-      expect(readdirSync(folder)).toHaveLength(1)
+      const second = await prepareSnapshot(session, tempDir, 1, NO_MARKERS)
+      expect(readdirSync(tempDir)).toHaveLength(1)
       await discardSnapshot(session, second, NO_MARKERS)
-      expect(readdirSync(folder)).toEqual([])
-      await discardSnapshot(session, join(folder, 'something/else'), NO_MARKERS)
+      expect(readdirSync(tempDir)).toEqual([])
+      await discardSnapshot(session, join(tempDir, 'something/else'), NO_MARKERS)
     })
 
     it.each([
@@ -151,14 +151,14 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       ],
       ['is empty', Buffer.alloc(0)],
     ])('rejects a snapshot that %s', async (_name, bytes) => {
-      await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db', [], bytes)).rejects.toThrow(
+      await expect(keep(tempDir, 'etcd-c1-20260101T000000Z-rev7.db', [], bytes)).rejects.toThrow(
         /cannot keep the snapshot: the file does not match the checksum that etcd sent with it/,
       )
-      expect(readdirSync(folder).filter((name) => !name.startsWith('.'))).toEqual([])
+      expect(readdirSync(tempDir).filter((name) => !name.startsWith('.'))).toEqual([])
     })
 
     it('accepts an intact snapshot, and rejects one that is altered or truncated at any position', async () => {
-      const saved = await prepareSnapshot(session, folder, 1, NO_MARKERS)
+      const saved = await prepareSnapshot(session, tempDir, 1, NO_MARKERS)
       const pages = fc.uint8Array({ minLength: 1, maxLength: 2000 })
       const where = fc.nat({ max: 100_000 })
       await fc.assert(
@@ -183,11 +183,11 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
     })
 
     it('never replaces a file of the same name', async () => {
-      writeFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'there')
-      await keep(folder, 'etcd-c1-20260101T000000Z-rev7.db')
-      await keep(folder, 'a.db')
-      await expect(keep(folder, 'a.db')).rejects.toThrow('already exists')
-      expect(readFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'utf8')).toBe('there')
+      writeFileSync(join(tempDir, 'etcd-c1-20260101T000000Z-rev7.db'), 'there')
+      await keep(tempDir, 'etcd-c1-20260101T000000Z-rev7.db')
+      await keep(tempDir, 'a.db')
+      await expect(keep(tempDir, 'a.db')).rejects.toThrow('already exists')
+      expect(readFileSync(join(tempDir, 'etcd-c1-20260101T000000Z-rev7.db'), 'utf8')).toBe('there')
     })
   },
 )

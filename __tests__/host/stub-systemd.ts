@@ -6,10 +6,10 @@ import { join } from 'node:path'
  * Units are files in `units`, a timer is a sleeping process, and `log` has a line for each call that changes
  * something. SIGUSR1 expires a timer immediately, and `log.seconds` holds the timer's duration.
  */
-export const stubSystemd = (folder: string): { path: string; units: string; log: string } => {
-  const bin = join(folder, 'stub')
-  const units = join(folder, 'units')
-  const log = join(folder, 'systemd.log')
+export const stubSystemd = (dir: string): { path: string; units: string; log: string } => {
+  const bin = join(dir, 'stub')
+  const units = join(dir, 'units')
+  const log = join(dir, 'systemd.log')
   mkdirSync(bin)
   mkdirSync(units)
   writeFileSync(log, '')

@@ -45,7 +45,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
 
     test('swaps in all files with their modes and owners, and cleans up after the confirmation', async () => {
       await host.change()
-      expect(host.world()).toEqual({
+      expect(host.hostState()).toEqual({
         links: ['etcd', 'etcdctl', 'etcdutl'].map((tool) => `.etcd/${NEW}/${tool}`),
         files: [
           ['new unit\n', '644', 0],
@@ -69,21 +69,21 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       ['the release is missing', { release: { version: '3.6.0', sha256: 'c'.repeat(64) } }, /is missing/],
       ['no files are staged', undefined, /no files are staged on the host; the member was not touched/],
     ])('refuses to swap and changes nothing if %s', async (_name, files, message) => {
-      const before = host.world()
+      const before = host.hostState()
       if (files) await host.stage({ ...files, unit: 'new unit\n' })
       await host.arm()
       await expect(host.swap()).rejects.toThrow(message)
-      expect(host.world()).toEqual(before)
+      expect(host.hostState()).toEqual(before)
     })
 
     test('refuses to swap and changes nothing if the rollback timer has stopped', async () => {
-      const before = host.world()
+      const before = host.hostState()
       await host.stage()
       await host.arm()
       execFileSync('systemctl', ['stop', '--', 'etcd-deploy-revert-etcd.timer'], { env: host.env })
       expect(await host.where()).toBe('unconfirmed')
       await expect(host.swap()).rejects.toThrow(/the rollback timer is not running/)
-      expect(host.world()).toEqual(before)
+      expect(host.hostState()).toEqual(before)
     })
 
     test('refuses to replace a directory with a file, and keeps the old key', async () => {
@@ -100,7 +100,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       const inodes = host.places.map((path) => statSync(path).ino)
       const open = new Set<string>()
       let over = false
-      const look = async (): Promise<void> => {
+      const observe = async (): Promise<void> => {
         while (!over) {
           for (const place of [
             host.layout.caDir,
@@ -121,7 +121,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
           await sleep(1)
         }
       }
-      const looking = look().catch(() => undefined)
+      const looking = observe().catch(() => undefined)
       await host.change()
       host.places.forEach((path, index) => expect(statSync(path).ino).not.toBe(inodes[index]))
       await host.revert()

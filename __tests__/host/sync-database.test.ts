@@ -3,11 +3,11 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { syncDatabase } from '../../src/host/sync-database.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 
 describe.each(SHELLS)("flushing a member's database to disk under $name", ({ argv }) => {
   it('syncs the database directory, and returns the reason if it is missing or not a directory', async () => {
-    const data = ownFolder('data ')
+    const data = privateDirectory('data ')
     onTestFinished(() => rmSync(data, { recursive: true, force: true }))
     const sync = () => syncDatabase(localSession(argv), data)
     expect(await sync()).toContain('member/snap')

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { withScratchDir } from '../../src/host/scratch-member.js'
 import { removeTemporaryFiles } from '../../src/host/temporary.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 import { siteOf } from './site.js'
 
 const TEMPORARY = [
@@ -49,7 +49,7 @@ describe.each(SHELLS)('temporary files under $name', ({ argv }) => {
   const session = localSession(argv)
   let root: string
   beforeEach(() => {
-    root = ownFolder('temporary-')
+    root = privateDirectory('temporary-')
     for (const path of [...TEMPORARY, ...LASTING, 'locks/etcd.lock', 'locks/events.lock']) {
       mkdirSync(dirname(`${root}/${path}`), { recursive: true, mode: 0o755 })
       writeFileSync(`${root}/${path}`, '')
@@ -95,10 +95,10 @@ describe.each(SHELLS)('temporary files under $name', ({ argv }) => {
 
   it('are kept while a plan uses them, but an unused empty directory is deleted immediately', async () => {
     const unused = `${root}/var/.etcd-deploy-scratch-3`
-    const left = async (folder: string) => {
+    const left = async (dir: string) => {
       mkdirSync(unused)
       await leftAfterRemoval()
-      return [folder, unused].map(existsSync)
+      return [dir, unused].map(existsSync)
     }
     expect(await withScratchDir(session, left, `${root}/var`)).toEqual([true, false])
   })

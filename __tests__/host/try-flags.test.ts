@@ -5,15 +5,15 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { tryFlags } from '../../src/host/release.js'
 import { localSession, SHELLS } from './local-session.js'
 
-let folder: string
+let tempDir: string
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-flags-'))
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-flags-'))
 })
-afterAll(() => rm(folder, { recursive: true }))
+afterAll(() => rm(tempDir, { recursive: true }))
 
 /** Creates a stub etcd that runs these shell lines. */
 const etcd = async (lines: string): Promise<string> => {
-  const binary = join(folder, 'etcd')
+  const binary = join(tempDir, 'etcd')
   await writeFile(binary, `#!/bin/sh\n${lines}\n`)
   await chmod(binary, 0o755)
   return binary
@@ -31,11 +31,11 @@ describe.each(SHELLS)('testing flags against the etcd binary under $name', ({ ar
 
   it.runIf(process.getuid?.() === 0)('runs etcd as the unprivileged user nobody', async () => {
     const lines = 'exec 2>&1; [ "$(id -u) $(id -g) $(id -G)" = "65534 65534 65534" ] || { id >&2; exit 2; }'
-    await chmod(folder, 0o755)
+    await chmod(tempDir, 0o755)
     await expect(tried(lines)).resolves.toBeUndefined()
     // If the user `nobody` cannot reach the binary, it runs as root. The upload has already tested it
     // unprivileged.
-    await chmod(folder, 0o700)
+    await chmod(tempDir, 0o700)
     await expect(tried('[ "$(id -u)" = 0 ]')).resolves.toBeUndefined()
   })
 
@@ -70,7 +70,7 @@ describe.each(SHELLS)('testing flags against the etcd binary under $name', ({ ar
       /cannot be started on the host: its etcd needs a program loader/,
     ],
   ])('does not blame the flags if etcd %s', async (_, text, mode, sentence) => {
-    const binary = join(folder, 'other')
+    const binary = join(tempDir, 'other')
     await writeFile(binary, `${text}\n`)
     await chmod(binary, mode)
     const trying = tryFlags(session, { binary, version: '3.6.14', flags: [] })

@@ -10,11 +10,11 @@ import type { Site } from '../../src/host/site.js'
 import { parseTurnMarkers, turnMarkerText } from '../../src/host/turn-marker.js'
 import type { Command } from '../../src/ssh/host-session.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
-import { changed } from '../plan/change/worlds.js'
-import * as w from '../plan/world.js'
+import { changed } from '../plan/change/fixtures.js'
+import * as w from '../plan/fixtures.js'
 import { localSession, SHELLS } from './local-session.js'
 import { oneMember } from './one-member.js'
-import { ownFolder } from './private-directory.js'
+import { privateDirectory } from './private-directory.js'
 import { siteOf } from './site.js'
 
 const USER = userInfo().username
@@ -30,7 +30,7 @@ const TURN: UnfinishedTurn = {
 let root: string
 
 beforeEach(() => {
-  root = ownFolder('turn-')
+  root = privateDirectory('turn-')
   for (const directory of ['bin', ...w.names]) mkdirSync(`${root}/${directory}`, { mode: 0o700 })
   writeFileSync(`${root}/bin/systemctl`, '#!/bin/sh\necho LoadState=not-found\n', { mode: 0o755 })
 })

@@ -7,7 +7,7 @@ import { parseForSurvey } from '../../src/init/request.js'
 import { checkAuthority } from '../../src/pki/authority.js'
 import { issueForRequest, memberCertificateRequest } from '../../src/pki/issue.js'
 import { createCa } from '../../src/pki/new-ca.js'
-import { bareHost, publicFile } from '../plan/world.js'
+import { bareHost, publicFile } from '../plan/fixtures.js'
 import { userKey } from '../ssh/server.js'
 
 const now = new Date()
@@ -56,9 +56,9 @@ const describeDeployed = async (
     }
   })
   const seen = await Promise.all(hosts)
-  const look = (known: InputTexts) => inputsForMembers(desiredFor(known), seen, { user: 'root', port: 22 })
+  const observe = (known: InputTexts) => inputsForMembers(desiredFor(known), seen, { user: 'root', port: 22 })
   // As in init, the second observation uses the addresses that the first one found.
-  return look({ hosts: look({}).inputs.hosts! })
+  return observe({ hosts: observe({}).inputs.hosts! })
 }
 
 it.each<InputTexts>([

@@ -20,8 +20,8 @@ import { openSshKey } from '../ssh/keys.js'
 import { answering } from './answers.js'
 
 const home = realpathSync(mkdtempSync(join(tmpdir(), 'etcd-deploy-init-')))
-for (const folder of ['repo/.git', 'repo/sub', '.config/etcd-deploy/192.0.2.1'])
-  mkdirSync(join(home, folder), { recursive: true })
+for (const dir of ['repo/.git', 'repo/sub', '.config/etcd-deploy/192.0.2.1'])
+  mkdirSync(join(home, dir), { recursive: true })
 writeFileSync(join(home, 'key'), openSshKey('ed25519'))
 symlinkSync(join(home, 'repo/sub'), join(home, 'link'))
 symlinkSync(join(home, 'nowhere'), join(home, 'dangling'))

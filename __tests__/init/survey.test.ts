@@ -6,7 +6,7 @@ import { wantedUnit } from '../../src/plan/differences/unit.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { fillUnsetInputs } from '../../src/plan/unset-inputs/kept-inputs.js'
 import { deploy, readWith } from '../inputs/setting.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 
 const SECOND = { 'service-name': 'etcd-events', 'client-port': '2479', 'peer-port': '2480' }
 
@@ -15,7 +15,7 @@ const desiredWith = (texts: InputTexts) =>
 
 describe('init for a second cluster on the same hosts', () => {
   const first = desiredWith({})
-  const observed = w.world(
+  const observed = w.observedState(
     first.members.map((member) => ({
       ...w.bareHost(member),
       foreignEtcd: [

@@ -221,20 +221,20 @@ describe('a run with a cluster file', () => {
     '  production: { hosts: 10.0.2.1 }',
   ].join('\n')
   const start = process.cwd()
-  let folder: string
+  let dir: string
   const write = (path: string, text: string | Buffer): void => {
-    mkdirSync(dirname(join(folder, path)), { recursive: true })
-    writeFileSync(join(folder, path), text)
+    mkdirSync(dirname(join(dir, path)), { recursive: true })
+    writeFileSync(join(dir, path), text)
   }
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'clusters-'))
+    dir = mkdtempSync(join(tmpdir(), 'clusters-'))
     write('etcd-clusters.yml', FILE)
     write('keys/known', 'the keys')
-    process.chdir(folder)
+    process.chdir(dir)
   })
   afterEach(() => {
     process.chdir(start)
-    rmSync(folder, { recursive: true })
+    rmSync(dir, { recursive: true })
   })
   const sourceOf = (line: string, env: Record<string, string> = {}, where: 'ci' | 'terminal' = 'terminal') =>
     collectInputTexts({

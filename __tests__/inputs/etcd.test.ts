@@ -208,9 +208,9 @@ describe('metrics-urls', () => {
     ]))
 })
 
-const folder = mkdtempSync(join(tmpdir(), 'inputs-test-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
-writeFileSync(join(folder, 'etcd-arm64.tar.gz'), '')
+const tempDir = mkdtempSync(join(tmpdir(), 'inputs-test-'))
+afterAll(() => rmSync(tempDir, { recursive: true, force: true }))
+writeFileSync(join(tempDir, 'etcd-arm64.tar.gz'), '')
 
 const VERSION = `(example: ${RECOMMENDED})`
 const BASE = '(example: https://mirror.example.com/etcd)'
@@ -259,21 +259,21 @@ describe('validation of invalid release inputs', () => {
       `download-base-url "https://mirror/?a=b" contains a ? or #, after which no path can be added ${BASE}`,
     ],
     [
-      { archive: `${folder}/none.tar.gz` },
-      `archive "${folder}/none.tar.gz" is not on this machine; put it there first ${ARCHIVE}`,
+      { archive: `${tempDir}/none.tar.gz` },
+      `archive "${tempDir}/none.tar.gz" is not on this machine; put it there first ${ARCHIVE}`,
     ],
-    [{ archive: folder }, `archive "${folder}" is not a regular file ${ARCHIVE}`],
+    [{ archive: tempDir }, `archive "${tempDir}" is not a regular file ${ARCHIVE}`],
     [
-      { archive: `${folder}/x-{arch}.tar.gz` },
-      `archive "${folder}/x-{arch}.tar.gz" is not on this machine for any of amd64, arm64, ppc64le, s390x ${ARCHIVE}`,
-    ],
-    [
-      { archive: `${folder}/{release}` },
-      `archive "${folder}/{release}" contains something in braces other than {version} and {arch} ${ARCHIVE}`,
+      { archive: `${tempDir}/x-{arch}.tar.gz` },
+      `archive "${tempDir}/x-{arch}.tar.gz" is not on this machine for any of amd64, arm64, ppc64le, s390x ${ARCHIVE}`,
     ],
     [
-      { archive: `${folder}/{version}`, version: '3.6.14' },
-      `archive "${folder}/{version}" is not on this machine; put it there first ${ARCHIVE}`,
+      { archive: `${tempDir}/{release}` },
+      `archive "${tempDir}/{release}" contains something in braces other than {version} and {arch} ${ARCHIVE}`,
+    ],
+    [
+      { archive: `${tempDir}/{version}`, version: '3.6.14' },
+      `archive "${tempDir}/{version}" is not on this machine; put it there first ${ARCHIVE}`,
     ],
     [
       { 'archive-sha256': 'sha256:abc' },
@@ -299,13 +299,13 @@ describe('validation of the release inputs', () => {
       ...deploy,
       version: 'v3.6.15',
       'download-base-url': 'https://mirror.example.com/etcd//',
-      archive: `${folder}/etcd-{arch}.tar.gz`,
+      archive: `${tempDir}/etcd-{arch}.tar.gz`,
       'archive-sha256': `SHA256:${'AB'.repeat(32)}`,
     })
     expect(desired.release).toEqual({
       version: '3.6.15',
       downloadBaseUrl: 'https://mirror.example.com/etcd',
-      archive: `${folder}/etcd-{arch}.tar.gz`,
+      archive: `${tempDir}/etcd-{arch}.tar.gz`,
       archiveSha256: [{ version: '3.6.15', arch: '', sha256: DIGEST }],
     })
     expect(warnings).toEqual([])

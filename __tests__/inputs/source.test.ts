@@ -257,8 +257,8 @@ describe('ETCD_DEPLOY_ variables', () => {
   })
 })
 
-const folder = mkdtempSync(join(tmpdir(), 'text-file-test-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const tempDir = mkdtempSync(join(tmpdir(), 'text-file-test-'))
+afterAll(() => rmSync(tempDir, { recursive: true, force: true }))
 
 const TEXT = '-----BEGIN CERTIFICATE-----\r\n主机 10.0.0.1\r\n'
 const swapped = (text: string) => Buffer.from(text, 'utf16le').swap16()
@@ -272,7 +272,7 @@ it.each([
   ['big-endian UTF-16 that was cut', Buffer.concat([swapped(`\uFEFF${TEXT}`), Buffer.from('a')])],
   ['an empty file', Buffer.from('')],
 ])('reading an input file decodes %s', (name, bytes) => {
-  const path = join(folder, name)
+  const path = join(tempDir, name)
   writeFileSync(path, bytes)
   expect(readTextFile(path).replace('\uFEFF', '')).toBe(bytes.length === 0 ? '' : TEXT)
 })
@@ -282,7 +282,7 @@ it.each([
   ['a compressed file', Buffer.from('1f8b080000000000', 'hex')],
   ['a certificate in DER', Buffer.from('3082030a308201f2a00302010202010030', 'hex')],
 ])('reading an input file rejects %s', (name, bytes) => {
-  const path = join(folder, name)
+  const path = join(tempDir, name)
   writeFileSync(path, bytes)
   expect(() => readTextFile(path)).toThrow(
     expect.objectContaining({ code: expect.stringMatching(/^not a text file/) as string }),

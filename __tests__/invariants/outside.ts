@@ -35,12 +35,12 @@ export const brokenSafety = (seen: Outside): readonly string[] =>
   SAFETY.flatMap((invariant) => invariant(seen))
 
 type Invariant = (seen: Seen) => readonly string[]
-type SafetyLaw = (seen: Outside) => readonly string[]
+type SafetyInvariant = (seen: Outside) => readonly string[]
 
 const theRunPassed: Invariant = ({ result: { exitCode, errors } }) =>
   exitCode === 0 && errors.length === 0 ? [] : [`the run failed: ${errors.join('; ') || exitCode}`]
 
-const theCanaryWrote: Invariant = ({ result: { outputs } }) => [
+const theWriteProbeWrote: Invariant = ({ result: { outputs } }) => [
   ...(outputs['failed-writes'] === '0'
     ? []
     : [`the canary counted ${outputs['failed-writes']} failed writes`]),
@@ -58,7 +58,7 @@ const enoughWasWritten: Invariant = ({ free, pinned }) =>
   })
 
 /** A retried write may be applied twice, so the stored revision may be newer than the acknowledged one. */
-const noWriteWasLost: SafetyLaw = ({ free, pinned, kept }) =>
+const noWriteWasLost: SafetyInvariant = ({ free, pinned, kept }) =>
   [free, ...pinned].flatMap(({ acknowledged }) =>
     acknowledged.flatMap(({ key, value, revision }) =>
       kept.flatMap((has, member) => {
@@ -68,7 +68,7 @@ const noWriteWasLost: SafetyLaw = ({ free, pinned, kept }) =>
     ),
   )
 
-const revisionsNeverWentBack: SafetyLaw = ({ free, pinned, samples }) => [
+const revisionsNeverWentBack: SafetyInvariant = ({ free, pinned, samples }) => [
   ...[free, ...pinned].flatMap(({ acknowledged }) =>
     wentBack(acknowledged.map(({ revision }) => revision)).map((text) => `a client saw revisions go ${text}`),
   ),
@@ -85,7 +85,7 @@ const wentBack = (revisions: readonly bigint[]): readonly string[] =>
     return revision < before ? [`back from ${before} to ${revision}`] : []
   })
 
-const membersStayedWhoTheyAre: SafetyLaw = ({ samples }) => {
+const membersStayedWhoTheyAre: SafetyInvariant = ({ samples }) => {
   const said = samples.map((of) => of.flatMap((sample) => sample.said ?? []))
   const clusters = new Set(said.flat().map(({ cluster }) => cluster))
   return [
@@ -102,7 +102,7 @@ const restartsWereSeen: Invariant = ({ samples, restarted }) =>
     ? []
     : ['members were restarted and none was seen down: the watch sees nothing']
 
-const noTwoWereDown: SafetyLaw = ({ samples }) => {
+const noTwoWereDown: SafetyInvariant = ({ samples }) => {
   const downs = samples.flatMap((of, member) => downtimes(of).map((down) => ({ ...down, member })))
   return downs.flatMap((one, index) =>
     downs
@@ -131,7 +131,7 @@ const theLeaderWentLast: Invariant = ({ leader, restarted }) =>
     ? [`member ${leader} led and was not the last one to be restarted, which was ${restarted.at(-1)}`]
     : []
 
-const SAFETY: readonly SafetyLaw[] = [
+const SAFETY: readonly SafetyInvariant[] = [
   noWriteWasLost,
   revisionsNeverWentBack,
   membersStayedWhoTheyAre,
@@ -140,7 +140,7 @@ const SAFETY: readonly SafetyLaw[] = [
 
 const INVARIANTS: readonly Invariant[] = [
   theRunPassed,
-  theCanaryWrote,
+  theWriteProbeWrote,
   noWriteFailed,
   enoughWasWritten,
   ...SAFETY,

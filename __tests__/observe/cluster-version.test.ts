@@ -5,20 +5,20 @@ import type { ClusterObserved } from '../../src/cluster/observed.js'
 import { observeClusterVersion } from '../../src/observe/cluster-version.js'
 import { SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { localSession, SHELLS } from '../host/local-session.js'
-import { ownFolder } from '../host/private-directory.js'
+import { privateDirectory } from '../host/private-directory.js'
 import { siteOf } from '../host/site.js'
-import { cluster } from '../plan/change/worlds.js'
-import * as w from '../plan/world.js'
+import { cluster } from '../plan/change/fixtures.js'
+import * as w from '../plan/fixtures.js'
 
 const WITH_SILENT_MEMBER: ClusterObserved = { ...cluster, statuses: cluster.statuses!.slice(1) }
 
-let folder: string
-beforeEach(() => (folder = ownFolder('cluster-version-')))
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+let tempDir: string
+beforeEach(() => (tempDir = privateDirectory('cluster-version-')))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 /** Returns a host whose real database has this cluster version. */
 const hostWith = (version: string) => {
-  const dataDir = join(folder, version)
+  const dataDir = join(tempDir, version)
   mkdirSync(join(dataDir, 'member/snap'), { recursive: true })
   const database = SNAPSHOT.toString('latin1').replaceAll('clusterVersion3.5.0', `clusterVersion${version}`)
   writeFileSync(join(dataDir, 'member/snap/db'), database, 'latin1')

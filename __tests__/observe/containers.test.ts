@@ -4,7 +4,7 @@ import type { Site } from '../../src/host/site.js'
 import { withDiscoveredFacts } from '../../src/observe/discovered.js'
 import { containerFindings } from '../../src/plan/adopted/unmanaged.js'
 import { decideDiscovery } from '../../src/plan/locate/client-tools.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 
 it.each([
   ['/kubepods.slice/kubepods-pod1.slice/cri-containerd-abc.scope', 'a static pod'],

@@ -5,7 +5,7 @@ import { describeDivergence, FAST_HASH_BYTES } from '../../src/cluster/status/di
 import { compareData, observedComparison, type DataQueries, type DataMember } from '../../src/observe/data.js'
 import { statusOf } from '../engine/views.fixture.js'
 import { memberAt } from '../pki/members.js'
-import { bareHost, cluster, convergedWorld, names } from '../plan/world.js'
+import { bareHost, cluster, convergedState, names } from '../plan/fixtures.js'
 
 type Turn<T> = readonly T[]
 
@@ -201,7 +201,7 @@ describe("the comparison of the members' data", () => {
 
 const statuses = names.map((member) => ({ member, version: '3.5.30', storageVersion: '', isLeader: false }))
 const dataCompared = { matching: names }
-const seen: Observed = { ...convergedWorld, cluster: { ...cluster, statuses, dataCompared } }
+const seen: Observed = { ...convergedState, cluster: { ...cluster, statuses, dataCompared } }
 
 describe("reusing an earlier comparison of the members' data", () => {
   it('returns the data comparison if all members were queried, whatever other hosts exist', () => {

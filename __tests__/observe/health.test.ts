@@ -19,7 +19,7 @@ const atHome = endpoints.map((endpoint, ownRunner) => ({ ...endpoint, ownRunner 
 type Concurrency = 'healthy' | 'slow' | 'overloaded' | 'down'
 
 /** A stub etcdctl on a host from which the endpoints behave in these ways. It records every query. */
-const place = (...manners: readonly Concurrency[]) => {
+const stubEtcdctl = (...manners: readonly Concurrency[]) => {
   const asked: string[] = []
   const run: RunEtcdctl = async (argv) => {
     const url = argv[1]!.slice('--endpoints='.length)
@@ -37,11 +37,11 @@ const place = (...manners: readonly Concurrency[]) => {
 }
 
 const REFUSED = 'dial tcp 10.0.0.9:2379: connect: connection refused'
-const openHost = () => place('healthy', 'healthy', 'healthy')
+const openHost = () => stubEtcdctl('healthy', 'healthy', 'healthy')
 
 /** Three hosts, each of which reaches only its own endpoint. */
 const behindFirewalls = () =>
-  URLS.map((own) => place(...URLS.map((url) => (url === own ? 'healthy' : 'down'))))
+  URLS.map((own) => stubEtcdctl(...URLS.map((url) => (url === own ? 'healthy' : 'down'))))
 
 const reply = (call: string, url: string, healthy: boolean): EtcdctlResult => {
   const deadline = { code: 1, stderr: 'Error: context deadline exceeded\n' }
@@ -70,7 +70,10 @@ const healthOf = (answers: Awaited<ReturnType<typeof probeHealth>>): (boolean | 
 
 describe('the cluster health probe', () => {
   it("queries each endpoint's health and status and one member list, all from the first host", async () => {
-    const [first, second] = [place('healthy', 'healthy', 'healthy'), place('healthy', 'healthy', 'healthy')]
+    const [first, second] = [
+      stubEtcdctl('healthy', 'healthy', 'healthy'),
+      stubEtcdctl('healthy', 'healthy', 'healthy'),
+    ]
     const answers = await probeHealth({ endpoints, runners: [first.run, second.run] })
     expect(healthOf(answers)).toEqual([true, true, true])
     expect(answers.endpoints.map(({ endpoint, name }) => [endpoint, name])).toEqual(
@@ -86,7 +89,7 @@ describe('the cluster health probe', () => {
   })
 
   it('takes the member list from a healthy endpoint', async () => {
-    const { run, asked } = place('down', 'down', 'healthy')
+    const { run, asked } = stubEtcdctl('down', 'down', 'healthy')
     const answers = await probeHealth({ endpoints, runners: [run] })
     expect(healthOf(answers)).toEqual([false, false, true])
     expect([answers.members.ok, answers.alarms.ok]).toEqual([true, true])
@@ -97,7 +100,7 @@ describe('the cluster health probe', () => {
     ['has no etcdctl', broken],
     ['has lost its connection', lost],
   ])('queries from another host if the first one %s', async (_name, first) => {
-    const second = place('healthy', 'down', 'healthy')
+    const second = stubEtcdctl('healthy', 'down', 'healthy')
     const answers = await probeHealth({ endpoints, runners: [first, second.run] })
     expect(healthOf(answers)).toEqual([true, false, true])
   })
@@ -109,7 +112,7 @@ describe('the cluster health probe', () => {
   })
 
   it('tries one fallback host per probe, and the next host in the next probe', async () => {
-    const probe = { endpoints, runners: [place().run, openHost().run] }
+    const probe = { endpoints, runners: [stubEtcdctl().run, openHost().run] }
     expect(healthOf(await probeHealth(probe))).toEqual([false, false, false])
     expect(healthOf(await probeHealth(probe, 1))).toEqual([true, true, true])
   })
@@ -119,14 +122,14 @@ describe('the cluster health probe', () => {
     ['overloaded', ['endpoint health 2', 'endpoint status 2']],
     ['down', ['endpoint health 2', 'endpoint health 2']],
   ] as const)('sends only two queries to a member that is %s', async (manner, expected) => {
-    const hosts = URLS.map(() => place('healthy', manner, 'healthy'))
+    const hosts = URLS.map(() => stubEtcdctl('healthy', manner, 'healthy'))
     await probeHealth({ endpoints: atHome, runners: hosts.map(({ run }) => run) })
     expect(hosts.flatMap(({ asked }) => asked).filter((call) => call.endsWith('2'))).toEqual(expected)
   })
 
   it('queries each endpoint only from its own host, using exactly the prefetched commands', async () => {
     const hosts = behindFirewalls()
-    const fetched = hosts.map(() => place())
+    const fetched = hosts.map(() => stubEtcdctl())
     const answers = await probeHealth({
       endpoints: atHome,
       runners: hosts.map(({ run }) => run),
@@ -148,7 +151,7 @@ describe('the cluster health probe', () => {
   it.each([
     ['has no etcdctl', broken],
     ['has lost its SSH connection', lost],
-    ['cannot connect to it', place().run],
+    ['cannot connect to it', stubEtcdctl().run],
   ])('queries a member from another host if its own host %s', async (_name, own) => {
     const [second, third] = [openHost(), openHost()]
     const probe = { endpoints: atHome, runners: [own, second.run, third.run] }
@@ -161,7 +164,7 @@ describe('the cluster health probe', () => {
 
   it('suggests a firewall, and explains the fallback, only for a member that was queried from another host', async () => {
     const [first] = behindFirewalls()
-    const answers = await probeHealth({ endpoints: atHome, runners: [first!.run, lost, place().run] })
+    const answers = await probeHealth({ endpoints: atHome, runners: [first!.run, lost, stubEtcdctl().run] })
     expect(answers.endpoints.map(({ health }) => health.ok && health.value.cause)).toEqual([
       '',
       `${REFUSED}; its own host could not query it: the connection is lost; a firewall may close its client port to the other hosts, or the host is off`,

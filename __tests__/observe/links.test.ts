@@ -7,7 +7,7 @@ import { tryConnection, withoutDeadPeers } from '../../src/observe/links.js'
 import { type HostSession, OpenFailure } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from '../host/local-session.js'
 import { siteOf } from '../host/site.js'
-import { members, runningHost } from '../plan/world.js'
+import { members, runningHost } from '../plan/fixtures.js'
 
 const servers: Server[] = []
 afterEach(() => servers.splice(0).forEach((server) => server.close()))

@@ -8,9 +8,9 @@ import type { ClusterObserved } from '../../src/cluster/observed.js'
 import { observeUnresolvedNames } from '../../src/observe/names.js'
 import { unresolvedNameFindings } from '../../src/plan/checks/names.js'
 import { localSession, SHELLS } from '../host/local-session.js'
-import { ownFolder } from '../host/private-directory.js'
+import { privateDirectory } from '../host/private-directory.js'
 import { siteOf } from '../host/site.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 
 const [first, second] = [w.members[0]!, w.members[1]!]
 const named = {
@@ -32,11 +32,11 @@ const check = async (
   host: HostObserved,
   { cluster, status = 2, ...inputs }: Scenario = {},
 ) => {
-  const folder = ownFolder('names-')
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  const log = join(folder, 'log')
-  writeFileSync(join(folder, 'getent'), `#!/bin/sh\necho >>'${log}'\nexit ${status}\n`, { mode: 0o755 })
-  const session = localSession(SHELLS[0]!.argv, { PATH: `${folder}:${process.env['PATH']}` })
+  const dir = privateDirectory('names-')
+  onTestFinished(() => rmSync(dir, { recursive: true }))
+  const log = join(dir, 'log')
+  writeFileSync(join(dir, 'getent'), `#!/bin/sh\necho >>'${log}'\nexit ${status}\n`, { mode: 0o755 })
+  const session = localSession(SHELLS[0]!.argv, { PATH: `${dir}:${process.env['PATH']}` })
   const hosts = [
     { member: first, host: w.runningHost(first) },
     { member, host },
@@ -44,7 +44,7 @@ const check = async (
   const desired = { ...w.desired, ...inputs, members: [first, member] }
   const unresolvedNames = await observeUnresolvedNames(desired, hosts, cluster)
   return {
-    problems: unresolvedNameFindings(desired, { ...w.world([]), unresolvedNames }).map(
+    problems: unresolvedNameFindings(desired, { ...w.observedState([]), unresolvedNames }).map(
       ({ problem }) => problem,
     ),
     lookups: existsSync(log) ? readFileSync(log).length : 0,

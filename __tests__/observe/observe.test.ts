@@ -15,7 +15,7 @@ import { type CommandResult, OpenFailure } from '../../src/ssh/host-session.js'
 import { siteOf } from '../host/site.js'
 import { memberAt } from '../pki/members.js'
 import { makeCa } from '../pki/openssl.js'
-import { desired, members, runningHost } from '../plan/world.js'
+import { desired, members, runningHost } from '../plan/fixtures.js'
 import { hostWith } from './host.fixture.js'
 
 const ok = (stdout: string): CommandResult => ({ code: 0, stdout, stderr: '' })
@@ -25,7 +25,9 @@ const CLEAN = ok('No custom content found in both v2store and WAL records.\n')
 const DIRTY = failing('Error: detected custom v2 content in WAL records\n')
 
 /** Builds members from their running version and the result that their etcd tool returns. */
-const world = (...answers: readonly (readonly [version: string, answer: CommandResult | Error])[]) => {
+const membersAnswering = (
+  ...answers: readonly (readonly [version: string, answer: CommandResult | Error])[]
+) => {
   const ran: string[] = []
   const hosts = answers.map(([, answer], index): ObservedMember => {
     const member = members[index]!
@@ -60,7 +62,7 @@ describe('the host inspection before an upgrade', () => {
     ['3.6.14', ['3.4.23', '3.4.23'], 2],
     ['3.7.1', ['3.5.33', '3.5.33'], 6],
   ])('to %s from %j runs only the %i commands that this upgrade needs', async (to, versions, count) => {
-    const { observe, ran } = world(...versions.map((version) => [version, CLEAN] as const))
+    const { observe, ran } = membersAnswering(...versions.map((version) => [version, CLEAN] as const))
     const facts = await observe(to)
     expect(ran).toHaveLength(count)
     expect(facts === undefined).toBe(count === 0)
@@ -76,12 +78,12 @@ describe('the host inspection before an upgrade', () => {
       undefined,
     ],
   ])('reports authentication as %s', async (_name, answers, facts) => {
-    const { observe } = world(...answers.map((answer) => ['3.4.23', answer] as const))
+    const { observe } = membersAnswering(...answers.map((answer) => ['3.4.23', answer] as const))
     expect(await observe('3.5.33')).toEqual(facts)
   })
 
   it('checks every member for v2 data, using the etcdutl of its running release', async () => {
-    const { observe, ran } = world(
+    const { observe, ran } = membersAnswering(
       ['3.5.33', CLEAN],
       ['3.5.33', DIRTY],
       ['3.5.33', new Error('the host is away.')],
@@ -119,16 +121,16 @@ const seen = (activeState: string, subState: string, line: string, runs = false)
 }
 const NO_PAIR =
   '{"level":"fatal","msg":"discovery failed","error":"tls: private key does not match public key"}'
-const SAID = 'tls: private key does not match public key'
+const KEY_MISMATCH = 'tls: private key does not match public key'
 
 describe('an exit caused by a rejected key and certificate', () => {
   it.each<[string, Parameters<typeof seen>, string | undefined]>([
-    ['is detected between automatic restarts', ['activating', 'auto-restart', NO_PAIR], SAID],
-    ['is detected for a failed service', ['failed', 'failed', NO_PAIR], SAID],
+    ['is detected between automatic restarts', ['activating', 'auto-restart', NO_PAIR], KEY_MISMATCH],
+    ['is detected for a failed service', ['failed', 'failed', NO_PAIR], KEY_MISMATCH],
     [
       'is detected in the log format of 3.4',
       ['failed', 'failed', '2026-11-26 01:00:00.1 C | etcdmain: tls: private key does not match public key'],
-      SAID,
+      KEY_MISMATCH,
     ],
     [
       'is not reported if etcd exited for another reason',

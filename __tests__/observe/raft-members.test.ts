@@ -6,7 +6,7 @@ import { observeMemberRows, observeRaftMembers } from '../../src/observe/raft-me
 import { GROWN } from '../etcd/database.fixture.js'
 import { snapshotFile } from '../etcd/raft-snapshot.fixture.js'
 import { localSession, SHELLS } from '../host/local-session.js'
-import { ownFolder } from '../host/private-directory.js'
+import { privateDirectory } from '../host/private-directory.js'
 import { siteOf } from '../host/site.js'
 
 const OLD = { voters: ['1', '3'], learners: [] }
@@ -16,9 +16,9 @@ const GOOD = snapshotFile({ raft: RIGHT, listed: RIGHT })
 const BAD = snapshotFile({ raft: OLD, listed: RIGHT })
 const line = (ids: string): string => `{"level":"info","msg":"1 switched to configuration voters=(${ids})"}`
 
-let folder: string
-beforeEach(() => (folder = ownFolder('raft-members-')))
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+let tempDir: string
+beforeEach(() => (tempDir = privateDirectory('raft-members-')))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 interface Host {
   /** The journal lines since the current start, oldest first. */
@@ -32,8 +32,8 @@ interface Host {
 
 /** Returns a host with a running etcd and stubs for systemd. */
 const hostOf = (shell: readonly string[], { journal = [], writtenBefore = 1050 }: Host) => {
-  const bin = join(folder, 'bin')
-  const snap = join(folder, 'data/member/snap')
+  const bin = join(tempDir, 'bin')
+  const snap = join(tempDir, 'data/member/snap')
   mkdirSync(bin, { recursive: true })
   mkdirSync(snap, { recursive: true })
   const stub = (name: string, text: string): void => {
@@ -47,10 +47,10 @@ ago() { echo "$1=$(((\${up%.*} - $2) * 1000000))"; }
 case $* in *InvocationID*) echo InvocationID=abc ;; *MainPID*) echo MainPID=7 ;;
 *ExecMainStart*) ago ExecMainStartTimestampMonotonic 1100 ;; *ActiveEnter*) ago ActiveEnterTimestampMonotonic 1000 ;; esac`,
   )
-  writeFileSync(join(folder, 'journal'), journal.map((text) => `${text}\n`).join(''))
+  writeFileSync(join(tempDir, 'journal'), journal.map((text) => `${text}\n`).join(''))
   stub(
     'journalctl',
-    `case $* in *--reverse*_SYSTEMD_INVOCATION_ID=abc*) tac '${join(folder, 'journal')}' ;; esac`,
+    `case $* in *--reverse*_SYSTEMD_INVOCATION_ID=abc*) tac '${join(tempDir, 'journal')}' ;; esac`,
   )
   const seconds = Date.now() / 1000
   for (const [name, age] of [
@@ -70,7 +70,7 @@ describe.each(SHELLS)("a member's effective raft configuration, under $name", ({
     { version = '3.6.14', runs = true } = {},
   ) => {
     const site = hostOf(argv, host)
-    const layout = { serviceName: 'etcd', dataDir: join(folder, 'data') }
+    const layout = { serviceName: 'etcd', dataDir: join(tempDir, 'data') }
     const found = await observeRaftMembers(siteOf(site, layout), { version, isRunning: runs, snapshotFile })
     return { works: judgeRaftAgreement(found, LISTED), asked: site.ran.length > 0 }
   }
@@ -111,14 +111,14 @@ describe.each(SHELLS)("a member's effective raft configuration, under $name", ({
 })
 
 it('the members can be read from a database that commits continuously', async () => {
-  const [bin, snap] = [join(folder, 'bin'), join(folder, 'member/snap')]
+  const [bin, snap] = [join(tempDir, 'bin'), join(tempDir, 'member/snap')]
   for (const path of [bin, snap]) mkdirSync(path, { recursive: true })
   writeFileSync(join(snap, 'db'), GROWN)
   // Each read of the headers, which start 64 bytes into a page, shows a later commit.
   const od = `n=$(PATH=/usr/bin:/bin od "$@")
-case "$*" in *'u8 -j 64 '* | *'u8 -j 4160 '*) echo x >>${folder}/commits; n=$((n + ($(wc -l <${folder}/commits) - 1) / 2)) ;; esac
+case "$*" in *'u8 -j 64 '* | *'u8 -j 4160 '*) echo x >>${tempDir}/commits; n=$((n + ($(wc -l <${tempDir}/commits) - 1) / 2)) ;; esac
 echo "$n"`
   writeFileSync(join(bin, 'od'), `#!/bin/sh\n${od}\n`, { mode: 0o755 })
   const session = localSession(SHELLS[0]!.argv, { PATH: `${bin}:/usr/bin:/bin` })
-  expect((await observeMemberRows(siteOf(session, { dataDir: folder }))).rows).toHaveLength(3)
+  expect((await observeMemberRows(siteOf(session, { dataDir: tempDir }))).rows).toHaveLength(3)
 })

@@ -42,7 +42,7 @@ const metricsOf = ({
 /**
  * Evaluates the members a, b and c, with a as the leader. Applies `all` first, then each member's changes.
  */
-const judged = async (changes: readonly Port[], all: Port = {}) => {
+const evaluate = async (changes: readonly Port[], all: Port = {}) => {
   const paths = new Set<string>()
   const members = await Promise.all(
     ['a', 'b', 'c'].map(async (name, index) => {
@@ -60,7 +60,7 @@ const judged = async (changes: readonly Port[], all: Port = {}) => {
 
 describe('a cluster that is checked through its metrics ports', () => {
   it('is healthy with one leader, and includes the details of its members', async () => {
-    const verdict = await judged([])
+    const verdict = await evaluate([])
     expect(verdict).toMatchObject({
       healthy: true,
       leader: 'a',
@@ -91,7 +91,7 @@ describe('a cluster that is checked through its metrics ports', () => {
       'the cluster has raised the alarm NOSPACE: its database has reached the quota and the cluster accepts no writes',
     ],
   ])('is unhealthy and reports the specific problem (case %#)', async (changes, text) =>
-    expect(await judged(changes)).toMatchObject({ healthy: false, problems: [{ text }] }),
+    expect(await evaluate(changes)).toMatchObject({ healthy: false, problems: [{ text }] }),
   )
 
   it.each<[string, Port, readonly string[]]>([
@@ -100,7 +100,7 @@ describe('a cluster that is checked through its metrics ports', () => {
   ])(
     'is never queried at /health on %s, and lists the checks that are skipped as a result',
     async (version, port, kinds) => {
-      const verdict = await judged([], { version, ...port })
+      const verdict = await evaluate([], { version, ...port })
       expect(verdict).toMatchObject({ healthy: true, paths: ['/metrics', '/readyz'] })
       const always = ['data', 'raft', 'client-port', 'writes', 'cluster', 'members', 'members', 'settings']
       expect(verdict.unchecked?.map(({ kind }) => kind).sort()).toEqual([...kinds, ...always].sort())
@@ -111,7 +111,7 @@ describe('a cluster that is checked through its metrics ports', () => {
     ['3.5.33', true],
     ['3.6.15', false],
   ])('lists learners as not checked on etcd %s: %s', async (version, isListed) => {
-    const { unchecked = [] } = await judged([], { version })
+    const { unchecked = [] } = await evaluate([], { version })
     expect(unchecked.some(({ text }) => text.includes('learner'))).toBe(isListed)
   })
 })

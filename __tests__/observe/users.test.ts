@@ -5,13 +5,13 @@ import { observeUnmanagedUsers, queryAuthEnabled, withObservedUsers } from '../.
 import type { HostSession } from '../../src/ssh/host-session.js'
 import { statusOf } from '../engine/views.fixture.js'
 import { siteOf } from '../host/site.js'
-import { running } from '../plan/change/worlds.js'
-import * as w from '../plan/world.js'
+import { running } from '../plan/change/fixtures.js'
+import * as w from '../plan/fixtures.js'
 
 const [OLD, NEW] = ['3.4.23', '3.5.33']
 
 /** Returns the words that both ways of reading the users send to the first member's etcdctl. */
-const wordsSent = async (observed: Observed): Promise<readonly string[][]> => {
+const argumentsSent = async (observed: Observed): Promise<readonly string[][]> => {
   const sent: string[][] = []
   const run: HostSession['run'] = ({ stdin = '' }) => {
     sent.push(
@@ -54,7 +54,7 @@ describe('auth status, which crashes every 3.4 member,', () => {
       false,
     ],
   ])('%s', async (_, observed, isSent) =>
-    expect((await wordsSent(observed)).map((words) => words.includes('auth'))).toEqual([isSent, isSent]),
+    expect((await argumentsSent(observed)).map((words) => words.includes('auth'))).toEqual([isSent, isSent]),
   )
 
   it.each([

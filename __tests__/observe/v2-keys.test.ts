@@ -9,10 +9,10 @@ import { observeUpgrade } from '../../src/observe/observe.js'
 import { observeV2Keys } from '../../src/observe/v2-keys.js'
 import { localSession, SHELLS } from '../host/local-session.js'
 import { siteOf } from '../host/site.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 
-const folder = mkdtempSync(join(tmpdir(), 'v2-keys-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const tempDir = mkdtempSync(join(tmpdir(), 'v2-keys-'))
+afterAll(() => rmSync(tempDir, { recursive: true, force: true }))
 
 type Tree = string | { readonly [name: string]: Tree }
 
@@ -36,7 +36,7 @@ const STORED = snapshotOf({ app: { a: '{"Path":"/1/in-a-value"', b: '', empty: {
 const [member] = w.members
 
 describe.each(SHELLS)('the search for v2 API keys under $name', ({ argv }) => {
-  const world = ({
+  const observed = ({
     flags = ['--enable-v2'],
     version = '3.5.30',
     etcdctl = 'true',
@@ -45,7 +45,7 @@ describe.each(SHELLS)('the search for v2 API keys under $name', ({ argv }) => {
     clientUrl = member!.clientUrl,
     raftSnapshot = snapshotOf({}),
   }) => {
-    const binDir = mkdtempSync(join(folder, 'bin-'))
+    const binDir = mkdtempSync(join(tempDir, 'bin-'))
     const script = `#!/bin/sh\necho "$ETCDCTL_API $*" >${binDir}/call\n${etcdctl}\n`
     writeFileSync(join(binDir, 'etcdctl'), script, { mode: 0o755 })
     const site = localSession(argv)
@@ -66,13 +66,13 @@ describe.each(SHELLS)('the search for v2 API keys under $name', ({ argv }) => {
   const failing = (error: string) => `echo 'Error:  ${error}' >&2; exit 4`
   const NO_API = failing('client: response is invalid json. The endpoint is probably not valid')
 
-  it.each<[string, Parameters<typeof world>[0]]>([
+  it.each<[string, Parameters<typeof observed>[0]]>([
     ['the API was never enabled', { flags: [] }],
     ['the API is disabled', { flags: ['--enable-v2=False'] }],
     ['the release has no v2 API', { version: '3.6.14', flags: ['--config-file=/x'], raftSnapshot: STORED }],
     ['the keys do not affect the operation', { operation: 'defrag' }],
   ])('runs no command if %s', async (_, given) => {
-    const { keys, site } = world(given)
+    const { keys, site } = observed(given)
     expect([await keys, site.ran]).toEqual([undefined, []])
   })
 
@@ -89,27 +89,27 @@ describe.each(SHELLS)('the search for v2 API keys under $name', ({ argv }) => {
       { keys: 20000, names: Array.from({ length: 10 }, (_, at) => `/${at + 1}`), moreNames: 19990 },
     ],
   ])('counts the keys in a listing of %s', async (_, etcdctl, listed) => {
-    expect(await world({ etcdctl, raftSnapshot: STORED }).keys).toEqual({ enabledOn, listed })
+    expect(await observed({ etcdctl, raftSnapshot: STORED }).keys).toEqual({ enabledOn, listed })
   })
 
   it('passes TLS files only to a member that uses TLS', async () => {
-    const [secure, plain] = [world({}), world({ clientUrl: 'http://127.0.0.1:2379' })]
+    const [secure, plain] = [observed({}), observed({ clientUrl: 'http://127.0.0.1:2379' })]
     await Promise.all([secure.keys, plain.keys])
     expect(secure.call()).toMatch(/^2 .*--cert-file=/)
     expect(plain.call()).not.toContain('-file')
   })
 
   const stored = { keys: 3, names: ['/app', '/flag'], moreNames: 0 }
-  it.each<[string, Parameters<typeof world>[0], object | undefined]>([
+  it.each<[string, Parameters<typeof observed>[0], object | undefined]>([
     ['refuses the request', { etcdctl: failing('110: no login') }, { enabledOn, error: '110: no login' }],
     ['is down', { answers: false, raftSnapshot: STORED }, { enabledOn, stored }],
     ['has keys but no API', { flags: [], raftSnapshot: STORED }, { enabledOn: [], stored }],
     ['has an unknown config file and no API', { flags: ['--config-file=/x'], etcdctl: NO_API }, undefined],
   ])('reports what is known about a member that %s', async (_, given, expected) => {
-    expect(await world(given).keys).toEqual(expected)
+    expect(await observed(given).keys).toEqual(expected)
   })
 
-  it.each<[string, Parameters<typeof world>[0], boolean]>([
+  it.each<[string, Parameters<typeof observed>[0], boolean]>([
     ['a listed empty directory', { etcdctl: 'echo /empty/' }, true],
     ['keys in the raft snapshot', { flags: [], raftSnapshot: STORED }, true],
     ['a v2 user', { flags: [], raftSnapshot: snapshotOf({}, { users: { root: '' } }) }, true],
@@ -119,7 +119,7 @@ describe.each(SHELLS)('the search for v2 API keys under $name', ({ argv }) => {
       false,
     ],
   ])('decides whether an upgrade from 3.4 to 3.6 finds v2 data, given %s', async (_, given, isFound) => {
-    const facts = await world({ ...given, version: '3.4.23' }).upgrade()
+    const facts = await observed({ ...given, version: '3.4.23' }).upgrade()
     expect(facts?.v2?.map(({ kind }) => kind)).toEqual(isFound ? ['found'] : undefined)
   })
 })

@@ -66,11 +66,11 @@ const piece = fc.oneof(
 )
 
 /** Positions are fractions of the text in 65536ths, because each edit changes its length. */
-const place = fc.nat(0xffff)
+const position = fc.nat(0xffff)
 
 const edit = fc.record({
   how: fc.constantFrom('insert', 'replace', 'cut', 'double', 'end', 'flip'),
-  from: place,
+  from: position,
   length: fc.nat(40),
   piece,
 })
@@ -103,7 +103,7 @@ export const textsFor = ({ samples }: Parser): fc.Arbitrary<string> => {
   const edits = fc.array(edit, { maxLength: 5 })
   const mutated = fc.tuple(sample, edits).map(([text, changes]) => changes.reduce(edited, text))
   const spliced = fc
-    .tuple(sample, sample, place, place, edits)
+    .tuple(sample, sample, position, position, edits)
     .map(([one, other, end, start, changes]) =>
       changes.reduce(
         edited,

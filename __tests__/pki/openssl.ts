@@ -33,21 +33,21 @@ const CA_EXTENSIONS = [
   'subjectKeyIdentifier=hash',
 ]
 
-let folder: string | undefined
+let tempDir: string | undefined
 let files = 0
 
 /** Writes the text to a temporary file that is deleted after the calling test file, and returns its path. */
 export const fileWith = (text: string): string => {
-  folder ??= mkdtempSync(join(tmpdir(), 'pki-test-'))
-  const path = join(folder, `${++files}.pem`)
+  tempDir ??= mkdtempSync(join(tmpdir(), 'pki-test-'))
+  const path = join(tempDir, `${++files}.pem`)
   writeFileSync(path, text, { mode: 0o600 })
   return path
 }
 
 /** Removes all files that `fileWith` has written. */
 export const removeFiles = (): void => {
-  if (folder !== undefined) rmSync(folder, { recursive: true, force: true })
-  folder = undefined
+  if (tempDir !== undefined) rmSync(tempDir, { recursive: true, force: true })
+  tempDir = undefined
 }
 
 /** Standard output of openssl; throws with its standard error. */

@@ -8,15 +8,15 @@ import { refusedDigestFailure } from '../../src/plan/steps/refused-digest.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf } from './acts.js'
-import { changed, cluster, down, runs, unit } from './change/worlds.js'
+import { changed, cluster, down, runs, unit } from './change/fixtures.js'
 import { expectWording, finding, mentioning } from './findings.js'
-import * as w from './world.js'
+import * as w from './fixtures.js'
 
 describe('the error for a refused plan', () => {
   it('lists the differences, the state and the next step for a running unfinished bootstrap', () => {
     const marked = w.but(w.runningHost, { bootstrapMarker: w.marker })
     const broken = (member: Member) => ({ ...marked(member), ...w.files({ key: undefined })(marked(member)) })
-    const observed = w.world(w.hostsOf(marked, broken, w.waitingHost))
+    const observed = w.observedState(w.hostsOf(marked, broken, w.waitingHost))
     const plan = blockedOf(makePlan(w.desired, observed, { now: w.now }))
     expect(plan.differences).toMatchObject([
       { member: w.names[1], aspect: 'certificate', detail: mentioning('/etc/kubernetes/ssl/etcd-key.pem') },
@@ -30,14 +30,14 @@ describe('the error for a refused plan', () => {
 
   it('identifies the member whose journal may show the cause', () => {
     const down = w.butService(w.runningHost, { activeState: 'failed', subState: 'failed' })
-    const observed = w.world(w.hostsOf(w.runningHost, down, down))
+    const observed = w.observedState(w.hostsOf(w.runningHost, down, down))
     expect(blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now }))).facts.member).toBe(
       'etcd-10.0.0.1',
     )
   })
 
   it("prints each host's problem together with its fix", () => {
-    const observed = w.world(w.hostsOf(w.but(w.bareHost, { init: 'init' })))
+    const observed = w.observedState(w.hostsOf(w.but(w.bareHost, { init: 'init' })))
     const plan = blockedOf(makePlan(w.desired, observed, { now: w.now }))
     expect(findingsOf(plan)).toEqual([finding('no-systemd', w.names[0]!)])
     const findings = plan.findings.map((one) => ({ ...one, problem: 'PROBLEM', next: 'REMEDY' }))

@@ -6,9 +6,9 @@ import { variableForFlag } from '../../src/etcd/settings/environment.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, findingsOf, shortly } from './acts.js'
-import { changed, planOf } from './change/worlds.js'
+import { changed, planOf } from './change/fixtures.js'
 import { finding } from './findings.js'
-import * as w from './world.js'
+import * as w from './fixtures.js'
 
 const UNIT = '/etc/systemd/system/etcd.service'
 const second = w.members[1]!
@@ -77,7 +77,7 @@ it('a bootstrap is refused if a unit without data sets the same directories by v
     process: undefined,
     hasMemberData: false,
   })
-  const ready = w.world(w.hostsOf(w.bareHost, (member) => lost(w.runningHost(member)), w.bareHost))
+  const ready = w.observedState(w.hostsOf(w.bareHost, (member) => lost(w.runningHost(member)), w.bareHost))
   const plan = makePlan(w.desired, ready, { now: w.now })
   expect(planKind(plan)).toBe('blocked')
   expect(findingsOf(plan)).toContainEqual(finding('other-etcd', second.name, 'etcd.service', '/var/lib/etcd'))

@@ -11,8 +11,8 @@ import type { Outcome } from '../../src/report/outcome.js'
 import { renderOutputs } from '../../src/report/outputs.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { readyOf } from './acts.js'
-import { changed, planOf } from './change/worlds.js'
-import * as w from './world.js'
+import { changed, planOf } from './change/fixtures.js'
+import * as w from './fixtures.js'
 
 const SECRET = 'hunter2'
 
@@ -77,7 +77,7 @@ describe.each(Object.entries(UNITS))('a secret in a hand-written unit, %s', (_, 
     const marked = w.but(w.waitingHost, { bootstrapMarker: w.marker })
     const written = w.but(marked, withUnit(text)(w.waitingHost(w.members[1]!)))
     const hosts = w.hostsOf(marked, written, marked)
-    const observed = w.world(hosts)
+    const observed = w.observedState(hosts)
     const plan = makePlan(w.desired, observed, { now: w.now })
     expect(planKind(plan)).toBe('bootstrap')
     expect(everything(plan, observed)).toContain('its unit differs')
@@ -97,7 +97,7 @@ describe.each(Object.entries(UNITS))('a secret in a hand-written unit, %s', (_, 
     const running = w.runningHost(w.members[1]!)
     const host = { ...running, ...withUnit(text)(running), process: { ...running.process!, argv } }
     const hosts = w.hostsOf(w.waitingHost, () => ({ ...host, bootstrapMarker: w.marker }), w.waitingHost)
-    const observed = w.world(hosts)
+    const observed = w.observedState(hosts)
     expect(everything(makePlan(w.desired, observed, { now: w.now }), observed)).not.toContain(SECRET)
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { isUnitOfCluster } from '../../src/plan/members/membership-change.js'
 import { findSurvivors } from '../../src/plan/state/survivors.js'
-import * as w from './world.js'
+import * as w from './fixtures.js'
 
 const members = w.members.map((member, at) => ({ ...member, peerUrl: `https://[fd00::${at + 1}]:2380` }))
 const listed = w.cluster.members.map((row, at) => ({
@@ -13,7 +13,7 @@ const listed = w.cluster.members.map((row, at) => ({
 describe('a member that is listed with another spelling of its peer URL', () => {
   it('is reported under its name in hosts when the quorum lacks it', () => {
     const of = { clusterId: w.cluster.clusterId, memberId: listed[0]!.id }
-    const observed = w.world([], { offlineData: [{ member: w.names[0]!, of, members: listed }] })
+    const observed = w.observedState([], { offlineData: [{ member: w.names[0]!, of, members: listed }] })
     expect(findSurvivors({ members }, observed)?.missing).toEqual(w.names.slice(1))
   })
 

@@ -7,8 +7,8 @@ import { membersIn } from '../../src/plan/stage.js'
 import { planJson } from '../../src/report/json.js'
 import { memberAt } from '../pki/members.js'
 import { blockedOf, readyOf } from './acts.js'
-import { options, planOf, situation } from './adopted/plain-world.js'
-import * as w from './world.js'
+import { options, planOf, situation } from './adopted/plain-cluster.js'
+import * as w from './fixtures.js'
 
 describe('the intermediate target of one step of a multi-step run', () => {
   const [one, two, three] = w.members
@@ -27,7 +27,7 @@ describe('the intermediate target of one step of a multi-step run', () => {
     storageVersion: '',
     isLeader: false,
   }))
-  const observed = w.world([...w.convergedWorld.hosts, w.bareHost(request.members[2]!)], {
+  const observed = w.observedState([...w.convergedState.hosts, w.bareHost(request.members[2]!)], {
     cluster: { ...w.cluster, statuses },
   })
   const current = { ...w.desired, release: { ...w.desired.release, version: '3.5.30' } }

@@ -13,8 +13,8 @@ import {
   shownPlan,
 } from '../../src/plan/plan.js'
 import { planJson } from '../../src/report/json.js'
-import { changed } from './change/worlds.js'
-import * as w from './world.js'
+import { changed } from './change/fixtures.js'
+import * as w from './fixtures.js'
 
 const row = { id: '8e9e', name: '', peerUrls: ['https://10.0.0.9:2380'] }
 
@@ -49,14 +49,14 @@ describe('the error for a refused plan', () => {
 
 describe('the reported kind of a plan', () => {
   it.each<readonly [string, Observed, PlanKind, string]>([
-    ['is bootstrap for blank hosts', w.freshWorld, 'bootstrap', 'bootstrap'],
+    ['is bootstrap for blank hosts', w.freshState, 'bootstrap', 'bootstrap'],
     [
       'is bootstrap while marker files remain',
       changed({ 0: () => ({ bootstrapMarker: w.marker }) }),
       'bootstrap',
       'bootstrap',
     ],
-    ['is none for a converged cluster', w.convergedWorld, 'none', 'none'],
+    ['is none for a converged cluster', w.convergedState, 'none', 'none'],
     [
       'is change for a change that an earlier run left unconfirmed',
       changed({ 0: () => ({ unconfirmed: true }) }),
@@ -65,7 +65,7 @@ describe('the reported kind of a plan', () => {
     ],
     [
       'is blocked if only one host has data',
-      w.world(w.hostsOf(w.runningHost, w.bareHost, w.bareHost)),
+      w.observedState(w.hostsOf(w.runningHost, w.bareHost, w.bareHost)),
       'blocked',
       'blocked',
     ],

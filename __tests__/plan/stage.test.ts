@@ -3,15 +3,15 @@ import type { Observed } from '../../src/cluster/observed.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { stageKindsOf } from '../../src/plan/stages/planners.js'
 import { findingsOf, stagesOf } from './acts.js'
-import { changed, down, running, service } from './change/worlds.js'
+import { changed, down, running, service } from './change/fixtures.js'
 import { digestFor } from './digest.fixture.js'
-import * as w from './world.js'
+import * as w from './fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const marked = w.but(w.runningHost, { bootstrapMarker: w.marker })
-const left = (index: number, world: Observed): Observed => ({
-  ...world,
-  hosts: world.hosts.map((host, at) => (at === index ? { ...host, unconfirmed: true } : host)),
+const left = (index: number, observed: Observed): Observed => ({
+  ...observed,
+  hosts: observed.hosts.map((host, at) => (at === index ? { ...host, unconfirmed: true } : host)),
 })
 const planOf = (observed: Observed) => makePlan(w.desired, observed, { now: w.now })
 
@@ -19,17 +19,17 @@ const planOf = (observed: Observed) => makePlan(w.desired, observed, { now: w.no
 const CASES: readonly [name: string, world: Observed, stages: readonly string[]][] = [
   [
     'a bootstrap',
-    w.freshWorld,
+    w.freshState,
     ['fetch: 1 2 3', 'prepare: 1 2 3', 'bootstrap: 1 2 3', 'guard: 1 2 3', 'verify: 1 2 3', 'confirm: 1 2 3'],
   ],
   [
     'a bootstrap whose members all run, which still writes markers and adds the WAL check to every unit',
-    w.world(w.hostsOf(w.waitingHost, w.waitingHost, w.waitingHost)),
+    w.observedState(w.hostsOf(w.waitingHost, w.waitingHost, w.waitingHost)),
     ['prepare: 1 2 3', 'guard: 1 2 3', 'verify: 1 2 3', 'confirm: 1 2 3'],
   ],
   [
     'remaining bootstrap markers',
-    w.world(w.hostsOf(w.runningHost, marked, w.runningHost), { cluster: w.cluster }),
+    w.observedState(w.hostsOf(w.runningHost, marked, w.runningHost), { cluster: w.cluster }),
     ['verify: 1 2 3', 'confirm: 2'],
   ],
   ['nothing', changed({}), []],
@@ -72,8 +72,8 @@ const numbered = (members: readonly string[]): string =>
   [...new Set(members)].map((name) => [one, two, three].indexOf(name) + 1).join(' ')
 
 describe('the steps of a plan', () => {
-  it.each(CASES)('are the expected ones for %s', (_, world, stages) => {
-    const plan = planOf(world)
+  it.each(CASES)('are the expected ones for %s', (_, observed, stages) => {
+    const plan = planOf(observed)
     expect(findingsOf(plan)).toEqual([])
     expect(
       stagesOf(plan).map(({ kind, items }) => `${kind}: ${numbered(items.map(({ member }) => member))}`),
@@ -82,14 +82,14 @@ describe('the steps of a plan', () => {
 
   it('follow a fixed order, each at most once', () => {
     const contents = stageKindsOf('deploy')
-    for (const [, world] of CASES) {
-      const kinds = stagesOf(planOf(world)).map(({ kind }) => kind)
+    for (const [, observed] of CASES) {
+      const kinds = stagesOf(planOf(observed)).map(({ kind }) => kind)
       expect(kinds).toEqual(contents.filter((kind) => kinds.includes(kind)))
     }
   })
 
   it('explain what happens to a change that an earlier run left unconfirmed', () => {
-    const reasons = CASES.flatMap(([, world]) => stagesOf(planOf(world)))
+    const reasons = CASES.flatMap(([, observed]) => stagesOf(planOf(observed)))
       .filter(({ kind }) => kind === 'revert-leftovers')
       .flatMap(({ items }) => items.map(({ reason }) => reason))
     expect(reasons).toEqual([
@@ -99,7 +99,7 @@ describe('the steps of a plan', () => {
   })
 
   it('keep their digest if only an unconfirmed change is added, since the host rolls that back anyway', () => {
-    const digest = (world: Observed) => digestFor(planOf(world), w.desired)
+    const digest = (observed: Observed) => digestFor(planOf(observed), w.desired)
     const before = changed({ 0: service({ unitFileState: 'disabled' }) })
     expect(digest(left(1, before))).toBe(digest(before))
     expect(digest(before)).not.toBe(digest(changed({})))

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { mermaidLabel } from '../../src/report/markdown.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { diagramsIn } from './mermaid-parser.js'
-import { OUTCOMES, reverted, rolled } from './outcomes.js'
+import { OUTCOMES, rolledBackUpgrade, rolled } from './outcomes.js'
 
 describe('the mermaid diagrams of the summary', () => {
   it.each(['a plan', 'health that passed', 'health that failed', 'commit latencies', 'nothing to do'])(
@@ -20,7 +20,7 @@ describe('the mermaid diagrams of the summary', () => {
     expect(renderSummary(rolled(3))).toContain('<summary><b>Timeline</b></summary>\n\n```mermaid'))
 
   it('show a failure in red, followed by the rollback', () => {
-    const [gantt = ''] = diagramsIn(renderSummary(reverted()))
+    const [gantt = ''] = diagramsIn(renderSummary(rolledBackUpgrade()))
     expect(gantt).toContain('become healthy (failed) · 3.0 s :crit, ')
     expect(gantt).toContain('roll back · 2.5 s :done, ')
   })

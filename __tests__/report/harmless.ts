@@ -2,7 +2,7 @@ import { marked, type Token, type Tokens } from 'marked'
 import { expect } from 'vitest'
 import { renderSummary } from '../../src/report/summary.js'
 import { diagramsIn } from './mermaid-parser.js'
-import { reverted, rolled } from './outcomes.js'
+import { rolledBackUpgrade, rolled } from './outcomes.js'
 import { problemsOfKind } from './samples.js'
 
 const walk = (tokens: readonly Token[]): readonly Token[] =>
@@ -58,7 +58,7 @@ export interface Lines {
 /** Asserts that the page of a run with these lines in all its lists is well-formed and below 1 MiB. */
 export const expectBounded = (a: Lines, b: Lines, c: Lines): void => {
   const lines = ({ text, many }: Lines) => Array<string>(many).fill(text)
-  const base = reverted()
+  const base = rolledBackUpgrade()
   const items = lines(a).map((reason) => ({ member: 'm', reason }))
   const stages = [{ kind: 'correct' as const, items }]
   const files = lines(b).map((path) => ({ member: 'm', path, before: '', after: '', diff: lines(c) }))

@@ -13,9 +13,9 @@ import { replayFile } from '../../src/replay.js'
 import { renderReportJson, REPORT_SCHEMA } from '../../src/report/json.js'
 import { replay } from '../../src/report/replay.js'
 import { IS_LONG_RUN } from '../long.js'
-import { anyWorld } from '../plan/any-world.js'
-import { changed, running, unit } from '../plan/change/worlds.js'
-import * as w from '../plan/world.js'
+import { anyObserved } from '../plan/any-observed.js'
+import { changed, running, unit } from '../plan/change/fixtures.js'
+import * as w from '../plan/fixtures.js'
 import { outcome } from './samples.js'
 
 const reportOf = (observed: Observed, desired: Desired = w.desired): string => {
@@ -34,7 +34,7 @@ const SAME = 'The plan is the same as in the report.'
 describe('replaying a JSON report', () => {
   it('reproduces the plan in a report, for any observed state', () => {
     fc.assert(
-      fc.property(anyWorld, (observed) => {
+      fc.property(anyObserved, (observed) => {
         const { same, lines } = replay(reportOf(observed))
         expect(lines.slice(-2).join('\n')).toContain(SAME)
         expect(same).toBe(true)
@@ -50,16 +50,16 @@ describe('replaying a JSON report', () => {
       (report: string) => Buffer.from(`\ufeff${report}\r\n`, 'utf16le'),
     ],
   ])('reads a report that was saved in %s', (_, saved) => {
-    const folder = mkdtempSync(join(tmpdir(), 'replay-test-'))
+    const dir = mkdtempSync(join(tmpdir(), 'replay-test-'))
     const said = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
     try {
-      const path = join(folder, 'report.json')
+      const path = join(dir, 'report.json')
       writeFileSync(path, saved(reportOf(running('3.6.14', '3.6.14', '3.6.14'))))
       expect(replayFile(path)).toBe(0)
       expect(said).toHaveBeenLastCalledWith(`${SAME}\n`)
     } finally {
       said.mockRestore()
-      rmSync(folder, { recursive: true })
+      rmSync(dir, { recursive: true })
     }
   })
 
@@ -95,7 +95,7 @@ describe('replaying a JSON report', () => {
     const reword = (name: string, value: unknown) =>
       name !== 'member' && typeof value === 'string' && value.includes(' ') ? 'other words' : value
     fc.assert(
-      fc.property(anyWorld, (observed) => {
+      fc.property(anyObserved, (observed) => {
         const { same, lines } = replay(edited(reportOf(observed), reword))
         expect(same, lines.join('\n')).toBe(true)
       }),
@@ -150,7 +150,7 @@ describe('replaying a JSON report', () => {
   })
 
   it('does not warn about an omitted hook command', () => {
-    const report = reportOf(w.convergedWorld, {
+    const report = reportOf(w.convergedState, {
       ...w.desired,
       roll: { ...w.desired.roll, afterMember: 'true' },
     })
@@ -182,7 +182,7 @@ describe('replaying a JSON report', () => {
 
 describe('the field names and values in a report', () => {
   it('keep their released spelling after internal renames', () => {
-    const { plan } = JSON.parse(reportOf(w.freshWorld))
+    const { plan } = JSON.parse(reportOf(w.freshState))
     expect(plan.stages.map(({ kind }: { kind: string }) => kind)).toContain('found')
 
     const observed = changed({ 0: () => ({ handshake: { kind: 'broken' } }) }, { offlineData: [] })

@@ -3,7 +3,7 @@ import { SaxesParser } from 'saxes'
 import { describe, expect, it } from 'vitest'
 import { renderJunit } from '../../src/report/junit.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { problemsOfKind, outcome, sick, verdict } from './samples.js'
+import { problemsOfKind, outcome, unhealthyEndpoint, verdict } from './samples.js'
 
 interface Element {
   readonly name: string
@@ -65,7 +65,7 @@ describe('the JUnit report', () => {
   })
 
   it('reports what failed and why', () => {
-    const endpoints = [...verdict().endpoints.slice(0, 2), sick(3, 'deadline exceeded')]
+    const endpoints = [...verdict().endpoints.slice(0, 2), unhealthyEndpoint(3, 'deadline exceeded')]
     const problems = ['one is down', 'no quorum']
     const failure = { what: 'two things', each: ['"a" <b> & c', 'd'] }
     const of = outcome({
@@ -93,7 +93,10 @@ describe('the JUnit report', () => {
     fc.assert(
       fc.property(any, any, (error, failure) => {
         const of = outcome({
-          verdict: verdict({ endpoints: [sick(1, error)], problems: problemsOfKind('down', [failure]) }),
+          verdict: verdict({
+            endpoints: [unhealthyEndpoint(1, error)],
+            problems: problemsOfKind('down', [failure]),
+          }),
           failure: { what: failure, each: [error] },
         })
         expect(casesOf(of)).toHaveLength(3)

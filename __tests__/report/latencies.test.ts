@@ -4,13 +4,13 @@ import { commitLatencyLines } from '../../src/report/lines.js'
 import { renderOutputs } from '../../src/report/outputs.js'
 import { statusLines } from '../../src/report/status-table.js'
 import { renderSummary } from '../../src/report/summary.js'
-import { endpoint, outcome, sick, verdict } from './samples.js'
+import { endpoint, outcome, unhealthyEndpoint, verdict } from './samples.js'
 
 it('reports how each read latency was measured', () => {
   const endpoints = [
     withLatency(endpoint(1), { latencyMs: 0.4, latencyMethod: 'reads' }, 'etcdctl'),
     withLatency(endpoint(2), undefined, 'etcdctl'),
-    withLatency({ ...sick(3, 'context deadline exceeded'), tookMs: 2000 }, undefined, 'etcdctl'),
+    withLatency({ ...unhealthyEndpoint(3, 'context deadline exceeded'), tookMs: 2000 }, undefined, 'etcdctl'),
   ]
   const checked = outcome({ verdict: verdict({ endpoints }), readings: { from: 'hosts', members: [] } })
   const outputs = renderOutputs(checked)

@@ -1,11 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { renderReportJson } from '../../src/report/json.js'
 import { finalSentence, planLines, verdictLines } from '../../src/report/lines.js'
-import { problemsOfKind, blockedPlan, bootstrapPlan, endpoint, outcome, sick, verdict } from './samples.js'
+import {
+  problemsOfKind,
+  blockedPlan,
+  bootstrapPlan,
+  endpoint,
+  outcome,
+  unhealthyEndpoint,
+  verdict,
+} from './samples.js'
 
 describe('the log of a health check', () => {
   it('prints the lines of etcdctl endpoint health, in order', () => {
-    const endpoints = [endpoint(1, { took: '2.210885ms' }), sick(2, 'context deadline exceeded')]
+    const endpoints = [endpoint(1, { took: '2.210885ms' }), unhealthyEndpoint(2, 'context deadline exceeded')]
     expect(
       verdictLines(
         verdict({

@@ -8,7 +8,7 @@ import {
   endpoint,
   outcome,
   rollPlan,
-  sick,
+  unhealthyEndpoint,
   verdict,
 } from './samples.js'
 
@@ -88,7 +88,7 @@ export const rolled = (count: number): Outcome => {
 }
 
 /** A rolling upgrade in which the second of three members was rolled back. */
-export const reverted = (): Outcome => {
+export const rolledBackUpgrade = (): Outcome => {
   const [first = '', second = '', third = ''] = namesOf(3)
   const next = 'fix this problem and run again: the next run continues from here'
   return {
@@ -124,7 +124,11 @@ export const OUTCOMES: Readonly<Record<string, Outcome>> = {
     verdict: verdict({
       healthy: false,
       leader: '',
-      endpoints: [endpoint(1), sick(2, 'context deadline exceeded'), endpoint(3, { alarms: ['NOSPACE'] })],
+      endpoints: [
+        endpoint(1),
+        unhealthyEndpoint(2, 'context deadline exceeded'),
+        endpoint(3, { alarms: ['NOSPACE'] }),
+      ],
       problems: problemsOfKind('down', ['etcd-192.168.1.2 is unhealthy: context deadline exceeded']),
     }),
     failure: { what: 'the cluster is not healthy after 60.0 s', next: 'look at systemctl status' },
@@ -153,9 +157,9 @@ export const OUTCOMES: Readonly<Record<string, Outcome>> = {
   'a roll of 3': rolled(3),
   'a roll of 5': rolled(5),
   'a roll of 7': rolled(7),
-  'a member reverted': reverted(),
+  'a member reverted': rolledBackUpgrade(),
   'a cancelled roll': {
-    ...reverted(),
+    ...rolledBackUpgrade(),
     cancelled: true,
     failure: { what: 'the run was cancelled', why: 'by SIGINT', next: 'run' },
   },

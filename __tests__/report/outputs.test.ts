@@ -4,7 +4,15 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { shownPlan, type ShownPlan } from '../../src/plan/plan.js'
 import { OUTPUT_NAMES, renderOutputs } from '../../src/report/outputs.js'
-import { blockedPlan, bootstrapPlan, endpoint, outcome, rollPlan, sick, verdict } from './samples.js'
+import {
+  blockedPlan,
+  bootstrapPlan,
+  endpoint,
+  outcome,
+  rollPlan,
+  unhealthyEndpoint,
+  verdict,
+} from './samples.js'
 
 const JSON_OUTPUTS = ['latencies', 'commit-latencies', 'endpoints', 'members', 'plan'] as const
 
@@ -65,7 +73,10 @@ describe("rendering the action's outputs", () => {
       outcome({
         healthy: false,
         failure: { what: 'it failed' },
-        verdict: verdict({ healthy: false, endpoints: [endpoint(1), sick(2, 'context deadline exceeded')] }),
+        verdict: verdict({
+          healthy: false,
+          endpoints: [endpoint(1), unhealthyEndpoint(2, 'context deadline exceeded')],
+        }),
       }),
     )
     expect(outputs.healthy).toBe('false')
@@ -154,7 +165,9 @@ describe("rendering the action's outputs", () => {
           changed: fc.boolean(),
           verdict: fc.option(
             fc
-              .record({ endpoints: fc.subarray([endpoint(1), sick(2, 'no route'), endpoint(3)]) })
+              .record({
+                endpoints: fc.subarray([endpoint(1), unhealthyEndpoint(2, 'no route'), endpoint(3)]),
+              })
               .map(verdict),
             { nil: undefined },
           ),

@@ -7,10 +7,10 @@ import { planRun } from '../../src/plan/make-plan.js'
 import { shownPlan } from '../../src/plan/plan.js'
 import { recordFacts } from '../../src/plan/record.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { changed, cluster, down, running, statuses, unit } from '../plan/change/worlds.js'
+import { changed, cluster, down, running, statuses, unit } from '../plan/change/fixtures.js'
 import { digestFor } from '../plan/digest.fixture.js'
 import { outcome } from './samples.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 
 /** Returns the outcome of a run in `plan` mode for this observed state. */
 export const planned = (observed: Observed, change: Partial<Desired> = {}): Outcome => {
@@ -55,7 +55,7 @@ export const PLANS = {
     hosts: older.hosts.map((host) => ({ ...host, binDir: { ...host.binDir, availableBytes: 0 } })),
   }),
   none: planned(changed({}, { cluster })),
-  bootstrap: planned(w.freshWorld),
+  bootstrap: planned(w.freshState),
   roll: planned(changed(all(otherUnit), { cluster })),
   'one that differs': planned(changed({ 1: otherUnit }, { cluster })),
   'two minors': planned(running('3.4.23', '3.4.23', '3.4.23')),

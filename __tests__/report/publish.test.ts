@@ -11,8 +11,8 @@ import { parseRecorded } from '../../src/report/recorded.js'
 import { makeSecretRegistry, redactAll } from '../../src/report/redact.js'
 import { replay } from '../../src/report/replay.js'
 import { textOf } from '../docs/pages.js'
-import { running } from '../plan/change/worlds.js'
-import * as w from '../plan/world.js'
+import { running } from '../plan/change/fixtures.js'
+import * as w from '../plan/fixtures.js'
 import { outcome } from './samples.js'
 
 /** Fields whose keys are data. */

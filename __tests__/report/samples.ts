@@ -22,7 +22,7 @@ export const endpoint = (number: number, more: Partial<EndpointHealth> = {}): En
   ...more,
 })
 
-export const sick = (number: number, error: string): EndpointHealth =>
+export const unhealthyEndpoint = (number: number, error: string): EndpointHealth =>
   endpoint(number, {
     healthy: false,
     took: '',

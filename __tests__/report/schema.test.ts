@@ -6,8 +6,8 @@ import { shownPlan } from '../../src/plan/plan.js'
 import { recordFacts } from '../../src/plan/record.js'
 import { renderReportJson } from '../../src/report/json.js'
 import { textOf } from '../docs/pages.js'
-import { anyWorld } from '../plan/any-world.js'
-import * as w from '../plan/world.js'
+import { anyObserved } from '../plan/any-observed.js'
+import * as w from '../plan/fixtures.js'
 import { blockedPlan, bootstrapPlan, outcome } from './samples.js'
 import { schemaFaults } from './schema.js'
 
@@ -39,7 +39,7 @@ describe('docs/report.schema.json', () => {
 
   it('describes the recorded facts and the plan for any observed state', () => {
     fc.assert(
-      fc.property(anyWorld, (observed) => {
+      fc.property(anyObserved, (observed) => {
         const plan = shownPlan(makePlan(w.desired, observed, { now: w.now }))
         expect(schemaFaults(documentOf({ plan, recorded: recordFacts(w.desired, observed, w.now) }))).toEqual(
           [],

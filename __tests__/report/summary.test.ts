@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { renderSummary } from '../../src/report/summary.js'
-import { OUTCOMES, reverted, rolled } from './outcomes.js'
-import { blockedPlan, bootstrapPlan, endpoint, outcome, sick, verdict } from './samples.js'
+import { OUTCOMES, rolledBackUpgrade, rolled } from './outcomes.js'
+import { blockedPlan, bootstrapPlan, endpoint, outcome, unhealthyEndpoint, verdict } from './samples.js'
 
 /** Decodes the character references in a page. */
 const read = (page: string): string =>
@@ -59,7 +59,7 @@ describe('the heading of the summary', () => {
 
 describe('a failure in the summary', () => {
   it('has its next step in a separate paragraph', () => {
-    const page = pageOf(reverted())
+    const page = pageOf(rolledBackUpgrade())
     expect(page).toContain(
       '**Failed:** etcd-192.168.1.2 did not become healthy after its restart: etcd exited; it was rolled back.\n\n' +
         '**Next:** fix this problem and run again: the next run continues from here.\n',
@@ -101,7 +101,7 @@ describe('members in the summary', () => {
   })
 
   it('are shown by their endpoint if their name is unknown', () => {
-    const endpoints = [{ ...sick(2, 'refused'), name: '' }]
+    const endpoints = [{ ...unhealthyEndpoint(2, 'refused'), name: '' }]
     expect(pageOf(outcome({ verdict: verdict({ endpoints }) }))).toContain(
       '| https://192.168.1.2:2379 | ❌ unhealthy: refused |',
     )
@@ -119,7 +119,7 @@ describe('members in the summary', () => {
   })
 
   it('are shown as last observed if there is no final health check', () => {
-    expect(pageOf(reverted())).toContain(
+    expect(pageOf(rolledBackUpgrade())).toContain(
       [
         '| etcd-192.168.1.1 | ✅ healthy | 3.5.16 → 3.6.14 | follower | updated: release, unit |',
         '| etcd-192.168.1.2 | ✅ healthy | 3.5.16 | leader → follower | ⏪ rolled back: release, unit |',
@@ -140,7 +140,7 @@ describe('checks in the summary', () => {
   it.each([
     ['a rolling change of 3 members', rolled(3), false],
     ['a health check that passed', outcome({ operation: 'health' }), false],
-    ['a member that was rolled back', reverted(), true],
+    ['a member that was rolled back', rolledBackUpgrade(), true],
     ['a health check that failed', OUTCOMES['health that failed']!, true],
     [
       'a failed health check after a successful rolling change',
@@ -159,7 +159,7 @@ describe('checks in the summary', () => {
   })
 
   it('show the condition that failed, and the checks before and after it', () => {
-    const page = pageOf(reverted())
+    const page = pageOf(rolledBackUpgrade())
     expect(page).toContain('| etcd-192.168.1.2 | ✅ 120 ms | ❌ 3.7 s: "service runs" failed | – | – | – |')
     expect(page).toContain(
       '- etcd-192.168.1.2, healthy after its restart: condition "service runs" failed: etcd exited\n\n',
@@ -217,7 +217,7 @@ it('the summary shows commit latencies, warnings, notes, certificate expiry and 
       certificateDaysLeft: 42,
       runUrl: 'https://ci.example/run/1',
     }),
-    verdict: verdict({ notes: ['one more member'], endpoints: [endpoint(1), sick(2, 'x')] }),
+    verdict: verdict({ notes: ['one more member'], endpoints: [endpoint(1), unhealthyEndpoint(2, 'x')] }),
   })
   expect(page).toContain('| https://192.168.1.1:2379 | 3.0 | 9.0 | 12.5 |')
   expect(page).toContain('- old release')

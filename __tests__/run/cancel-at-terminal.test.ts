@@ -52,9 +52,9 @@ it.each([
   const { task, run } = setUp(['good', behaviour, 'good'])
   const desired = { health: { timeoutMs: 20_000 }, roll: { soakMs, afterMember: '' } }
   const policy = rolloutPolicy({ inputs: { desired }, signal } as Run)
-  const restart = (member: string) => run.world.restart(member).finally(() => send('SIGINT'))
+  const restart = (member: string) => run.driver.restart(member).finally(() => send('SIGINT'))
   const failure = await failureOf(
-    rollingRestartEngine(task, policy, { ...run.world, restart }, signal, DEFAULT_RULES, {}),
+    rollingRestartEngine(task, policy, { ...run.driver, restart }, signal, DEFAULT_RULES, {}),
   )
   expect(failure.result).toMatchObject({ ...result, untouched: ['etcd-1', 'etcd-3'] })
 })

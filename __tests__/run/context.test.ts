@@ -19,8 +19,8 @@ const setUp = (gaps: readonly number[] = []) => {
     live: { set: (text: string) => void live.push(text), clear: () => void live.push('') },
   } as unknown as Run
   let turn = 0
-  const canary = { takeTurnGap: () => gaps[turn++] ?? 0 } as WriteProbe
-  return { ...rolloutListener(run, canary, { members: [] }), live, lines, notices, progress }
+  const probe = { takeTurnGap: () => gaps[turn++] ?? 0 } as WriteProbe
+  return { ...rolloutListener(run, probe, { members: [] }), live, lines, notices, progress }
 }
 
 describe('progress reporting during a rolling change', () => {

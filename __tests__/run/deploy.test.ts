@@ -12,8 +12,8 @@ import { decideNextStep } from '../../src/run/deploy/decide.js'
 import { progressGuard } from '../../src/run/deploy/requirements.js'
 import { retryWhileBlocked } from '../../src/run/deploy/settle.js'
 import type { Run } from '../../src/run/run.js'
-import { running } from '../plan/change/worlds.js'
-import * as w from '../plan/world.js'
+import { running } from '../plan/change/fixtures.js'
+import * as w from '../plan/fixtures.js'
 
 const LEFT_OUT = {
   release: { ...w.desired.release, version: '' },
@@ -46,25 +46,25 @@ const digestOf = (observed: Observed, change: Partial<Desired> = {}): string => 
 describe('planning a deploy', () => {
   it('records and prints the plan with its digest', () => {
     const { run, lines } = runOf({ mode: 'plan' })
-    expect(planKind(decideNextStep(run, w.freshWorld).plan)).toBe('bootstrap')
+    expect(planKind(decideNextStep(run, w.freshState).plan)).toBe('bootstrap')
     expect(planKind(run.progress.plan!)).toBe('bootstrap')
     expect(run.progress.planDigest).toMatch(/^[0-9a-f]{64}$/)
     expect(lines.at(-1)).toBe(`plan digest: ${run.progress.planDigest}`)
   })
 
   it('gives plan and deploy the same digest', () => {
-    expect(digestOf(w.freshWorld, { mode: 'plan' })).toBe(digestOf(w.freshWorld))
+    expect(digestOf(w.freshState, { mode: 'plan' })).toBe(digestOf(w.freshState))
   })
 
   it('allows a deploy whose plan matches expect-plan', () => {
-    const expectPlan = digestOf(w.freshWorld)
-    expect(digestOf(w.freshWorld, { expectPlan })).toBe(expectPlan)
+    const expectPlan = digestOf(w.freshState)
+    expect(digestOf(w.freshState, { expectPlan })).toBe(expectPlan)
   })
 
   it('resolves the unconfirmed changes of an earlier run before it checks expect-plan', () => {
-    const hosts = w.convergedWorld.hosts.map((host) => ({ ...host, unconfirmed: true }))
+    const hosts = w.convergedState.hosts.map((host) => ({ ...host, unconfirmed: true }))
     const { run, lines } = runOf({ expectPlan: 'ab' })
-    const { plan } = decideNextStep(run, { ...w.convergedWorld, hosts })
+    const { plan } = decideNextStep(run, { ...w.convergedState, hosts })
     expect(plan.stages.map(({ kind }) => kind)).toEqual(['revert-leftovers', 'verify'])
     // The files may still be rolled back, so this is not yet the plan of the run.
     expect(run.progress).toMatchObject({ plan: undefined, planDigest: undefined })
@@ -72,13 +72,13 @@ describe('planning a deploy', () => {
       `confirm or roll back ${hosts.map(({ member }) => member).join(', ')}: an earlier run left its change unconfirmed`,
       'the rest is planned after that',
     ])
-    expect(() => decideNextStep(run, w.convergedWorld)).toThrow('expect-plan')
+    expect(() => decideNextStep(run, w.convergedState)).toThrow('expect-plan')
   })
 
   it('refuses a deploy whose plan does not match expect-plan, and prints both digests', () => {
-    const expectPlan = digestOf(w.freshWorld)
+    const expectPlan = digestOf(w.freshState)
     const { run } = runOf({ expectPlan })
-    expect(() => decideNextStep(run, w.convergedWorld)).toThrow(
+    expect(() => decideNextStep(run, w.convergedState)).toThrow(
       expect.objectContaining({
         message: expect.stringMatching(
           new RegExp(`this plan has the digest [0-9a-f]{64}, expect-plan is ${expectPlan}`),
@@ -90,7 +90,7 @@ describe('planning a deploy', () => {
 
   it('throws if the plan is blocked', () => {
     const { run } = runOf()
-    const broken = w.world(w.hostsOf(w.runningHost, w.bareHost, w.bareHost))
+    const broken = w.observedState(w.hostsOf(w.runningHost, w.bareHost, w.bareHost))
     expect(() => decideNextStep(run, broken)).toThrow()
     expect(run.progress).toMatchObject({ plan: { kind: 'blocked' }, planDigest: undefined })
   })
@@ -142,14 +142,14 @@ describe('planning an upgrade across several minor versions', () => {
 })
 
 describe('planning a deploy without version and cluster-token', () => {
-  const unitOfBefore = w.world(
+  const unitOfBefore = w.observedState(
     w.hostsOf(w.bareHost, w.bareHost, w.bareHost).map((host, index) => ({
       ...host,
       service: w.readyHost(w.members[index]!).service,
     })),
   )
   it.each([
-    ['on bare hosts', w.freshWorld],
+    ['on bare hosts', w.freshState],
     ['with the units of an abandoned bootstrap', unitOfBefore],
   ])('generates a new token for each bootstrap, without changing the digest: %s', (_, observed) => {
     const decided = [1, 2].map(() => {
@@ -174,15 +174,15 @@ describe('planning a deploy without version and cluster-token', () => {
     const note = (clusterToken: string) => bootstrapMarker(withToken({ ...w.desired, release }, clusterToken))
     const noted = w.but(w.bareHost, { bootstrapMarker: note('begun') })
     const { run } = runOf(LEFT_OUT)
-    expect(decideNextStep(run, w.world(w.hostsOf(noted, noted, noted))).target.etcd.clusterToken).toBe(
-      'begun',
-    )
-    expect(run.progress.planDigest).toBe(digestOf(w.freshWorld, LEFT_OUT))
+    expect(
+      decideNextStep(run, w.observedState(w.hostsOf(noted, noted, noted))).target.etcd.clusterToken,
+    ).toBe('begun')
+    expect(run.progress.planDigest).toBe(digestOf(w.freshState, LEFT_OUT))
   })
 
   it('gives different releases different digests', () => {
     const asked = { ...LEFT_OUT, release: { ...w.desired.release, version: '3.5.33' } }
-    expect(digestOf(w.freshWorld, asked)).not.toBe(digestOf(w.freshWorld, LEFT_OUT))
+    expect(digestOf(w.freshState, asked)).not.toBe(digestOf(w.freshState, LEFT_OUT))
   })
 
   it('prints the release that it keeps, and warns about its missing fixes', () => {
@@ -206,7 +206,7 @@ describe('planning a deploy without version and cluster-token', () => {
   it.each(['', '3.6.15'])(
     'warns about fixes that the default release lacks when a cluster is created with version "%s"',
     (version) => {
-      expect(warningsFor(version, w.freshWorld)).toEqual([
+      expect(warningsFor(version, w.freshState)).toEqual([
         'etcd 3.6.15 lacks fixes for security or data safety: a power failure after a defragmentation can bring the old database back; ' +
           'a read with an empty range end can show keys that its user may not read. To get them, set version to 3.6.18. ' +
           'Its checksums are not built in, so also set archive-sha256 from https://github.com/etcd-io/etcd/releases/download/v3.6.18/SHA256SUMS',
@@ -222,20 +222,20 @@ describe('planning a deploy without version and cluster-token', () => {
   })
 
   it('does not repeat the release warning of input validation, and gives none for a release with all fixes', () => {
-    expect(warningsFor('3.6.14', w.freshWorld)).toEqual([])
-    expect(warningsFor('3.6.18', w.freshWorld)).toEqual([])
-    expect(warningsFor('3.7.3', w.freshWorld)).toEqual([expect.stringContaining('set version to 3.7.5')])
+    expect(warningsFor('3.6.14', w.freshState)).toEqual([])
+    expect(warningsFor('3.6.18', w.freshState)).toEqual([])
+    expect(warningsFor('3.7.3', w.freshState)).toEqual([expect.stringContaining('set version to 3.7.5')])
   })
 })
 
-const settled = w.convergedWorld
+const settled = w.convergedState
 const unsettled: Observed = {
   ...settled,
   hosts: settled.hosts.map((host, index) => ({ ...host, unconfirmed: index === 1 })),
 }
 
 /** Simulates observations that are blocked until number `passesAt`, counted from 1. */
-const look = async (first: Observed, passesAt: number, later = first) => {
+const observeUntilReady = async (first: Observed, passesAt: number, later = first) => {
   let looks = 1
   const { observed: seen } = await retryWhileBlocked(
     { observed: first },
@@ -255,11 +255,11 @@ describe("a deploy that may be blocked by an earlier run's unconfirmed change", 
     ['again until the plan is no longer blocked', unsettled, 3, 3],
     ['at most four times', unsettled, 99, 4],
   ])('reads the state of the hosts %s', async (_, first, passesAt, looks) => {
-    expect(await look(first, passesAt)).toEqual({ seen: first, looks })
+    expect(await observeUntilReady(first, passesAt)).toEqual({ seen: first, looks })
   })
 
   it('continues with the new state once the host has rolled the change back', async () => {
-    expect(await look(unsettled, 99, settled)).toEqual({ seen: settled, looks: 2 })
+    expect(await observeUntilReady(unsettled, 99, settled)).toEqual({ seen: settled, looks: 2 })
   })
 })
 

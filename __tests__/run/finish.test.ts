@@ -54,17 +54,17 @@ describe('a run whose output and summary files cannot be written', () => {
 const PARTIAL = '.partial-0b0a9e3c-6f0e-4c3e-9a57-0d6f3b1c2d4e-'
 
 describe('cleanup of temporary files on the runner', () => {
-  let folder: string
+  let dir: string
   let said: string[]
   let warned: string[]
   const ci = {
     info: (line: string) => void said.push(line),
     warning: (message: Message) => void warned.push(renderMessage(message)),
   }
-  const place = () => ({ cacheDir: join(folder, 'cache'), tempDir: join(folder, 'temp') })
+  const place = () => ({ cacheDir: join(dir, 'cache'), tempDir: join(dir, 'temp') })
 
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-left-'))
+    dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-left-'))
     said = []
     warned = []
     const { cacheDir, tempDir } = place()
@@ -79,7 +79,7 @@ describe('cleanup of temporary files on the runner', () => {
       writeFile(join(tempDir, 'report.json'), '{}'),
     ])
   })
-  afterEach(() => rm(folder, { recursive: true }))
+  afterEach(() => rm(dir, { recursive: true }))
 
   it('removes the files of this run, but not those of other runs', async () => {
     await cleanUpAfterMainStep(ci, place(), { at: 'after "Plan"', partial: PARTIAL, finished: true })
@@ -107,10 +107,10 @@ describe('cleanup of temporary files on the runner', () => {
   })
 
   it('tolerates missing directories', async () => {
-    await rm(folder, { recursive: true })
+    await rm(dir, { recursive: true })
     await cleanUpAfterMainStep(ci, place(), { at: '', partial: PARTIAL, finished: true })
     expect(said).toEqual(['Nothing was left on this machine.'])
-    await mkdir(folder)
+    await mkdir(dir)
   })
 
   it('without a post step, removes only old temporary files', async () => {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { RolloutTask } from '../../src/engine/driver.js'
 import { turnVariables } from '../../src/run/context/hooks.js'
-import { changed, runs } from '../plan/change/worlds.js'
-import * as w from '../plan/world.js'
+import { changed, runs } from '../plan/change/fixtures.js'
+import * as w from '../plan/fixtures.js'
 
 const name = w.names[0]!
 // The member runs 3.6.14, and somebody has installed a later binary since.

@@ -8,25 +8,25 @@ import { findMembers } from '../../src/run/locate/for-queries.js'
 import type { Run } from '../../src/run/run.js'
 import type { HostSession } from '../../src/ssh/host-session.js'
 import { localSession } from '../host/local-session.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 
-const folder = mkdtempSync(join(tmpdir(), 'paths-found-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const tempDir = mkdtempSync(join(tmpdir(), 'paths-found-'))
+afterAll(() => rmSync(tempDir, { recursive: true }))
 
-const folderWith = (name: string, ...files: string[]): string => {
-  mkdirSync(join(folder, name))
-  for (const file of files) writeFileSync(join(folder, name, file), '')
-  return join(folder, name)
+const directoryWith = (name: string, ...files: string[]): string => {
+  mkdirSync(join(tempDir, name))
+  for (const file of files) writeFileSync(join(tempDir, name, file), '')
+  return join(tempDir, name)
 }
-const [bin, pki] = [folderWith('bin', 'etcdctl'), folderWith('pki', 'etcd.pem')]
-const own = folderWith('own', 'etcdctl', 'etcd.pem')
+const [bin, pki] = [directoryWith('bin', 'etcdctl'), directoryWith('pki', 'etcd.pem')]
+const own = directoryWith('own', 'etcdctl', 'etcd.pem')
 
 /** The unit that a deploy with non-default directories has written. */
 const unit = wantedUnit(
   { ...w.desired, layout: { ...w.desired.layout, binDir: bin, caDir: pki } },
   w.members[0]!,
 )
-const unitFile = join(folder, 'etcd.service')
+const unitFile = join(tempDir, 'etcd.service')
 beforeEach(() => writeFileSync(unitFile, unit))
 
 /**
@@ -47,7 +47,7 @@ const found = async (givenPlaces: Partial<Layout>, defaults: Partial<Layout> = {
       return local.run(command)
     },
   }
-  const { binDir, caDir } = (await findMembers(run, [host], folder)).sites[0]!.layout
+  const { binDir, caDir } = (await findMembers(run, [host], tempDir)).sites[0]!.layout
   return { binDir, caDir, trips }
 }
 

@@ -10,7 +10,7 @@ import { makeRedactor } from '../../src/report/redact.js'
 import { makeMaterials } from '../../src/run/context/materials.js'
 import { environmentWithCredentials, hookEnvironment } from '../../src/runner/shell.js'
 import { deploy, problemsIn, readWith } from '../inputs/setting.js'
-import { type Handler, makeArchive, withFolder, withServer } from '../runner/mirror.fixture.js'
+import { type Handler, makeArchive, withTempDir, withServer } from '../runner/mirror.fixture.js'
 import { healthRun } from './health-run.fixture.js'
 
 const WITH_LOGIN = 'https://ci:hunter%2F22^@mirror.example.com/etcd/'
@@ -19,8 +19,8 @@ const BASIC = btoa('ci:hunter/22^')
 const readMirror = (url: string) => readWith({ ...deploy, 'download-base-url': url })
 
 it("a run downloads SHA256SUMS and the archive with the mirror's credentials, and logs no part of them", () =>
-  withFolder((folder) => {
-    const made = makeArchive(folder)
+  withTempDir((dir) => {
+    const made = makeArchive(dir)
     const guarded: Handler = ({ headers, url = '' }, response) =>
       headers.authorization === `Basic ${BASIC}`
         ? response.end(url.endsWith('SUMS') ? `${made.sha256}  ${made.fileName}\n` : made.bytes)
@@ -31,7 +31,7 @@ it("a run downloads SHA256SUMS and the archive with the mirror's credentials, an
       const run = healthRun(texts, (line) => lines.push(line))
       const materials = makeMaterials({
         ...run,
-        environment: { ...run.environment, cacheDir: join(folder, 'cache') },
+        environment: { ...run.environment, cacheDir: join(dir, 'cache') },
       })
       expect(await materials.archiveFor('x86_64', '9.9.9')).toMatchObject({ sha256: made.sha256 })
       expect(lines).toContain(`Downloading ${url}/v9.9.9/${made.fileName}`)

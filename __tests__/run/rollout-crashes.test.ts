@@ -7,9 +7,9 @@ import type { Plan } from '../../src/plan/plan.js'
 import { withHistories } from '../../src/run/deploy/upgrade-evidence.js'
 import { audit, crashed, journalOutput, started } from '../host/journal.fixture.js'
 import { findingsOf, readyOf } from '../plan/acts.js'
-import { changed, cluster, down, running, statuses, unit } from '../plan/change/worlds.js'
+import { changed, cluster, down, running, statuses, unit } from '../plan/change/fixtures.js'
 import { finding } from '../plan/findings.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 
 const [first, second, third] = w.names as [string, string, string]
 const [OLD, NEW] = ['3.5.33', '3.6.14']

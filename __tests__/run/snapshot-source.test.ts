@@ -10,7 +10,7 @@ import { prepareSource, type SourceContext } from '../../src/run/restore/source.
 import { newRun, type RunOptions, type Run } from '../../src/run/run.js'
 import { altered, BIG_ENDIAN_SNAPSHOT, SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { localSession, SHELLS } from '../host/local-session.js'
-import { ownFolder } from '../host/private-directory.js'
+import { privateDirectory } from '../host/private-directory.js'
 import { deploy, now, readWith, type Texts } from '../inputs/setting.js'
 
 const digest = (bytes: Uint8Array): Buffer => createHash('sha256').update(bytes).digest()
@@ -28,18 +28,18 @@ const PADDED = Buffer.concat([DATABASE, Buffer.alloc(6 << 20)])
 const BIG = Buffer.concat([PADDED, digest(PADDED)])
 const nameOf = (day: number, cluster = 'c1'): string => `etcd-${cluster}-2026010${day}T000000Z-rev2.db`
 
-let folder: string
+let tempDir: string
 let logged: string[]
 let run: Run
 beforeEach(() => {
-  folder = ownFolder('source')
+  tempDir = privateDirectory('source')
   logged = []
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 const store = (name: string, bytes: Uint8Array | string): string => {
-  writeFileSync(join(folder, name), bytes)
-  return join(folder, name)
+  writeFileSync(join(tempDir, name), bytes)
+  return join(tempDir, name)
 }
 
 const prepare = (from: string, more: Texts = {}) => {
@@ -56,7 +56,7 @@ const prepare = (from: string, more: Texts = {}) => {
   const read = readWith({ ...deploy, operation: 'restore', 'restore-from': from, ...more })
   const inputs = {
     ...read,
-    desired: { ...read.desired, snapshot: { ...read.desired.snapshot, dir: folder } },
+    desired: { ...read.desired, snapshot: { ...read.desired.snapshot, dir: tempDir } },
   }
   run = newRun({ ci, inputs, startedAt: now, signal: new AbortController().signal } as RunOptions)
   return prepareSource(run)
@@ -91,7 +91,7 @@ describe('a snapshot file on the runner that is given to a restore', async () =>
     ['encrypted, then compressed', gzipSync(SEALED)],
   ])('may be %s, regardless of its file name', async (_, bytes) => {
     const path = store(`${nameOf(1)}.age`, bytes)
-    const { snapshot } = await (await prepare(folder, keys))([], { clusterId: '' })
+    const { snapshot } = await (await prepare(tempDir, keys))([], { clusterId: '' })
     const sha256 = digest(SNAPSHOT).toString('hex')
     expect(snapshot).toMatchObject({
       path,
@@ -100,7 +100,7 @@ describe('a snapshot file on the runner that is given to a restore', async () =>
       hasHash: true,
       time: '2026-01-01T00:00:00Z',
     })
-    expect(readdirSync(folder)).toHaveLength(1)
+    expect(readdirSync(tempDir)).toHaveLength(1)
   })
 
   it.each([
@@ -137,7 +137,7 @@ describe('a snapshot file on the runner that is given to a restore', async () =>
   it('is refused with advice if it needs another input or is a directory', async () => {
     await expect(prepare(store('a.db', SEALED))).rejects.toThrow('set snapshot-identity')
     await expect(prepare(store('db', DATABASE))).rejects.toThrow('set allow-unhashed-snapshot: true')
-    await expect(prepare(folder)).rejects.toThrow('it is a directory with 2 entries')
+    await expect(prepare(tempDir)).rejects.toThrow('it is a directory with 2 entries')
   })
 
   it('has no minor version if its cluster was still at 3.0', async () => {
@@ -159,8 +159,8 @@ describe.each(SHELLS)('a restore from a snapshot on the hosts, using $name', ({ 
   const open = async (from: string, context: SourceContext = { clusterId: 'c1' }, more: Texts = {}) =>
     (await prepare(from, more))(sessions.slice(0, 1), context)
   const destinations = () => {
-    mkdirSync(join(folder, 'to'))
-    return sessions.map((session) => ({ session, path: join(folder, 'to', session.member) }))
+    mkdirSync(join(tempDir, 'to'))
+    return sessions.map((session) => ({ session, path: join(tempDir, 'to', session.member) }))
   }
 
   it.each(BAD_FILES)(
@@ -191,7 +191,7 @@ describe.each(SHELLS)('a restore from a snapshot on the hosts, using $name', ({ 
   })
 
   it('treats a path that exists nowhere as an invalid input', async () => {
-    await expect(open(join(folder, 'no', 'such.db'))).rejects.toThrow('no such file on this machine, nor on')
+    await expect(open(join(tempDir, 'no', 'such.db'))).rejects.toThrow('no such file on this machine, nor on')
     expect(run.progress.hasInvalidInput).toBe(true)
   })
 
@@ -239,7 +239,7 @@ describe.each(SHELLS)('a restore from a snapshot on the hosts, using $name', ({ 
       await expect(source.deliver(to)).rejects.toThrow('the copy does not have the SHA-256')
       rmSync(path)
       await expect(source.deliver(to)).rejects.toThrow(/no such file|is not there/i)
-      expect(readdirSync(join(folder, 'to'))).toEqual([])
+      expect(readdirSync(join(tempDir, 'to'))).toEqual([])
     },
   )
 })

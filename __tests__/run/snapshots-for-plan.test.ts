@@ -4,13 +4,13 @@ import { keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
 import { snapshotsForPlan } from '../../src/run/backup/snapshots.js'
 import type { Run } from '../../src/run/run.js'
 import { localSession } from '../host/local-session.js'
-import { ownFolder } from '../host/private-directory.js'
-import * as w from '../plan/world.js'
+import { privateDirectory } from '../host/private-directory.js'
+import * as w from '../plan/fixtures.js'
 
 it.skipIf(process.getuid?.() !== 0)(
   'a deploy marks only the snapshots that the same run took as in use',
   async () => {
-    const [session, dir] = [localSession(), ownFolder('own-snapshots-')]
+    const [session, dir] = [localSession(), privateDirectory('own-snapshots-')]
     onTestFinished(() => rmSync(dir, { recursive: true }))
     const record = {
       release: '3.5.30',

@@ -6,7 +6,7 @@ import * as operation from '../../src/run/deploy/deploy.js'
 import { failureBeforeAnyChange } from '../../src/run/locate/search.js'
 import { performOperation } from '../../src/run/operations.js'
 import type { Progress, Run } from '../../src/run/run.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 
 afterEach(() => void vi.restoreAllMocks())
 
@@ -33,9 +33,9 @@ const stateAfter = async (work: Partial<Progress>, fail: (run: Run) => unknown) 
   return (error as Failure).facts.state
 }
 
-const refuseDigest = (run: Run) => decideNextStep(run, w.convergedWorld)
+const refuseDigest = (run: Run) => decideNextStep(run, w.convergedState)
 const refusePlan = (run: Run) =>
-  decideNextStep(run, w.world(w.hostsOf(w.runningHost, w.bareHost, w.bareHost)))
+  decideNextStep(run, w.observedState(w.hostsOf(w.runningHost, w.bareHost, w.bareHost)))
 const failToFindMember = () => {
   throw failureBeforeAnyChange({ what: 'no etcd was found' })
 }

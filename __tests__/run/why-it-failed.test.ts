@@ -4,7 +4,7 @@ import type { HealthVerdict } from '../../src/health/verdict.js'
 import type { Site } from '../../src/host/site.js'
 import { withFailureExplained } from '../../src/run/ending/why-it-failed.js'
 import type { Run } from '../../src/run/run.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 import { endpoint, verdict } from '../report/samples.js'
 
 interface Host {

@@ -15,7 +15,7 @@ import { describe, expect, it } from 'vitest'
 import type { DesiredRelease } from '../../src/cluster/desired.js'
 import { type Arch, newestPinned } from '../../src/etcd/releases/release.js'
 import { findCached, obtainArchive, type ObtainedArchive, withPartialFile } from '../../src/runner/archive.js'
-import { type Handler, makeArchive, sha256, withFolder, withServer } from './mirror.fixture.js'
+import { type Handler, makeArchive, sha256, withTempDir, withServer } from './mirror.fixture.js'
 
 const LIMITS = { stallMs: 20_000, attempts: 2, backoffMs: 1 }
 const RELEASE: DesiredRelease = { version: '9.9.9', downloadBaseUrl: '', archive: '', archiveSha256: [] }
@@ -57,14 +57,14 @@ const obtain = ({ release, files = {}, arch = 'amd64', cacheDir }: Attempt) => {
 const PATH = '/v9.9.9/etcd-v9.9.9-linux-amd64.tar.gz'
 const SUMS = '/v9.9.9/SHA256SUMS'
 
-const everyFile = (folder: string): string[] =>
-  existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort() : []
+const everyFile = (dir: string): string[] =>
+  existsSync(dir) ? readdirSync(dir, { recursive: true, encoding: 'utf8' }).sort() : []
 
 describe('a release archive from a mirror', () => {
   it('is downloaded once, checked against archive-sha256, then found in the cache', () =>
-    withFolder(async (folder) => {
-      const made = makeArchive(folder)
-      const cacheDir = join(folder, 'cache')
+    withTempDir(async (dir) => {
+      const made = makeArchive(dir)
+      const cacheDir = join(dir, 'cache')
       const attempt: Attempt = {
         cacheDir,
         files: { [PATH]: made.bytes },
@@ -85,9 +85,9 @@ describe('a release archive from a mirror', () => {
     }))
 
   it('is downloaded again when the cached one was damaged', () =>
-    withFolder(async (folder) => {
-      const made = makeArchive(folder)
-      const cacheDir = join(folder, 'cache')
+    withTempDir(async (dir) => {
+      const made = makeArchive(dir)
+      const cacheDir = join(dir, 'cache')
       const attempt: Attempt = {
         cacheDir,
         files: { [PATH]: made.bytes },
@@ -101,11 +101,11 @@ describe('a release archive from a mirror', () => {
     }))
 
   it('is checked against SHA256SUMS if no digest is pinned, with a warning that this cannot detect forgery', () =>
-    withFolder(async (folder) => {
-      const made = makeArchive(folder)
+    withTempDir(async (dir) => {
+      const made = makeArchive(dir)
       const sums = `${'0'.repeat(64)}  other.tar.gz\n${made.sha256}  ${made.fileName}\n`
       const { archive, warnings } = await obtain({
-        cacheDir: join(folder, 'cache'),
+        cacheDir: join(dir, 'cache'),
         files: { [PATH]: made.bytes, [SUMS]: sums },
       })
       expect(archive?.sha256).toBe(made.sha256)
@@ -174,12 +174,12 @@ describe('a release archive from a mirror', () => {
       ),
     },
   ])('is refused if it $title', ({ files, release, arch, error: expected }) =>
-    withFolder(async (folder) => {
-      const cacheDir = join(folder, 'cache')
+    withTempDir(async (dir) => {
+      const cacheDir = join(dir, 'cache')
       const { error, archive } = await obtain({
         cacheDir,
         arch,
-        files: files(makeArchive(folder).bytes) ?? {},
+        files: files(makeArchive(dir).bytes) ?? {},
         ...(release ? { release } : {}),
       })
       expect(archive).toBeUndefined()
@@ -194,12 +194,12 @@ describe('a local release archive', () => {
     ['without archive-sha256', false],
     ['even with its archive-sha256', true],
   ])('of another version is refused %s, with the version to set', (_, hasDigest) =>
-    withFolder(async (folder) => {
-      const made = makeArchive(folder, '3.5.30')
-      const archive = join(folder, 'etcd.tgz')
+    withTempDir(async (dir) => {
+      const made = makeArchive(dir, '3.5.30')
+      const archive = join(dir, 'etcd.tgz')
       renameSync(made.path, archive)
       const release = { version: '3.6.15', archive, archiveSha256: hasDigest ? digest(made.sha256) : [] }
-      const { error } = await obtain({ cacheDir: folder, release })
+      const { error } = await obtain({ cacheDir: dir, release })
       expect(error).toMatch(
         /etcd\.tgz contains etcd 3\.5\.30, but this run needs 3\.6\.15.*set version to 3\.5\.30/,
       )
@@ -208,14 +208,14 @@ describe('a local release archive', () => {
   )
 
   it('for another architecture is refused, with advice to use {arch}', () =>
-    withFolder(async (folder) => {
-      const release = { version: '3.6.15', archive: makeArchive(folder, '3.6.15').path }
-      const { error } = await obtain({ cacheDir: folder, release, arch: 'arm64' })
+    withTempDir(async (dir) => {
+      const release = { version: '3.6.15', archive: makeArchive(dir, '3.6.15').path }
+      const { error } = await obtain({ cacheDir: dir, release, arch: 'arm64' })
       expect(error).toMatch(/is for amd64, but this run needs arm64.*\{arch\}/)
     }))
 
   it('of another version still supplies etcdctl if archive-sha256 matches', () =>
-    withFolder(async (cacheDir) => {
+    withTempDir(async (cacheDir) => {
       const { path, sha256: sum } = makeArchive(cacheDir, '3.5.30')
       const release = { ...RELEASE, archive: path, archiveSha256: digest(sum) }
       const options = { release, arch: 'amd64', cacheDir, warn: () => {}, isForTools: true } as const
@@ -223,74 +223,74 @@ describe('a local release archive', () => {
     }))
 
   it('is used in place, with {arch} substituted and without a download', () =>
-    withFolder(async (folder) => {
-      const made = makeArchive(folder)
+    withTempDir(async (dir) => {
+      const made = makeArchive(dir)
       const release = {
-        archive: join(folder, 'etcd-v9.9.9-linux-{arch}.tar.gz'),
+        archive: join(dir, 'etcd-v9.9.9-linux-{arch}.tar.gz'),
         archiveSha256: digest(made.sha256),
       }
-      const { archive, requests, warnings } = await obtain({ cacheDir: join(folder, 'cache'), release })
+      const { archive, requests, warnings } = await obtain({ cacheDir: join(dir, 'cache'), release })
       expect(archive).toEqual({ path: made.path, sha256: made.sha256, origin: 'archive' })
       expect(requests).toEqual([])
       expect(warnings).toEqual([])
     }))
 
   it('is used with a warning if no digest is known', () =>
-    withFolder(async (folder) => {
-      const made = makeArchive(folder)
-      const { archive, warnings } = await obtain({ cacheDir: folder, release: { archive: made.path } })
+    withTempDir(async (dir) => {
+      const made = makeArchive(dir)
+      const { archive, warnings } = await obtain({ cacheDir: dir, release: { archive: made.path } })
       expect(archive?.sha256).toBe(made.sha256)
       expect(warnings).toEqual([expect.stringContaining(made.sha256)])
     }))
 
-  it.each<{ title: string; prepare: (folder: string) => Partial<DesiredRelease>; error: RegExp }>([
+  it.each<{ title: string; prepare: (dir: string) => Partial<DesiredRelease>; error: RegExp }>([
     {
       title: 'does not exist',
-      prepare: (folder) => ({ archive: join(folder, 'none-{arch}.tar.gz') }),
+      prepare: (dir) => ({ archive: join(dir, 'none-{arch}.tar.gz') }),
       error: /archive: there is no file .*none-amd64\.tar\.gz on this machine; give the path/,
     },
     {
       title: 'is a directory',
-      prepare: (folder) => ({ archive: folder }),
+      prepare: (dir) => ({ archive: dir }),
       error: /there is no file/,
     },
     {
       title: 'is a zip file',
-      prepare: (folder) => {
-        writeFileSync(join(folder, 'a.zip'), `PK${'x'.repeat(2_000_000)}`)
-        return { archive: join(folder, 'a.zip') }
+      prepare: (dir) => {
+        writeFileSync(join(dir, 'a.zip'), `PK${'x'.repeat(2_000_000)}`)
+        return { archive: join(dir, 'a.zip') }
       },
       error:
         /cannot be used: it is not a \.tar\.gz archive; give etcd-v9\.9\.9-linux-amd64\.tar\.gz as it was published/,
     },
     {
       title: 'is too small to be a release',
-      prepare: (folder) => {
-        execFileSync('tar', ['-czf', join(folder, 'a.tgz'), '-C', '/', 'etc/hostname'])
-        return { archive: join(folder, 'a.tgz') }
+      prepare: (dir) => {
+        execFileSync('tar', ['-czf', join(dir, 'a.tgz'), '-C', '/', 'etc/hostname'])
+        return { archive: join(dir, 'a.tgz') }
       },
       error: /it is only \d+ bytes long, too short for an etcd release/,
     },
     {
       title: 'is a custom build of a pinned version without archive-sha256',
-      prepare: (folder) => ({ version: '3.5.30', archive: makeArchive(folder, '3.5.30').path }),
+      prepare: (dir) => ({ version: '3.5.30', archive: makeArchive(dir, '3.5.30').path }),
       error:
         /\(the checksum pinned for etcd 3\.5\.30 on amd64\); it is not used; .* archive that you built, set archive-sha256 to its checksum/,
     },
   ])('is refused and left unchanged if it $title', ({ prepare, error: expected }) =>
-    withFolder(async (folder) => {
-      const release = prepare(folder)
-      const before = everyFile(folder)
-      const { error } = await obtain({ cacheDir: join(folder, 'cache'), release })
+    withTempDir(async (dir) => {
+      const release = prepare(dir)
+      const before = everyFile(dir)
+      const { error } = await obtain({ cacheDir: join(dir, 'cache'), release })
       expect(error).toMatch(expected)
-      expect(everyFile(folder)).toEqual(before)
+      expect(everyFile(dir)).toEqual(before)
     }),
   )
 })
 
 describe('writing to the download cache', () => {
   it('stores a file under its digest only once it is complete', () =>
-    withFolder(async (cacheDir) => {
+    withTempDir(async (cacheDir) => {
       const digest = sha256('text')
       const kept = await withPartialFile(cacheDir, async (path, keep) => {
         writeFileSync(path, 'text')
@@ -303,7 +303,7 @@ describe('writing to the download cache', () => {
     }))
 
   it('deletes a file that was not kept, and the files of failed work', () =>
-    withFolder(async (cacheDir) => {
+    withTempDir(async (cacheDir) => {
       await withPartialFile(cacheDir, (path) => Promise.resolve(writeFileSync(path, 'text')))
       const failing = withPartialFile(cacheDir, (path) => {
         mkdirSync(path)
@@ -315,16 +315,16 @@ describe('writing to the download cache', () => {
     }))
 
   it('reports that the cache directory cannot be created', () =>
-    withFolder(async (folder) => {
-      writeFileSync(join(folder, 'file'), '')
-      await expect(withPartialFile(join(folder, 'file', 'cache'), () => Promise.resolve())).rejects.toThrow(
+    withTempDir(async (dir) => {
+      writeFileSync(join(dir, 'file'), '')
+      await expect(withPartialFile(join(dir, 'file', 'cache'), () => Promise.resolve())).rejects.toThrow(
         /cannot create the cache directory .*: ENOTDIR; point RUNNER_TOOL_CACHE/,
       )
     }))
 })
 
 it('a cached download that does not match its digest is deleted', () =>
-  withFolder(async (cacheDir) => {
+  withTempDir(async (cacheDir) => {
     const digest = sha256('text')
     mkdirSync(join(cacheDir, digest))
     writeFileSync(join(cacheDir, digest, 'file'), 'other')

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { downloadFile } from '../../src/runner/download.js'
-import { withFolder, withServer, type Handler } from './mirror.fixture.js'
+import { withTempDir, withServer, type Handler } from './mirror.fixture.js'
 
 const LIMITS = { stallMs: 20_000, attempts: 3, backoffMs: 1 }
 
@@ -10,11 +10,11 @@ describe('download errors and retry messages', () => {
     const { error, retries } = await withServer(
       (_, response) => response.writeHead(500).end(),
       ({ url }) =>
-        withFolder(async (folder) => {
+        withTempDir(async (dir) => {
           const retries: string[] = []
           const error: unknown = await downloadFile(
             url.replace('http://', 'http://me:s3cret@'),
-            join(folder, 'f'),
+            join(dir, 'f'),
             {
               limits: LIMITS,
               onRetry: (sentence) => retries.push(sentence),
@@ -39,8 +39,8 @@ describe('aborting a download', () => {
     setTimeout(() => control.abort(reason), 50)
     const limits = { ...LIMITS, backoffMs: 20_000 }
     await withServer(handler, ({ url }) =>
-      withFolder(async (folder) => {
-        const work = downloadFile(url, join(folder, 'f'), { limits, signal: control.signal })
+      withTempDir(async (dir) => {
+        const work = downloadFile(url, join(dir, 'f'), { limits, signal: control.signal })
         await expect(work).rejects.toBe(reason)
       }),
     )

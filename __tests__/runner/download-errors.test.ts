@@ -10,7 +10,7 @@ import { explainPermanentError } from '../../src/runner/download-errors.js'
 import { downloadFile } from '../../src/runner/download.js'
 import { runSigner } from '../../src/runner/shell.js'
 import { makeCa } from '../pki/openssl.js'
-import { type Handler, withFolder } from './mirror.fixture.js'
+import { type Handler, withTempDir } from './mirror.fixture.js'
 
 beforeEach(() => {
   for (const name of ['http_proxy', 'https_proxy', 'no_proxy'])
@@ -48,10 +48,10 @@ const refusingProxy = async (status: number) => {
 }
 
 const failure = (url: string) =>
-  withFolder(async (folder) => {
+  withTempDir(async (dir) => {
     let retries = 0
     const options = { limits: { attempts: 2, backoffMs: 1 }, onRetry: () => void retries++ }
-    const error: unknown = await downloadFile(`${url}/f`, join(folder, 'f'), options).catch((e: unknown) => e)
+    const error: unknown = await downloadFile(`${url}/f`, join(dir, 'f'), options).catch((e: unknown) => e)
     return { retries, message: String(error) }
   })
 

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { DOWNLOAD_LIMITS, downloadFile } from '../../src/runner/download.js'
-import { type Handler, withFolder, withServer } from './mirror.fixture.js'
+import { type Handler, withTempDir, withServer } from './mirror.fixture.js'
 
 const BODY = Buffer.from('0123456789'.repeat(10_000))
 
@@ -22,8 +22,8 @@ describe('the minimum download speed', () => {
     }
     const limits = { stallMs: 30_000, windowMs: 500, minBytes: 4000, attempts: 2, backoffMs: 1 }
     const error: unknown = await withServer(drip, ({ url }) =>
-      withFolder((folder) =>
-        downloadFile(`${url}/file`, join(folder, 'file'), {
+      withTempDir((dir) =>
+        downloadFile(`${url}/file`, join(dir, 'file'), {
           limits,
           onRetry: (sentence) => void retries.push(sentence),
         }).catch((failure: unknown) => failure),

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
 import { downloadFile, type DownloadOptions, downloadText } from '../../src/runner/download.js'
-import { type Handler, sha256, withFolder, withServer } from './mirror.fixture.js'
+import { type Handler, sha256, withTempDir, withServer } from './mirror.fixture.js'
 
 const BODY = Buffer.from('0123456789'.repeat(10_000))
 const LIMITS = {
@@ -27,8 +27,8 @@ interface Outcome {
 
 const download = (handler: Handler, options: Partial<DownloadOptions> = {}, path = '/file') =>
   withServer(handler, ({ url, requests }) =>
-    withFolder(async (folder): Promise<Outcome> => {
-      const file = join(folder, 'file')
+    withTempDir(async (dir): Promise<Outcome> => {
+      const file = join(dir, 'file')
       const retries: string[] = []
       const progress: (readonly [number, number | undefined])[] = []
       let hash: string | undefined
@@ -107,8 +107,8 @@ describe('downloadFile', () => {
             response.writeHead(307, { location: `${other.url}/there` }).end()
           },
           ({ url }) =>
-            withFolder((folder) =>
-              downloadFile(url.replace('http://', 'http://me:s%40cret@'), join(folder, 'f'), {
+            withTempDir((dir) =>
+              downloadFile(url.replace('http://', 'http://me:s%40cret@'), join(dir, 'f'), {
                 limits: LIMITS,
               }),
             ),
@@ -224,7 +224,7 @@ it('downloadText returns the response as text', () =>
   withServer(
     (_, response) => response.end('a  b\n'),
     ({ url }) =>
-      withFolder(async (folder) => {
-        expect(await downloadText(url, join(folder, 'sums'), { limits: LIMITS })).toBe('a  b\n')
+      withTempDir(async (dir) => {
+        expect(await downloadText(url, join(dir, 'sums'), { limits: LIMITS })).toBe('a  b\n')
       }),
   ))

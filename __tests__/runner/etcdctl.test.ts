@@ -10,11 +10,11 @@ import {
   runLocalEtcdctl,
   whyToolUnusable,
 } from '../../src/runner/etcdctl.js'
-import { makeArchive, withFolder } from './mirror.fixture.js'
+import { makeArchive, withTempDir } from './mirror.fixture.js'
 
 const withProgram = <T>(script: string, work: (program: string) => Promise<T>): Promise<T> =>
-  withFolder((folder) => {
-    const program = join(folder, 'etcdctl')
+  withTempDir((dir) => {
+    const program = join(dir, 'etcdctl')
     writeFileSync(program, `#!/bin/sh\n${script}\n`, { mode: 0o755 })
     return work(program)
   })
@@ -48,10 +48,10 @@ describe('running etcdctl on the runner', () => {
     }))
 
   it('recognizes the status 125 with which uutils 0.0.30 reports a timeout', () =>
-    withFolder(async (folder) => {
-      writeFileSync(join(folder, 'timeout'), '#!/bin/sh\nsleep 0.1\nexit 125\n', { mode: 0o755 })
+    withTempDir(async (dir) => {
+      writeFileSync(join(dir, 'timeout'), '#!/bin/sh\nsleep 0.1\nexit 125\n', { mode: 0o755 })
       const path = process.env['PATH']
-      process.env['PATH'] = `${folder}:${path}`
+      process.env['PATH'] = `${dir}:${path}`
       try {
         await expect(runLocalEtcdctl(['etcdctl'], 50)).rejects.toThrow('did not end within 50 ms')
         expect((await runLocalEtcdctl(['etcdctl'], 60_000)).code).toBe(125)
@@ -61,12 +61,12 @@ describe('running etcdctl on the runner', () => {
     }))
 
   it('prints nothing about directories on PATH that cannot be searched', () =>
-    withFolder(async (folder) => {
+    withTempDir(async (dir) => {
       // Unlike missing permissions, a symlink loop also stops root.
-      symlinkSync('loop', join(folder, 'loop'))
-      const unusual = join(folder, 'a "b"')
+      symlinkSync('loop', join(dir, 'loop'))
+      const unusual = join(dir, 'a "b"')
       symlinkSync('/usr/bin', unusual)
-      vi.stubEnv('PATH', `${folder}/loop:${unusual}`)
+      vi.stubEnv('PATH', `${dir}/loop:${unusual}`)
       const log = vi.spyOn(console, 'log')
       onTestFinished(() => {
         vi.unstubAllEnvs()
@@ -96,8 +96,8 @@ describe('running etcdctl on the runner', () => {
     }))
 
   it('returns exit status 127 for a missing binary', () =>
-    withFolder(async (folder) => {
-      const { code, stderr } = await runLocalEtcdctl([join(folder, 'none')], 20_000)
+    withTempDir(async (dir) => {
+      const { code, stderr } = await runLocalEtcdctl([join(dir, 'none')], 20_000)
       expect(code).toBe(127)
       expect(stderr).toMatch(/none/)
     }))
@@ -108,19 +108,19 @@ it('the environment of a child process omits unset variables', () =>
 
 describe('searching PATH for a binary', () => {
   it('returns the absolute path of the first executable match', () =>
-    withFolder(async (folder) => {
-      for (const name of ['text', 'folder', 'program', 'later']) mkdirSync(join(folder, name))
-      writeFileSync(join(folder, 'text', 'etcdctl'), '', { mode: 0o644 })
-      mkdirSync(join(folder, 'folder', 'etcdctl'))
-      writeFileSync(join(folder, 'program', 'etcdctl'), '', { mode: 0o755 })
-      writeFileSync(join(folder, 'later', 'etcdctl'), '', { mode: 0o755 })
+    withTempDir(async (dir) => {
+      for (const name of ['text', 'folder', 'program', 'later']) mkdirSync(join(dir, name))
+      writeFileSync(join(dir, 'text', 'etcdctl'), '', { mode: 0o644 })
+      mkdirSync(join(dir, 'folder', 'etcdctl'))
+      writeFileSync(join(dir, 'program', 'etcdctl'), '', { mode: 0o755 })
+      writeFileSync(join(dir, 'later', 'etcdctl'), '', { mode: 0o755 })
       const path = [
         '',
         'relative',
         '/none',
-        ...['text', 'folder', 'program', 'later'].map((name) => join(folder, name)),
+        ...['text', 'folder', 'program', 'later'].map((name) => join(dir, name)),
       ]
-      expect(await programOnPath('etcdctl', path.join(':'))).toBe(join(folder, 'program', 'etcdctl'))
+      expect(await programOnPath('etcdctl', path.join(':'))).toBe(join(dir, 'program', 'etcdctl'))
     }))
 
   it.each([undefined, '', '/none:/nowhere'])('finds nothing with the PATH %j', async (path) =>
@@ -144,8 +144,8 @@ describe('the check that etcdctl works on the runner', () => {
     ],
     ['reports a silent failure', '#!/bin/sh\nexit 3', /^"etcdctl version" ended with exit status 3$/],
   ])('%s', (_, text, why) =>
-    withFolder(async (folder) => {
-      const etcdctl = join(folder, 'etcdctl')
+    withTempDir(async (dir) => {
+      const etcdctl = join(dir, 'etcdctl')
       writeFileSync(etcdctl, text, { mode: 0o755 })
       const said = await whyToolUnusable(etcdctl)
       if (why === undefined) expect(said).toBeUndefined()
@@ -156,9 +156,9 @@ describe('the check that etcdctl works on the runner', () => {
 
 describe('getting etcdctl from a release archive', () => {
   it('extracts only etcdctl, and does so every time, so that a modified cached copy never runs', () =>
-    withFolder(async (folder) => {
-      const archive = makeArchive(folder)
-      const cacheDir = join(folder, 'cache')
+    withTempDir(async (dir) => {
+      const archive = makeArchive(dir)
+      const cacheDir = join(dir, 'cache')
       const etcdctl = await etcdctlFromArchive(archive, cacheDir)
       expect(etcdctl).toBe(join(cacheDir, archive.sha256, 'etcdctl'))
       expect((await runLocalEtcdctl([etcdctl, 'version'], 20_000)).stdout).toBe('made version\n')
@@ -176,18 +176,18 @@ describe('getting etcdctl from a release archive', () => {
     }))
 
   it('supports archives with a different layout', () =>
-    withFolder(async (folder) => {
-      const { sha256 } = makeArchive(folder)
-      const path = join(folder, 'own.tar.gz')
-      execFileSync('tar', ['-czf', path, '-C', join(folder, 'etcd-v9.9.9-linux-amd64'), './etcdctl'])
-      expect(await etcdctlFromArchive({ path, sha256 }, folder)).toBe(join(folder, sha256, 'etcdctl'))
+    withTempDir(async (dir) => {
+      const { sha256 } = makeArchive(dir)
+      const path = join(dir, 'own.tar.gz')
+      execFileSync('tar', ['-czf', path, '-C', join(dir, 'etcd-v9.9.9-linux-amd64'), './etcdctl'])
+      expect(await etcdctlFromArchive({ path, sha256 }, dir)).toBe(join(dir, sha256, 'etcdctl'))
     }))
 
   it('reports an archive without etcdctl, and a corrupt archive', () =>
-    withFolder(async (folder) => {
-      const path = join(folder, 'a.tar.gz')
+    withTempDir(async (dir) => {
+      const path = join(dir, 'a.tar.gz')
       execFileSync('tar', ['-czf', path, '-C', '/', 'etc/hostname'])
-      const cacheDir = join(folder, 'cache')
+      const cacheDir = join(dir, 'cache')
       await expect(etcdctlFromArchive({ path, sha256: 'a' }, cacheDir)).rejects.toThrow(
         /^no etcdctl in .*a\.tar\.gz; give a whole etcd release as archive, or install etcdctl on this machine\.$/,
       )
@@ -198,25 +198,25 @@ describe('getting etcdctl from a release archive', () => {
     }))
 })
 
-const put = (folder: string, name: string, mode = 0o755): void =>
-  writeFileSync(join(folder, name), '#!/bin/sh\n', { mode })
+const put = (dir: string, name: string, mode = 0o755): void =>
+  writeFileSync(join(dir, name), '#!/bin/sh\n', { mode })
 
 describe('the check for required tools on the runner', () => {
   it('passes if all tools exist in any PATH directory', () =>
-    withFolder(async (folder) => {
-      for (const name of ['a', 'b']) mkdirSync(join(folder, name))
-      put(join(folder, 'a'), 'tar')
-      put(join(folder, 'b'), 'gzip')
-      const path = ['a', 'b'].map((name) => join(folder, name)).join(':')
+    withTempDir(async (dir) => {
+      for (const name of ['a', 'b']) mkdirSync(join(dir, name))
+      put(join(dir, 'a'), 'tar')
+      put(join(dir, 'b'), 'gzip')
+      const path = ['a', 'b'].map((name) => join(dir, name)).join(':')
       await expect(requireTools(['tar', 'gzip'], path)).resolves.toBeUndefined()
-      expect(await programOnPath('gzip', path)).toBe(join(folder, 'b', 'gzip'))
+      expect(await programOnPath('gzip', path)).toBe(join(dir, 'b', 'gzip'))
     }))
 
   it('reports the missing tools, the searched PATH and what to install', () =>
-    withFolder(async (folder) => {
-      put(folder, 'tar', 0o644)
-      await expect(requireTools(['tar', 'gzip', 'timeout'], folder)).rejects.toThrow(
-        `this machine lacks tar and gzip and timeout: no directory in its PATH (${folder}) has them; no endpoint was queried; ` +
+    withTempDir(async (dir) => {
+      put(dir, 'tar', 0o644)
+      await expect(requireTools(['tar', 'gzip', 'timeout'], dir)).rejects.toThrow(
+        `this machine lacks tar and gzip and timeout: no directory in its PATH (${dir}) has them; no endpoint was queried; ` +
           'install tar and gzip and coreutils on this machine, or correct its PATH.',
       )
     }))

@@ -15,7 +15,7 @@ import { promisify } from 'node:util'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { parseAgeRecipient } from '../../src/inputs/parse.js'
 import { encryptStream, withSecretFile, writePrivately } from '../../src/runner/files.js'
-import { withFolder } from './mirror.fixture.js'
+import { withTempDir } from './mirror.fixture.js'
 
 let own: string
 beforeEach(async () => {
@@ -30,13 +30,13 @@ describe('writing private files on the runner', () => {
   it('creates a private directory and files regardless of the umask, and replaces older files', async () => {
     const before = process.umask(0)
     try {
-      const folder = join(own, 'a', 'b')
-      await writePrivately(folder, FILES)
-      await writePrivately(folder, { ...FILES, 'client.key': 'another\n' })
-      expect(await modeOf(folder)).toBe('700')
-      expect(await modeOf(join(folder, 'client.key'))).toBe('600')
-      expect(await readFile(join(folder, 'client.key'), 'utf8')).toBe('another\n')
-      expect((await readdir(folder)).sort()).toEqual(['client.crt', 'client.key'])
+      const dir = join(own, 'a', 'b')
+      await writePrivately(dir, FILES)
+      await writePrivately(dir, { ...FILES, 'client.key': 'another\n' })
+      expect(await modeOf(dir)).toBe('700')
+      expect(await modeOf(join(dir, 'client.key'))).toBe('600')
+      expect(await readFile(join(dir, 'client.key'), 'utf8')).toBe('another\n')
+      expect((await readdir(dir)).sort()).toEqual(['client.crt', 'client.key'])
     } finally {
       process.umask(before)
     }
@@ -52,19 +52,15 @@ describe('writing private files on the runner', () => {
     expect(await readFile(join(own, 'folder', 'client.key'), 'utf8')).toBe('secret\n')
   })
 
-  it.each<[string, (folder: string) => Promise<unknown>, RegExp]>([
-    ['that is a symlink', (folder) => symlink(own, folder), /ELOOP|ENOTDIR/],
-    [
-      'that others can write to',
-      (folder) => mkdir(folder).then(() => chmod(folder, 0o777)),
-      /others may write there/,
-    ],
+  it.each<[string, (dir: string) => Promise<unknown>, RegExp]>([
+    ['that is a symlink', (dir) => symlink(own, dir), /ELOOP|ENOTDIR/],
+    ['that others can write to', (dir) => mkdir(dir).then(() => chmod(dir, 0o777)), /others may write there/],
     ['whose parent others can write to', () => chmod(own, 0o777), /others may replace .*folder/],
-    ['that is a file', (folder) => writeFile(folder, ''), /EEXIST|ENOTDIR/],
+    ['that is a file', (dir) => writeFile(dir, ''), /EEXIST|ENOTDIR/],
   ])('refuses a directory %s', async (_, make, why) => {
-    const folder = join(own, 'folder')
-    await make(folder)
-    await expect(writePrivately(folder, FILES)).rejects.toThrow(why)
+    const dir = join(own, 'folder')
+    await make(dir)
+    await expect(writePrivately(dir, FILES)).rejects.toThrow(why)
     await chmod(own, 0o700)
     expect((await readdir(own, { recursive: true })).filter((name) => name.includes('client'))).toEqual([])
   })
@@ -90,19 +86,19 @@ const run = promisify(execFile)
 const SECRET = `-----BEGIN PRIVATE KEY-----\n${'k'.repeat(1600)}\n-----END PRIVATE KEY-----\n`
 
 /** Returns the secret file's names in a directory, ignoring files that other runs may have there. */
-const namesIn = (folder: string, path: string): string[] => {
+const namesIn = (dir: string, path: string): string[] => {
   const { ino, dev } = statSync(path)
   const isSame = (name: string) => {
-    const stat = lstatSync(join(folder, name), { throwIfNoEntry: false })
+    const stat = lstatSync(join(dir, name), { throwIfNoEntry: false })
     return stat?.ino === ino && stat.dev === dev
   }
-  return existsSync(folder) ? readdirSync(folder).filter(isSame) : []
+  return existsSync(dir) ? readdirSync(dir).filter(isSame) : []
 }
 
 describe.runIf(process.platform === 'linux')('passing a secret as a temporary file', () => {
   it('provides a path that child processes can read repeatedly', () =>
-    withFolder(async (folder) => {
-      const read = await withSecretFile(SECRET, folder, async (path) => {
+    withTempDir(async (dir) => {
+      const read = await withSecretFile(SECRET, dir, async (path) => {
         const { stdout: first } = await run('cat', [path])
         const { stdout: second } = await run('cat', [path])
         return [first, second]
@@ -111,20 +107,20 @@ describe.runIf(process.platform === 'linux')('passing a secret as a temporary fi
     }))
 
   it('keeps the file unlinked and readable only by the current user', () =>
-    withFolder((folder) =>
-      withSecretFile(SECRET, folder, (path) => {
+    withTempDir((dir) =>
+      withSecretFile(SECRET, dir, (path) => {
         expect(readlinkSync(path)).toMatch(/ \(deleted\)$/)
         expect(statSync(path)).toMatchObject({ nlink: 0, size: SECRET.length })
         expect(statSync(path).mode & 0o777).toBe(0o600)
-        expect([...namesIn(folder, path), ...namesIn('/dev/shm', path)]).toEqual([])
+        expect([...namesIn(dir, path), ...namesIn('/dev/shm', path)]).toEqual([])
         return Promise.resolve()
       }),
     ))
 
   it('makes the secret unreadable afterwards, even if the work fails', () =>
-    withFolder(async (folder) => {
+    withTempDir(async (dir) => {
       let lent = ''
-      const failing = withSecretFile(SECRET, folder, (path) => {
+      const failing = withSecretFile(SECRET, dir, (path) => {
         lent = path
         return Promise.reject(new Error('no'))
       })
@@ -133,9 +129,9 @@ describe.runIf(process.platform === 'linux')('passing a secret as a temporary fi
     }))
 
   it('keeps two concurrent secrets separate', () =>
-    withFolder((folder) =>
-      withSecretFile('one', folder, (one) =>
-        withSecretFile('two', folder, async (two) => {
+    withTempDir((dir) =>
+      withSecretFile('one', dir, (one) =>
+        withSecretFile('two', dir, async (two) => {
           expect((await run('cat', [one, two])).stdout).toBe('onetwo')
         }),
       ),

@@ -7,12 +7,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 /** Runs `work` with a temporary directory, and deletes it afterwards. */
-export const withFolder = async <T>(work: (folder: string) => Promise<T>): Promise<T> => {
-  const folder = mkdtempSync(join(tmpdir(), 'runner-'))
+export const withTempDir = async <T>(work: (dir: string) => Promise<T>): Promise<T> => {
+  const dir = mkdtempSync(join(tmpdir(), 'runner-'))
   try {
-    return await work(folder)
+    return await work(dir)
   } finally {
-    rmSync(folder, { recursive: true, force: true })
+    rmSync(dir, { recursive: true, force: true })
   }
 }
 
@@ -22,13 +22,13 @@ export const sha256 = (data: Buffer | string): string => createHash('sha256').up
  * Creates a release archive with upstream's layout. Its etcd is random data, and its etcdctl is a shell
  * script.
  */
-export const makeArchive = (folder: string, version = '9.9.9', etcdctl = '#!/bin/sh\necho made "$@"\n') => {
+export const makeArchive = (dir: string, version = '9.9.9', etcdctl = '#!/bin/sh\necho made "$@"\n') => {
   const name = `etcd-v${version}-linux-amd64`
-  mkdirSync(join(folder, name), { recursive: true })
-  writeFileSync(join(folder, name, 'etcd'), randomBytes(1_200_000))
-  writeFileSync(join(folder, name, 'etcdctl'), etcdctl, { mode: 0o755 })
-  const path = join(folder, `${name}.tar.gz`)
-  execFileSync('tar', ['-czf', path, '-C', folder, name])
+  mkdirSync(join(dir, name), { recursive: true })
+  writeFileSync(join(dir, name, 'etcd'), randomBytes(1_200_000))
+  writeFileSync(join(dir, name, 'etcdctl'), etcdctl, { mode: 0o755 })
+  const path = join(dir, `${name}.tar.gz`)
+  execFileSync('tar', ['-czf', path, '-C', dir, name])
   const bytes = readFileSync(path)
   return { path, fileName: `${name}.tar.gz`, bytes, sha256: sha256(bytes) }
 }

@@ -41,14 +41,14 @@ it("a command that calls an external service gets that tool's credentials, but n
 })
 
 describe('a hook command', () => {
-  let folder: string
+  let dir: string
   let lines: string[]
 
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-hook-'))
+    dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-hook-'))
     lines = []
   })
-  afterEach(() => rm(folder, { recursive: true }))
+  afterEach(() => rm(dir, { recursive: true }))
 
   const hook = (more: Partial<Hook> = {}): Hook => ({
     name: 'before-member',
@@ -58,11 +58,11 @@ describe('a hook command', () => {
     version: '3.6.14',
     timeoutMs: 30_000,
     log: (line) => lines.push(line),
-    env: { ...process.env, GITHUB_WORKSPACE: folder },
+    env: { ...process.env, GITHUB_WORKSPACE: dir },
     ...more,
   })
   const aliveIn = async (file: string): Promise<boolean> => {
-    const pid = Number(await readFile(join(folder, file), 'utf8'))
+    const pid = Number(await readFile(join(dir, file), 'utf8'))
     try {
       return process.kill(pid, 0) && !(await readFile(`/proc/${pid}/stat`, 'utf8')).includes(') Z ')
     } catch {
@@ -77,7 +77,7 @@ describe('a hook command', () => {
     )
     expect([...lines].sort()).toEqual(
       [
-        `before-member etcd-1 | ${folder}`,
+        `before-member etcd-1 | ${dir}`,
         'before-member etcd-1 | etcd-1 https://10.0.0.1:2379 roll 3.6.14',
         'before-member etcd-1 | no end',
       ].sort(),
@@ -109,7 +109,7 @@ describe('a hook command', () => {
   it('ends without waiting for its background processes', async () => {
     await runHook('sleep 30 & echo $! >pid; echo up', hook())
     expect(lines).toEqual(['before-member etcd-1 | up'])
-    process.kill(Number(await readFile(join(folder, 'pid'), 'utf8')))
+    process.kill(Number(await readFile(join(dir, 'pid'), 'utf8')))
   })
 
   it('is terminated on timeout with all its children, even those that ignore SIGTERM', async () => {
@@ -133,7 +133,7 @@ describe('a hook command', () => {
     await expect(running).rejects.toBe(reason)
     await vi.waitFor(async () => expect(await aliveIn('pid')).toBe(false), 10_000)
     await expect(runHook('touch started', hook({ signal: controller.signal }))).rejects.toBe(reason)
-    await expect(readFile(join(folder, 'started'))).rejects.toThrow()
+    await expect(readFile(join(dir, 'started'))).rejects.toThrow()
   })
 
   it('has its output prefixed, so that it cannot issue workflow commands', async () => {
@@ -142,22 +142,22 @@ describe('a hook command', () => {
   })
 
   it('falls back to sh if bash is not installed', async () => {
-    await symlink('/bin/sh', join(folder, 'sh'))
+    await symlink('/bin/sh', join(dir, 'sh'))
     await runHook(
       'echo "${BASH_VERSION:-plain}"; false || echo on',
-      hook({ env: { PATH: folder, GITHUB_WORKSPACE: folder } }),
+      hook({ env: { PATH: dir, GITHUB_WORKSPACE: dir } }),
     )
     expect(lines.map((line) => line.split(' | ')[1])).toEqual(['plain', 'on'])
     await expect(
-      runHook('false; echo on', hook({ env: { PATH: folder, GITHUB_WORKSPACE: folder } })),
+      runHook('false; echo on', hook({ env: { PATH: dir, GITHUB_WORKSPACE: dir } })),
     ).rejects.toThrow('exit status 1')
   })
 
   it('fails with an explanation if the workspace directory is missing', async () => {
-    await writeFile(join(folder, 'file'), '')
-    const env = { PATH: process.env['PATH'], GITHUB_WORKSPACE: join(folder, 'none') }
+    await writeFile(join(dir, 'file'), '')
+    const env = { PATH: process.env['PATH'], GITHUB_WORKSPACE: join(dir, 'none') }
     await expect(runHook('true', hook({ env }))).rejects.toThrow(
-      `neither bash nor sh could be started in ${join(folder, 'none')}`,
+      `neither bash nor sh could be started in ${join(dir, 'none')}`,
     )
   })
 })

@@ -12,7 +12,7 @@ import {
 } from '../../script/generators/published-digests.js'
 import { ARCHITECTURES } from '../../src/etcd/releases/release.js'
 import { BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
-import { type Handler, withFolder, withServer } from '../runner/mirror.fixture.js'
+import { type Handler, withTempDir, withServer } from '../runner/mirror.fixture.js'
 
 const TABLE = 'src/etcd/releases/release-digests.json'
 const TODAY = '2027-01-31'
@@ -57,7 +57,7 @@ const withEtcd = (
     if (typeof body === 'string') response.end(body)
     else response.writeHead(body ?? 404).end()
   }
-  return withFolder((repository) => {
+  return withTempDir((repository) => {
     const git = (...words: readonly string[]): void => {
       execFileSync('git', [
         '-c',
@@ -170,8 +170,8 @@ describe('updating the table of published etcd digests', () => {
   })
 
   it("writes the table in the repository's format, and not at all after a mismatch", () =>
-    withFolder(async (folder) => {
-      const path = join(folder, 'table.json')
+    withTempDir(async (dir) => {
+      const path = join(dir, 'table.json')
       const text = (table: unknown): string => `${JSON.stringify(table, undefined, 2)}\n`
       const own = readFileSync(TABLE, 'utf8')
       expect(text(JSON.parse(own))).toBe(own)

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { folderOf, MERMAID_SHARDS, ROWS, SHARDS, shardsFor } from '../../script/lib/shards.js'
+import { shardDirectory, MERMAID_SHARDS, ROWS, SHARDS, shardsFor } from '../../script/lib/shards.js'
 import { projectFiles, textOf } from '../docs/pages.js'
 import { pathOf } from '../workflows/workflow.js'
 
@@ -10,7 +10,7 @@ describe('the test shards that CI selects for a change', () => {
     const others = ['smoke', 'kill-points', 'support']
     const entries = readdirSync(pathOf('__tests__/e2e')).filter((name) => !others.includes(name))
     expect([...entries.map((name) => `__tests__/e2e/${name}/`), '__tests__/slow/'].sort()).toEqual(
-      SHARDS.map(folderOf).sort(),
+      SHARDS.map(shardDirectory).sort(),
     )
   })
 
@@ -23,7 +23,7 @@ describe('the test shards that CI selects for a change', () => {
     const directories = projectFiles()
       .filter((file) => file.endsWith('.test.ts') && /^import .*\bparseDiagram\b/m.test(textOf(file)))
       .map((file) => `${dirname(file)}/`)
-    expect(new Set(directories)).toEqual(new Set(MERMAID_SHARDS.map(folderOf)))
+    expect(new Set(directories)).toEqual(new Set(MERMAID_SHARDS.map(shardDirectory)))
   })
 
   it('include an end-to-end shard for every source file', () => {
@@ -34,7 +34,7 @@ describe('the test shards that CI selects for a change', () => {
 
   it.each(SHARDS)('include %s when a smoke test module that it imports changes', (shard) => {
     const imported = projectFiles()
-      .filter((file) => file.startsWith(folderOf(shard)))
+      .filter((file) => file.startsWith(shardDirectory(shard)))
       .flatMap((file) => readFileSync(pathOf(file), 'utf8').match(/smoke\/[\w-]+(?=\.js')/g) ?? [])
     expect(imported.filter((name) => !shardsFor([`__tests__/e2e/${name}.ts`]).includes(shard))).toEqual([])
   })

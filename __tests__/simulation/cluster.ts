@@ -1,5 +1,5 @@
 import { createHost, entriesOf, isOlder, noteHealth, quorumIn, replicate } from './host.js'
-import { restartsOnRevert, restoreFiles } from './host.js'
+import { restartsOnRollback, restoreFiles } from './host.js'
 import type { Build, Host } from './host.js'
 import { elect, handOver } from './leadership.js'
 import { foundLife, hasWal, lifeFor, type Life } from './incarnations.js'
@@ -155,7 +155,7 @@ export class Cluster {
 
   /** Rolls the host back, as the rollback timer and `revert` do. */
   putBack(host: Host): void {
-    const restarts = restartsOnRevert(host)
+    const restarts = restartsOnRollback(host)
     restoreFiles(host)
     if (restarts) this.restart(host, 'us')
   }

@@ -19,22 +19,22 @@ const over = (task: RolloutTask): RolloutResult => ({
 })
 
 /** Behaves like a script that runs `etcdctl defrag` on one endpoint after another. */
-const asAScript: Engine = async (task, _, world, signal) => {
-  for (const member of waiting(task)) await world.defragment(member, 60_000, signal)
+const asAScript: Engine = async (task, _, driver, signal) => {
+  for (const member of waiting(task)) await driver.defragment(member, 60_000, signal)
   return over(task)
 }
 
 /** Defragments all followers at the same time. */
-const together: Engine = async (task, _, world, signal) => {
-  const { members } = await world.observe()
+const together: Engine = async (task, _, driver, signal) => {
+  const { members } = await driver.observe()
   const leader = members.find(({ status }) => status?.leader === status?.memberId)?.name
   const followers = waiting(task).filter((member) => member !== leader)
-  await Promise.all(followers.map((member) => world.defragment(member, 60_000, signal)))
+  await Promise.all(followers.map((member) => driver.defragment(member, 60_000, signal)))
   return over(task)
 }
 
-const withoutGate: Engine = (task, policy, world, signal) =>
-  defragmentEngine(task, policy, world, signal, {
+const withoutGate: Engine = (task, policy, driver, signal) =>
+  defragmentEngine(task, policy, driver, signal, {
     ...DEFRAGMENT_RULES,
     checkMember: () => PASSED,
     checkCluster: () => PASSED,

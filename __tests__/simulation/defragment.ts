@@ -3,15 +3,15 @@ import type { RolloutPolicy, RolloutResult, RolloutTask, ClusterDriver } from '.
 import { RolloutFailure } from '../../src/engine/rollout-failure.js'
 import { Cluster } from './cluster.js'
 import type { Host } from './host.js'
-import { mendDisks } from './incarnations.js'
+import { repairDisks } from './incarnations.js'
 import { CLUSTER_ID } from './observe.js'
 import { buildOf, QUIET, randomFrom, type RunOfScenario, type Scenario } from './scenario.js'
 import { type Engine, policyOf, RUNS_TO_CONVERGE, type Simulated } from './simulate.js'
 import { finishTurnsStage, hasTurnsToFinish, withHooks } from './turns.js'
-import { startRun } from './world.js'
+import { startRun } from './simulated-run.js'
 
-const withRules: Engine = (task, policy, world, signal) =>
-  defragmentEngine(task, policy, world, signal, DEFRAGMENT_RULES)
+const withRules: Engine = (task, policy, driver, signal) =>
+  defragmentEngine(task, policy, driver, signal, DEFRAGMENT_RULES)
 
 /**
  * Simulates a defragmentation and ignores the scenario's builds. First come the runs with faults; then the
@@ -38,13 +38,13 @@ export const simulateDefragment = async (
   const play = async (run: RunOfScenario): Promise<void> => {
     const task = taskOf(cluster, isDone, run.hooks)
     if (!task) return
-    const { world, signal, died, done } = startRun(cluster, run, random)
+    const { driver, signal, died, done } = startRun(cluster, run, random)
     const ended = await Promise.race([
       endOf(
         engine,
         task,
         withHooks(policyOf(scenario.soakMs, cluster.hosts.length), run.hooks),
-        world,
+        driver,
         signal,
       ),
       died,
@@ -58,10 +58,10 @@ export const simulateDefragment = async (
     )
     const quiet = run.events.length === 0 && typeof ended !== 'string'
     if (!quiet) return
-    const sick = cluster.hosts.filter((host) => !cluster.isHealthy(host))
-    if (ended.kind === 'done' && sick.length > 0)
+    const unhealthy = cluster.hosts.filter((host) => !cluster.isHealthy(host))
+    if (ended.kind === 'done' && unhealthy.length > 0)
       cluster.violations.push(
-        `convergence: ${sick.map(({ name }) => name).join(', ')} not healthy after success`,
+        `convergence: ${unhealthy.map(({ name }) => name).join(', ')} not healthy after success`,
       )
     if (run === QUIET && ended.kind !== 'done')
       cluster.violations.push(`resumability: a quiet run ended as ${ended.kind}: ${ended.sentence}`)
@@ -73,7 +73,7 @@ export const simulateDefragment = async (
   }
   cluster.strangers = 0
   cluster.advance(100_000)
-  mendDisks(cluster.hosts, cluster.now)
+  repairDisks(cluster.hosts, cluster.now)
   for (const host of cluster.hosts) if (!host.process && host.againAt === undefined) cluster.start(host)
   cluster.advance(20_000)
   for (let run = 0; run < RUNS_TO_CONVERGE; run++) await play(QUIET)
@@ -87,12 +87,12 @@ const endOf = async (
   engine: Engine,
   task: RolloutTask,
   policy: RolloutPolicy,
-  world: ClusterDriver,
+  driver: ClusterDriver,
   signal: AbortSignal,
 ): Promise<{ readonly kind: 'done' | 'stopped' | 'cancelled'; readonly sentence: string }> => {
   try {
-    await finishTurnsStage(task, policy, world, signal)
-    const { rolled }: RolloutResult = await engine(task, policy, world, signal)
+    await finishTurnsStage(task, policy, driver, signal)
+    const { rolled }: RolloutResult = await engine(task, policy, driver, signal)
     return { kind: 'done', sentence: rolled.join(', ') }
   } catch (error) {
     if (!(error instanceof RolloutFailure)) throw error

@@ -17,17 +17,17 @@ export const portReading = (
 
 /** Each call goes through `world.audit`, so that it takes time and suffers the run's faults. */
 export const simulatedHealthHosts = (
-  world: ClusterDriver,
+  driver: ClusterDriver,
   markers: Map<string, HealthBaseline>,
   read: (member: string) => HostReading,
 ): HealthHosts => ({
   read: (member) =>
-    world.audit(member, '').then(
+    driver.audit(member, '').then(
       () => read(member),
       () => ({ signals: { clientPort: { ok: false, reason: 'the connection was lost' } } }),
     ),
-  load: () => world.audit('', '').then(() => new Map(markers)),
-  save: (member, baseline) => world.audit(member, '').then(() => void markers.set(member, baseline)),
-  delete: (member) => world.audit(member, '').then(() => void markers.delete(member)),
+  load: () => driver.audit('', '').then(() => new Map(markers)),
+  save: (member, baseline) => driver.audit(member, '').then(() => void markers.set(member, baseline)),
+  delete: (member) => driver.audit(member, '').then(() => void markers.delete(member)),
   markerPath: () => '/var/lib/etcd-deploy/etcd/health-before',
 })

@@ -142,13 +142,13 @@ export const restoreFiles = (host: Host): void => {
 }
 
 /** rollback.sh restarts any process except the one from before the change, whether or not that one serves. */
-export const restartsOnRevert = ({ kept, process, notedPid }: Host): boolean =>
+export const restartsOnRollback = ({ kept, process, notedPid }: Host): boolean =>
   kept !== undefined && process?.pid !== notedPid
 
 /** What unconfirmed-change.sh prints. */
 export const leftChangeOf = (host: Host): 'same-process' | 'started' | undefined => {
   if (host.timerAt === undefined) return undefined
-  if (!restartsOnRevert(host)) return 'same-process'
+  if (!restartsOnRollback(host)) return 'same-process'
   return host.notedPid === 0 && host.files.pair !== undefined ? 'started' : undefined
 }
 

@@ -32,7 +32,7 @@ export const heldOf = (hosts: readonly Host[], life: Life | undefined): number =
   hosts.reduce((most, host) => (host.life === life ? Math.max(most, host.log.main) : most), 0)
 
 /** Models a manual repair (re-adding or restoring): every empty disk gets the most complete member's data. */
-export const mendDisks = (hosts: readonly Host[], now: number): void => {
+export const repairDisks = (hosts: readonly Host[], now: number): void => {
   const [best] = [...hosts].filter(({ life }) => life !== undefined).sort((a, b) => b.log.main - a.log.main)
   const life = best?.life ?? foundLife(now)
   for (const host of hosts) {

@@ -2,7 +2,7 @@ import type { RolloutResult, RolloutTask } from '../../src/engine/driver.js'
 import type { Cluster } from './cluster.js'
 import type { Build } from './host.js'
 import type { RunOfScenario, Scenario } from './scenario.js'
-import type { Done } from './world.js'
+import type { Done } from './simulated-run.js'
 
 /** A finished run, and the state when it began. */
 export interface Ended {
@@ -21,7 +21,7 @@ export interface Ended {
  * Checks the invariants that apply at the end of a run. The cluster itself checks durability and "one voter
  * at a time" at every tick.
  */
-export const judgeRun = (
+export const checkRun = (
   cluster: Cluster,
   ended: Ended,
   undisturbed: boolean,
@@ -31,22 +31,22 @@ export const judgeRun = (
   ...(ended.kind === 'rolled' ? asAsked(cluster) : []),
   ...untouched(cluster, ended),
   ...lookedBefore(ended),
-  ...afterRevert(ended, 'restart'),
+  ...afterRollback(ended, 'restart'),
   ...afterCancel(ended, 'restart'),
   ...endsAfterCancel(cluster, ended),
-  ...putBack(cluster, ended),
+  ...rolledBackHasOldFiles(cluster, ended),
   ...(undisturbed ? inOrder(ended) : []),
 ]
 
-/** Like `judgeRun`, for a renewal. The simulated driver checks the invariants that concern a single call. */
-export const judgeRenewal = (cluster: Cluster, ended: Ended, { faults, events }: RunOfScenario): string[] => [
+/** Like `checkRun`, for a renewal. The simulated driver checks the invariants that concern a single call. */
+export const checkRenewal = (cluster: Cluster, ended: Ended, { faults, events }: RunOfScenario): string[] => [
   ...(ended.kind === 'rolled' && events.length === 0 ? renewedAreHealthy(cluster, ended) : []),
   ...(ended.kind === 'rolled' ? asAsked(cluster) : []),
   ...keepTheirPairs(cluster, ended),
-  ...afterRevert(ended, 'arm'),
+  ...afterRollback(ended, 'arm'),
   ...afterCancel(ended, 'arm'),
   ...(faults.some(({ kind }) => kind === 'suspended') ? [] : endsAfterCancel(cluster, ended)),
-  ...putBack(cluster, ended),
+  ...rolledBackHasOldFiles(cluster, ended),
   ...(faults.length + events.length === 0 ? leavesNoTimer(cluster, ended) : []),
 ]
 
@@ -129,7 +129,7 @@ const lookedBefore = ({ done }: Ended): string[] =>
  * Stop on failure: after a run rolls back a member that it changed, it touches no other member. `begins` is
  * the call that starts a member's change.
  */
-const afterRevert = ({ done }: Ended, begins: string): string[] => {
+const afterRollback = ({ done }: Ended, begins: string): string[] => {
   const reverted = done.findIndex(
     ({ name, member }, index) =>
       name === 'revert' &&
@@ -167,7 +167,7 @@ const endsAfterCancel = ({ now }: Cluster, { done, kind, slow }: Ended): string[
 }
 
 /** A member reported as rolled back has its previous files. */
-const putBack = ({ hosts }: Cluster, { result, before }: Ended): string[] =>
+const rolledBackHasOldFiles = ({ hosts }: Cluster, { result, before }: Ended): string[] =>
   hosts.flatMap(({ name, files }, index) =>
     result?.reverted === name && files !== before[index]!.files && files.id !== 'old'
       ? [`${name} is said to have been reverted, and was not`]

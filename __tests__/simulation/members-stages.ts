@@ -41,10 +41,10 @@ export const GOOD: Hands = {
   isLost: (cluster, host) => host.life === undefined || worksOf(cluster, host) === 'no',
 }
 
-interface Around {
+interface StageContext {
   readonly cluster: Cluster
   readonly isWanted: (host: Host) => boolean
-  readonly world: ClusterDriver
+  readonly driver: ClusterDriver
   readonly signal: AbortSignal
   readonly version: string
   readonly hooks: boolean
@@ -60,8 +60,8 @@ const POLICY = {
 }
 
 /** Plans for the current members and applies the plan stage by stage. Throws RolloutFailure. */
-export const carryOut = async (
-  { cluster, isWanted, world, signal, version, hooks }: Around,
+export const planAndApply = async (
+  { cluster, isWanted, driver, signal, version, hooks }: StageContext,
   { join, remove: removal, stages, isLost }: Hands,
 ): Promise<string> => {
   const { hosts } = cluster
@@ -89,12 +89,12 @@ export const carryOut = async (
       })),
     ]
     const task: RolloutTask = { members, act, clusterId: CLUSTER_ID, minorUpgrade: false }
-    await engine(task, policy, world, signal, MEMBER_RULES)
+    await engine(task, policy, driver, signal, MEMBER_RULES)
   }
   /** Sets data aside, and checks the data preservation invariant. */
   const clear = async (those: readonly Host[]): Promise<void> => {
     for (const host of those) {
-      await world.audit(host.name, 'its data are set aside').catch(() => undefined)
+      await driver.audit(host.name, 'its data are set aside').catch(() => undefined)
       if (host.life !== undefined && host.seat !== 'out') {
         cluster.violations.push(
           `data preservation: the data of ${host.name} were set aside, and it is still a member`,
@@ -108,11 +108,11 @@ export const carryOut = async (
   const save = async (): Promise<void> => {
     const members = hosts.filter(({ seat }) => seat !== 'out')
     if (members.every((host) => isSaved(cluster, host))) return
-    const until = world.now() + POLICY.timeoutMs
+    const until = driver.now() + POLICY.timeoutMs
     while (!saveSnapshots(cluster)) {
-      if (signal.aborted || world.now() > until)
+      if (signal.aborted || driver.now() > until)
         throw new Failure({ what: 'not every member has saved a raft snapshot' })
-      await world.sleep(POLICY.pollMs, signal)
+      await driver.sleep(POLICY.pollMs, signal)
     }
   }
   const down = hosts.filter((host) =>
@@ -128,7 +128,7 @@ export const carryOut = async (
     const members = hosts
       .filter(({ seat }) => seat === 'voter')
       .map((host) => ({ name: host.name, votes: true, version, roll: [...down, ...going].includes(host) }))
-    return finishTurnsStage({ members, clusterId: CLUSTER_ID, minorUpgrade: false }, policy, world, signal)
+    return finishTurnsStage({ members, clusterId: CLUSTER_ID, minorUpgrade: false }, policy, driver, signal)
   }
   const acts: Readonly<Record<Kind, () => Promise<void>>> = {
     'finish-turns': finishTurns,
@@ -142,8 +142,8 @@ export const carryOut = async (
   }
   for (const stage of stages) await acts[stage]()
   // Each run ends with a health check of the whole cluster, which waits up to the timeout.
-  const until = world.now() + POLICY.timeoutMs
+  const until = driver.now() + POLICY.timeoutMs
   const isHealthy = (): boolean => hosts.every((host) => host.seat === 'out' || cluster.isHealthy(host))
-  while (!isHealthy() && world.now() < until) await world.sleep(POLICY.pollMs)
+  while (!isHealthy() && driver.now() < until) await driver.sleep(POLICY.pollMs)
   return isHealthy() ? 'done' : 'not healthy in the end'
 }

@@ -4,10 +4,10 @@ import { Failure } from '../../src/failure.js'
 import { Cluster } from './cluster.js'
 import type { Build, Host } from './host.js'
 import { loseDisk } from './machine.js'
-import { carryOut, GOOD, type Hands } from './members-stages.js'
+import { planAndApply, GOOD, type Hands } from './members-stages.js'
 import { isSaved, saveSnapshots, worksOf } from './raft.js'
 import { QUIET, randomFrom, type RunOfScenario } from './scenario.js'
-import { startRun } from './world.js'
+import { startRun } from './simulated-run.js'
 
 const HOSTS = 7
 const VERSION = '3.6.14'
@@ -186,8 +186,8 @@ const play = async (
   random: () => number,
   hands: Hands,
 ): Promise<string> => {
-  const { world, signal, died, done } = startRun(cluster, run, random)
-  const work = carryOut({ cluster, isWanted, world, signal, version: VERSION, hooks: run.hooks }, hands)
+  const { driver, signal, died, done } = startRun(cluster, run, random)
+  const work = planAndApply({ cluster, isWanted, driver, signal, version: VERSION, hooks: run.hooks }, hands)
   try {
     const ended = await Promise.race([work, died])
     const acts = done

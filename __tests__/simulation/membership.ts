@@ -7,7 +7,7 @@ import { entriesOf, type Host } from './host.js'
 const APPLIES_AFTER_MS = 700
 
 /** How many entries a learner may lag when it is promoted: those that are in flight at any moment. */
-const ON_ITS_WAY = 50
+const ENTRIES_IN_FLIGHT = 50
 /**
  * etcd refuses to add a member within this time of another member's start (server/etcdserver/server.go,
  * HealthInterval).
@@ -66,7 +66,7 @@ export const membership = (
         const host = find(({ memberId }) => memberId === id) ?? refuse('member not found')
         if (host.seat === 'voter') return
         const behind = cluster.leader ? entriesOf(cluster.leader) - entriesOf(host) : 0
-        if (!tookPart().includes(host.name) || behind > ON_ITS_WAY) {
+        if (!tookPart().includes(host.name) || behind > ENTRIES_IN_FLIGHT) {
           cluster.violations.push(
             `planned quorum: ${host.name} got its vote ${behind} entries behind the others`,
           )

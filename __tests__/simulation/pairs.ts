@@ -6,7 +6,7 @@ import type { Host } from './host.js'
  * Throws the error that new connections to or from a member would get, like `newCertificateCheck` in
  * src/apply.
  */
-export const provePair = (
+export const verifyPair = (
   { hosts, now }: Cluster,
   host: Host,
   { peers, serves }: Parameters<VerifyCertificate>[1],

@@ -4,11 +4,11 @@ import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { resolveUnconfirmedEngine } from '../../src/engine/rolling-restart.js'
 import { Cluster } from './cluster.js'
 import type { Build, Host } from './host.js'
-import { judgeRenewal } from './invariants.js'
+import { checkRenewal } from './invariants.js'
 import { CLUSTER_ID } from './observe.js'
 import { type Event, type Fault, FAULTS, QUIET, randomFrom, type RunOfScenario } from './scenario.js'
 import { playRun, policyOf, putRight, type Simulated, storyOf } from './simulate.js'
-import type { SimulatedRun } from './world.js'
+import type { SimulatedRun } from './simulated-run.js'
 
 /** The state of a member's key and certificate before the first run. */
 type OldPair =
@@ -88,9 +88,9 @@ export interface Engines {
 }
 
 export const ENGINES: Engines = {
-  settle: (task, policy, { world, signal }) => resolveUnconfirmedEngine(task, policy, world, signal),
-  renew: (task, policy, { world, prove, signal }) =>
-    createRenewalEngine(prove)(task, policy, world, signal, RENEW_RULES),
+  settle: (task, policy, { driver, signal }) => resolveUnconfirmedEngine(task, policy, driver, signal),
+  renew: (task, policy, { driver, prove, signal }) =>
+    createRenewalEngine(prove)(task, policy, driver, signal, RENEW_RULES),
 }
 
 /**
@@ -109,7 +109,7 @@ export const simulateRenewal = async (renewal: Renewal, engines = ENGINES): Prom
     )
     endings.push(ended.kind)
     story.push(...storyOf(ended))
-    violations.push(...judgeRenewal(cluster, ended, run))
+    violations.push(...checkRenewal(cluster, ended, run))
     if (mustComplete && ended.kind !== 'rolled')
       violations.push(`resumability: a run that nothing disturbed ended as ${ended.kind}: ${ended.sentence}`)
   }

@@ -11,14 +11,14 @@ import type { Engine } from './simulate.js'
  * Runs the defragmentation scenario with restarts. To the cluster, a reboot is a restart that takes longer.
  */
 const simulateRestart = (scenario: Scenario, act: 'restart' | 'reboot', rules = RESTART_RULES) => {
-  const engine: Engine = (task, policy, world, signal) =>
+  const engine: Engine = (task, policy, driver, signal) =>
     restartEngine({
       isDue: () => Promise.resolve(true),
-      openTurn: (member) => world.audit(member, ''),
-      restartFrozen: (member) => world.restart(member),
-      reboot: (member, wake) => world.restart(member).then(() => world.sleep(5_000, wake)),
-      closeTurn: (member) => world.audit(member, '').then(() => undefined),
-    })({ ...task, act }, policy, world, signal, rules)
+      openTurn: (member) => driver.audit(member, ''),
+      restartFrozen: (member) => driver.restart(member),
+      reboot: (member, wake) => driver.restart(member).then(() => driver.sleep(5_000, wake)),
+      closeTurn: (member) => driver.audit(member, '').then(() => undefined),
+    })({ ...task, act }, policy, driver, signal, rules)
   return simulateDefragment(scenario, engine, ({ stops }) => stops > 0)
 }
 

@@ -5,17 +5,17 @@ import { resolveUnconfirmedEngine, rollingRestartEngine } from '../../src/engine
 import { RolloutFailure } from '../../src/engine/rollout-failure.js'
 import { Cluster } from './cluster.js'
 import type { Build } from './host.js'
-import { convergesAtOnce, type Ended, judgeRun } from './invariants.js'
-import { mendDisks } from './incarnations.js'
+import { convergesAtOnce, type Ended, checkRun } from './invariants.js'
+import { repairDisks } from './incarnations.js'
 import { CLUSTER_ID } from './observe.js'
 import { buildOf, isUndisturbed, QUIET, randomFrom, type RunOfScenario, type Scenario } from './scenario.js'
 import { Stage } from './stages.js'
-import { type SimulatedRun, startRun } from './world.js'
+import { type SimulatedRun, startRun } from './simulated-run.js'
 
 export type Engine = (
   task: RolloutTask,
   policy: RolloutPolicy,
-  world: ClusterDriver,
+  driver: ClusterDriver,
   signal: AbortSignal,
 ) => Promise<RolloutResult>
 
@@ -54,19 +54,19 @@ export const simulate = async (
     const task = taskOf(cluster, scenario, stage, run.hooks)
     if (!task) return undefined
     // Like a deploy: resolve unconfirmed changes first, then observe, plan and stage again.
-    const ended = await playRun(cluster, task, run, random, async ({ world, signal }) => {
+    const ended = await playRun(cluster, task, run, random, async ({ driver, signal }) => {
       const policy = withHooks(policyOf(scenario.soakMs, cluster.hosts.length), run.hooks)
       const left = task.members.some(({ unconfirmed }) => unconfirmed)
-      const undone = left ? await resolveUnconfirmedEngine(task, policy, world, signal) : []
+      const undone = left ? await resolveUnconfirmedEngine(task, policy, driver, signal) : []
       const now = left ? taskOf(cluster, scenario, stage, run.hooks) : task
       if (!now) return { rolled: [], reverted: undefined, untouched: [] }
-      await finishTurnsStage(now, policy, world, signal)
+      await finishTurnsStage(now, policy, driver, signal)
       for (const host of cluster.hosts) host.prepared = true
-      return engine({ ...now, undone }, policy, world, signal)
+      return engine({ ...now, undone }, policy, driver, signal)
     })
     endings.push(ended.kind)
     story.push(...storyOf(ended))
-    cluster.violations.push(...judgeRun(cluster, ended, isUndisturbed(scenario), run.events.length > 0))
+    cluster.violations.push(...checkRun(cluster, ended, isUndisturbed(scenario), run.events.length > 0))
     cluster.violations.push(...convergesAtOnce(scenario, run, ended))
     return ended
   }
@@ -157,7 +157,7 @@ const taskOf = (
 export const putRight = (cluster: Cluster, good: Build): void => {
   cluster.strangers = 0
   cluster.advance(100_000)
-  mendDisks(cluster.hosts, cluster.now)
+  repairDisks(cluster.hosts, cluster.now)
   for (const host of cluster.hosts) {
     if (host.staged.behaviour !== 'good' || host.staged.pair === 'refused') host.staged = good
     if (!host.process && host.againAt === undefined) cluster.start(host)

@@ -17,17 +17,17 @@ it.each<Sweep>([
 it.each<[string, Engine]>([
   [
     'skips after-member',
-    (task, policy, world, signal) =>
+    (task, policy, driver, signal) =>
       rollingRestartEngine(
         task,
         policy,
-        { ...world, hook: async (when, member) => when === 'after' || world.hook(when, member) },
+        { ...driver, hook: async (when, member) => when === 'after' || driver.hook(when, member) },
         signal,
       ),
   ],
   [
     'cuts the soak short',
-    (task, policy, world, signal) => rollingRestartEngine(task, { ...policy, soakMs: 0 }, world, signal),
+    (task, policy, driver, signal) => rollingRestartEngine(task, { ...policy, soakMs: 0 }, driver, signal),
   ],
 ])('the simulation catches an engine that %s', async (_, engine) => {
   const { violations } = await simulate(threeMembers('3.5.33', [{ ...QUIET, hooks: true }]), engine)

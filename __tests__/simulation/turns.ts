@@ -92,16 +92,16 @@ export const hasTurnsToFinish = ({ markers }: TurnLedger, hooks: boolean): boole
 export const finishTurnsStage = async (
   task: RolloutTask,
   policy: RolloutPolicy,
-  world: ClusterDriver,
+  driver: ClusterDriver,
   signal: AbortSignal,
 ): Promise<void> => {
   const staying = task.members.filter(({ roll }) => !roll)
-  const members = [...world.turns.unfinished.values()]
+  const members = [...driver.turns.unfinished.values()]
     .filter((turn) => canAdvanceTurn(turn, policy.hasAfterHook ?? false))
     .filter(({ member, act }) => act === 'remove' || staying.some(({ name }) => name === member))
     .map(({ member }) => member)
   if (members.length === 0) return
   const engine = defineEngine((work) => finishEarlierTurns(work, members))
   const idle = task.members.map((member) => ({ ...member, roll: false }))
-  await engine({ ...task, members: idle }, policy, world, signal, DEFAULT_RULES)
+  await engine({ ...task, members: idle }, policy, driver, signal, DEFAULT_RULES)
 }

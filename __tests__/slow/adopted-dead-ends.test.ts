@@ -21,9 +21,9 @@ import {
   planOf,
   type Situation,
   situation,
-} from '../plan/adopted/plain-world.js'
-import { remainsOf } from '../plan/recovery/worlds.js'
-import * as w from '../plan/world.js'
+} from '../plan/adopted/plain-cluster.js'
+import { remainsOf } from '../plan/recovery/fixtures.js'
+import * as w from '../plan/fixtures.js'
 
 describe.each(['flags', 'config file'] as const)(
   '--client-cert-auth on an adopted cluster with passwords and %s, after tls: only',
@@ -191,7 +191,7 @@ describe.each(['flags', 'variables', 'config file'] as const)(
         const members = JSON.parse(JSON.stringify(w.members).replaceAll(from, to)) as Member[]
         const named = members.map((one, at) => ({ ...one, name: w.names[at]! }))
         const desired = { ...w.desired, members: named, leftOut: KEPT_INPUTS, ...inputs }
-        const findings = findingsOf(makePlan(desired, w.world(hosts), options))
+        const findings = findingsOf(makePlan(desired, w.observedState(hosts), options))
         expect(findings.map(({ kind }) => kind)).toEqual(w.names.map(() => 'adopted-at-other-urls'))
         // layout: own needs TLS. If the config file was not read, TLS is not known to be off.
         const isAdvised = 'tls' in inputs || form === 'config file'

@@ -14,7 +14,7 @@ const attributes = () => sh(`find tls other -printf '%p %y %m %U:%G %l\\n' | sor
 const contents = () => sh('find tls other -type f -exec cksum {} + | sort')
 const read = (path: string) => readFileSync(`${host.folder}/${path}`, 'utf8')
 
-const rights = { pid: 0, uid: 1, gid: 1, groups: '', container: '' }
+const processIdentity = { pid: 0, uid: 1, gid: 1, groups: '', container: '' }
 
 /** Returns what the preflight reports as blocking the replacement of the peer certificate and key. */
 const obstacles = async (): Promise<string> => {
@@ -22,7 +22,7 @@ const obstacles = async (): Promise<string> => {
     { kind: 'key', path: `${host.folder}/tls/peer.key` },
     { kind: 'certificate', path: `${host.folder}/tls/peer.crt` },
   ] as const
-  const files = await checkMemberFiles(host.session, rights, wanted, 'etcd')
+  const files = await checkMemberFiles(host.session, processIdentity, wanted, 'etcd')
   return files.map(({ obstacle, state }) => obstacle ?? state).join()
 }
 
@@ -35,7 +35,7 @@ const stage = async (): Promise<void> => {
     certificatePem: pem('CERTIFICATE', role),
     privateKeyPem: () => pem('PRIVATE KEY', role),
   }))
-  await stageReplacementPairs(siteOf(host.session), rights, pairs, host.roots)
+  await stageReplacementPairs(siteOf(host.session), processIdentity, pairs, host.roots)
 }
 const BENCH = 'tls/.etcd-deploy-etcd'
 const LINK = 'mv tls/peer.key other/key; ln -s ../other/key tls/peer.key'

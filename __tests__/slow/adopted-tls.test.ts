@@ -17,8 +17,8 @@ import {
   planOf,
   type Situation,
   situation,
-} from '../plan/adopted/plain-world.js'
-import * as w from '../plan/world.js'
+} from '../plan/adopted/plain-cluster.js'
+import * as w from '../plan/fixtures.js'
 
 const OURS = '/etc/etcd-deploy/etcd/tls'
 

@@ -18,25 +18,32 @@ import { authorityOf } from '../pki/members.js'
 import { actsOf, blockedOf, readyOf } from '../plan/acts.js'
 import { expectWording, mentioning } from '../plan/findings.js'
 import { situation } from '../plan/restore/fixtures.js'
-import { carryOut, clusterBefore, inputsFor, look, type Model, type Wishes } from '../plan/steps/model.js'
-import * as w from '../plan/world.js'
+import {
+  applyFirstStep,
+  clusterBefore,
+  inputsFor,
+  observeModel,
+  type Model,
+  type RequestedChanges,
+} from '../plan/steps/model.js'
+import * as w from '../plan/fixtures.js'
 
-const THREE: Wishes = { size: [3, 3] }
+const THREE: RequestedChanges = { size: [3, 3] }
 const options = { now: w.now }
 
 interface Asks {
   /** If undefined, `certificate-subject` is omitted. If empty, the subject has no CN. */
   readonly name?: string
   readonly flags?: Readonly<Record<string, string>>
-  readonly wishes?: Wishes
+  readonly wishes?: RequestedChanges
   readonly more?: Partial<Desired>
 }
 
 const subjectOf = (name: string): Desired['certificates']['subject'] =>
   name === '' ? [['O', 'k8s']] : [...w.desired.certificates.subject.slice(0, -1), ['CN', name]]
 
-const asking = ({ name, flags = {}, wishes = THREE, more }: Asks): Desired => {
-  const inputs = inputsFor(wishes)
+const asking = ({ name, flags = {}, wishes: requested = THREE, more }: Asks): Desired => {
+  const inputs = inputsFor(requested)
   const args = Object.entries(flags).map(([flag, value]) => ({ name: flag, value }))
   return {
     ...inputs,
@@ -48,7 +55,7 @@ const asking = ({ name, flags = {}, wishes = THREE, more }: Asks): Desired => {
 }
 
 /** Returns a cluster whose members have the CN `name` and allow `allowed` (per member if it is a list). */
-const clusterWith = async (allowed: string | readonly string[], name = 'etcd', wishes = THREE) => {
+const clusterWith = async (allowed: string | readonly string[], name = 'etcd', requested = THREE) => {
   const certificates = { ...w.desired.certificates, subject: subjectOf(name) }
   const issued = await issueForMembers({
     authority: authorityOf(w.testCa, w.now),
@@ -57,10 +64,10 @@ const clusterWith = async (allowed: string | readonly string[], name = 'etcd', w
     certificates,
     now: w.now,
   })
-  return (await clusterBefore(wishes)).map((host, index) => {
+  return (await clusterBefore(requested)).map((host, index) => {
     const flags = { [ALLOWED_CN]: typeof allowed === 'string' ? allowed : allowed[index]! }
     const unit = wantedUnit(
-      asking({ flags, wishes: { size: [wishes.size[0], wishes.size[0]] } }),
+      asking({ flags, wishes: { size: [requested.size[0], requested.size[0]] } }),
       host.member,
     )
     return { ...host, unit, certificate: issued.get(host.member.name)!.certificatePem }
@@ -76,7 +83,7 @@ const isWhole = (model: Model): boolean =>
   model.every((host) => model.every((other) => admitsName(allowedIn(host), nameOf(other))))
 
 const planOn = (model: Model, asks: Asks) => {
-  const observed = look(model, asking(asks))
+  const observed = observeModel(model, asking(asks))
   return planRun(fillUnsetInputs(asking(asks), observed), observed, options)
 }
 
@@ -95,7 +102,7 @@ const runOn = async (before: Model, asks: Asks) => {
     for (const stage of ready.stages)
       for (const item of stage.items) {
         const stages = [{ ...stage, items: [item] }] as typeof ready.stages
-        const next = await carryOut(model, { plan: { ...ready, stages }, target, remaining: [] })
+        const next = await applyFirstStep(model, { plan: { ...ready, stages }, target, remaining: [] })
         if (JSON.stringify(next) !== JSON.stringify(model)) turns.push(next)
         model = next
       }
@@ -104,7 +111,7 @@ const runOn = async (before: Model, asks: Asks) => {
 }
 
 describe('--peer-cert-allowed-cn of a new cluster', () => {
-  const unitOf = (asks: Asks, observed: Observed = w.freshWorld) => ({
+  const unitOf = (asks: Asks, observed: Observed = w.freshState) => ({
     unit: wantedUnit(fillUnsetInputs(asking(asks), observed), w.members[0]!),
   })
 
@@ -119,14 +126,16 @@ describe('--peer-cert-allowed-cn of a new cluster', () => {
   ])('is set from the inputs %j to %j', (asks, allowed) => {
     expect(allowedIn(unitOf(asks))).toBe(allowed)
     expect(unitOf(asks).unit.includes(ALLOWED_CN)).toBe(allowed !== '')
-    expect(peerNameFindings(fillUnsetInputs(asking(asks), w.freshWorld), w.freshWorld)).toEqual([])
+    expect(peerNameFindings(fillUnsetInputs(asking(asks), w.freshState), w.freshState)).toEqual([])
   })
 
   it('stays unset when a bootstrap of an earlier release is resumed', () =>
-    expect(allowedIn(unitOf({}, w.world(w.hostsOf(w.waitingHost))))).toBe(''))
+    expect(allowedIn(unitOf({}, w.observedState(w.hostsOf(w.waitingHost))))).toBe(''))
 
   it('stays unset if the hosts have data from another tool', () =>
-    expect(allowedIn(unitOf({}, w.world(w.hostsOf(w.but(w.bareHost, { hasMemberData: true })))))).toBe(''))
+    expect(
+      allowedIn(unitOf({}, w.observedState(w.hostsOf(w.but(w.bareHost, { hasMemberData: true }))))),
+    ).toBe(''))
 })
 
 describe('the allowed peer CN of a running cluster', () => {
@@ -216,7 +225,7 @@ describe('the allowed peer CN of a running cluster', () => {
   it('does not cause a separate renewal for a member whose certificate and CA file are from another CA', async () => {
     const model = await clusterWith('etcd')
     const foreign = { ...model[2]!, ca: w.otherCa.certPem, certificate: w.otherCa.certPem }
-    const observed = look(model.with(2, foreign), asking({ name: 'etcd' }))
+    const observed = observeModel(model.with(2, foreign), asking({ name: 'etcd' }))
     const waiting = observed.hosts[2]!
     const hosts = observed.hosts.with(2, {
       ...waiting,
@@ -270,9 +279,10 @@ describe('the peer CN checks of a deploy', () => {
 
   it('refuse changes with which adopted members would reject each other', async () => {
     const kinds = async (allowed: string, asks: Asks) =>
-      peerNameFindings({ ...asking(asks), layouts: {} }, look(await clusterWith(allowed), asking(asks))).map(
-        ({ about }) => about,
-      )
+      peerNameFindings(
+        { ...asking(asks), layouts: {} },
+        observeModel(await clusterWith(allowed), asking(asks)),
+      ).map(({ about }) => about)
     expect(await kinds('', { flags: { [ALLOWED_CN]: 'other' } })).toMatchObject([{ name: 'etcd-args' }])
     expect(await kinds('etcd', { name: 'new' })).toMatchObject([{ name: 'certificate-subject' }])
     expect(await kinds('etcd,new', { name: 'new' })).toEqual([])
@@ -302,9 +312,9 @@ describe('a client certificate with the CN of the members', () => {
   )
 
   it('leaves the peer port of a new cluster unrestricted', () => {
-    const desired = fillUnsetInputs(asking({ name: 'etcd', more }), w.freshWorld)
+    const desired = fillUnsetInputs(asking({ name: 'etcd', more }), w.freshState)
     expect(wantedUnit(desired, w.members[0]!)).not.toContain(ALLOWED_CN)
-    expect(makePlan(desired, w.freshWorld, options).kind).toBe('ready')
+    expect(makePlan(desired, w.freshState, options).kind).toBe('ready')
   })
 
   it('is a valid input', () =>
@@ -316,7 +326,10 @@ describe('a client certificate with the CN of the members', () => {
 
 describe('the warning about an unrestricted peer port', () => {
   const warningsOf = async (allowed: string, asks: Asks, hasUsers = true) => {
-    const observed = { ...look(await clusterWith(allowed), asking(asks)), ...(hasUsers && { hasUsers }) }
+    const observed = {
+      ...observeModel(await clusterWith(allowed), asking(asks)),
+      ...(hasUsers && { hasUsers }),
+    }
     const plan = makePlan(fillUnsetInputs(asking(asks), observed), observed, options)
     return readyOf(plan).warnings ?? []
   }
@@ -341,13 +354,13 @@ describe('the warning about an unrestricted peer port', () => {
 
   it('is not given for adopted members without a CA', () => {
     const desired = { ...w.desired, layouts: {}, leftOut: KEPT_INPUTS }
-    expect(openPeerPortWarnings(desired, { ...w.convergedWorld, hasUsers: true })).toEqual([])
+    expect(openPeerPortWarnings(desired, { ...w.convergedState, hasUsers: true })).toEqual([])
   })
 })
 
 it('a restore with another CN changes only the allowed CN in the units', async () => {
   const asks = { name: 'root' }
-  const { hosts } = look(await clusterWith('etcd'), asking(asks))
+  const { hosts } = observeModel(await clusterWith('etcd'), asking(asks))
   const scene = situation({ desired: { certificates: asking(asks).certificates } })
   const restored = planRestoredHosts({ ...scene, observed: { ...scene.observed, hosts } }, w.now)
   for (const [index, { unit, differences }] of restored.entries()) {

@@ -5,22 +5,22 @@ import { planRun } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { PLAN_KINDS } from '../../src/plan/plan.js'
 import { IS_LONG_RUN } from '../long.js'
-import { changed, cluster, down, running, service, unit } from '../plan/change/worlds.js'
+import { changed, cluster, down, running, service, unit } from '../plan/change/fixtures.js'
 import { digestFor } from '../plan/digest.fixture.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const marked = w.but(w.runningHost, { bootstrapMarker: w.marker })
 const alarms = ['ff', 'aa'].map((memberId) => ({ memberId, alarm: 'NOSPACE' }))
 
-const WORLDS: readonly [name: string, world: Observed][] = [
-  ['bare hosts', w.freshWorld],
-  ['an unfinished bootstrap', w.world(w.hostsOf(w.waitingHost, w.readyHost, w.bareHost))],
-  ['an unconfirmed bootstrap', w.world(w.hostsOf(marked, marked, w.runningHost), { cluster })],
+const OBSERVED_STATES: readonly [name: string, world: Observed][] = [
+  ['bare hosts', w.freshState],
+  ['an unfinished bootstrap', w.observedState(w.hostsOf(w.waitingHost, w.readyHost, w.bareHost))],
+  ['an unconfirmed bootstrap', w.observedState(w.hostsOf(marked, marked, w.runningHost), { cluster })],
   [
     'bare hosts that cannot reach each other',
     {
-      ...w.freshWorld,
+      ...w.freshState,
       links: [one, two, three].flatMap((from) =>
         [one, two, three].map((to) => ({ from, to, outcome: 'failed' as const, reason: `${from} ${to}` })),
       ),
@@ -106,14 +106,14 @@ const shuffled = (observed: Observed): fc.Arbitrary<Observed> => {
 }
 
 describe('deterministic plans: the plan and its digest do not depend on the order of replies', () => {
-  it.each(WORLDS)('for %s', (_, world) => {
+  it.each(OBSERVED_STATES)('for %s', (_, observed) => {
     const decided = (observed: Observed) => {
       const { plan, target: desired } = planRun(w.desired, observed, { now: w.now })
       return { plan, digest: digestFor(plan, desired) }
     }
-    const first = decided(world)
+    const first = decided(observed)
     fc.assert(
-      fc.property(shuffled(world), (observed) => {
+      fc.property(shuffled(observed), (observed) => {
         expect(decided(observed)).toEqual(first)
       }),
       { numRuns: IS_LONG_RUN ? 30 : 15 },
@@ -121,7 +121,9 @@ describe('deterministic plans: the plan and its digest do not depend on the orde
   })
 
   it('the cases cover every kind of plan', () => {
-    const kinds = WORLDS.map(([, world]) => planKind(planRun(w.desired, world, { now: w.now }).plan))
+    const kinds = OBSERVED_STATES.map(([, observed]) =>
+      planKind(planRun(w.desired, observed, { now: w.now }).plan),
+    )
     expect(new Set(kinds)).toEqual(new Set(PLAN_KINDS))
   })
 })

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { renderSummary } from '../../src/report/summary.js'
 import { IS_LONG_RUN } from '../long.js'
 import { diagramsIn, parseDiagram } from '../report/mermaid-parser.js'
-import { OUTCOMES, reverted, rolled, spansOf } from '../report/outcomes.js'
+import { OUTCOMES, rolledBackUpgrade, rolled, spansOf } from '../report/outcomes.js'
 
 describe('the diagrams of the summary, parsed by mermaid,', () => {
   it.each(Object.keys(OUTCOMES))('are valid for %s', async (name) => {
@@ -26,7 +26,7 @@ describe('the diagrams of the summary, parsed by mermaid,', () => {
   })
 
   it('end with the rollback after a failure', async () => {
-    const [gantt = ''] = diagramsIn(renderSummary(reverted()))
+    const [gantt = ''] = diagramsIn(renderSummary(rolledBackUpgrade()))
     expect((await parseDiagram(gantt)).tasks.at(-1)?.name).toBe('roll back · 2.5 s')
   })
 

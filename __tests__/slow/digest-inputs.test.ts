@@ -14,14 +14,14 @@ import { deploy, problemsIn, readWith, type Texts } from '../inputs/setting.js'
 import { issueForMembers } from '../pki/issue-for-members.js'
 import { authorityOf } from '../pki/members.js'
 import { makeCa } from '../pki/openssl.js'
-import { type Made, situation } from '../plan/adopted/plain-world.js'
-import { changed, cluster, running } from '../plan/change/worlds.js'
-import { lookWith } from '../plan/members/interrupted.js'
-import { rows, worldOf } from '../plan/members/worlds.js'
-import { lost, waits, world } from '../plan/recovery/worlds.js'
+import { type Made, situation } from '../plan/adopted/plain-cluster.js'
+import { changed, cluster, running } from '../plan/change/fixtures.js'
+import { observeWith } from '../plan/members/interrupted.js'
+import { rows, observedCluster } from '../plan/members/fixtures.js'
+import { lost, waits, withoutQuorum } from '../plan/recovery/fixtures.js'
 import * as restore from '../plan/restore/fixtures.js'
 import { writesOfRun } from '../plan/steps/writes.js'
-import * as w from '../plan/world.js'
+import * as w from '../plan/fixtures.js'
 
 const page = readFileSync(new URL('../../docs/develop/digest-inputs.md', import.meta.url), 'utf8')
 const EXCLUDED = [...page.matchAll(/^\| (`[^|]+)\|/gm)].flatMap(([, cell]) => cell!.match(/[\w-]+/g)!)
@@ -88,7 +88,7 @@ type Hosts = (asked: Desired) => readonly [Desired, Observed]
 
 const own =
   (observed: Observed): Hosts =>
-  (asked) => [fillUnsetInputs(asked, observed), lookWith(asked, observed)]
+  (asked) => [fillUnsetInputs(asked, observed), observeWith(asked, observed)]
 const adopted =
   (made: Made): Hosts =>
   (asked) =>
@@ -123,15 +123,15 @@ const expiring = await issueForMembers({
 const expiresSoon = w.files({ certificate: w.publicFile(expiring.get(w.names[0]!)!.certificatePem) })
 
 const SCENARIOS: Record<string, readonly [Hosts, Texts?]> = {
-  'a new cluster': [own(w.freshWorld), { version: '3.6.99' }],
+  'a new cluster': [own(w.freshState), { version: '3.6.99' }],
   'a running cluster': [own(changed({ 0: expiresSoon }))],
   'a renewal': [own(changed({})), { 'certificate-sans': 'c.example' }],
   'an upgrade': [own(running('3.6.13', '3.6.13', '3.6.13')), { version: '3.6.14' }],
   'a CA rotation with an upgrade': [own(changed({})), { 'ca-cert': w.otherCa.certPem, version: '3.6.15' }],
-  'a new member': [own(worldOf(rows.slice(0, 2), w.bareHost))],
+  'a new member': [own(observedCluster(rows.slice(0, 2), w.bareHost))],
   'an unlisted member': [own(changed({})), { hosts: '10.0.0.1\n10.0.0.2', 'allow-even-members': 'true' }],
   'a data move': [own(changed({})), { 'data-dir': '/srv/etcd' }],
-  'a lost quorum': [own(world(waits, lost, lost)), { confirm: cluster.clusterId }],
+  'a lost quorum': [own(withoutQuorum(waits, lost, lost)), { confirm: cluster.clusterId }],
   'an interrupted restore': [
     own(changed({ 0: () => ({ restoring: true, unfinishedRestore: restore.record('begun') }) })),
   ],
@@ -144,7 +144,7 @@ const SCENARIOS: Record<string, readonly [Hosts, Texts?]> = {
     { operation: 'defrag' },
   ],
   'a reboot': [own(serving()), { operation: 'reboot' }],
-  'a restore to blank hosts': [own(w.freshWorld), { operation: 'restore', 'restore-from': 'latest' }],
+  'a restore to blank hosts': [own(w.freshState), { operation: 'restore', 'restore-from': 'latest' }],
 }
 
 const planOf = (asked: Desired, observed: Observed) => {

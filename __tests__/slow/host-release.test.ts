@@ -26,10 +26,10 @@ import {
 } from '../../src/host/release.js'
 import type { Command } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from '../host/local-session.js'
-import { ownFolder } from '../host/private-directory.js'
+import { privateDirectory } from '../host/private-directory.js'
 
 let archives: string
-let folder: string
+let tempDir: string
 let binDir: string
 
 beforeAll(() => {
@@ -37,11 +37,11 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(archives, { recursive: true }))
 beforeEach(() => {
-  folder = ownFolder('release here ')
-  binDir = join(folder, 'kube bin')
+  tempDir = privateDirectory('release here ')
+  binDir = join(tempDir, 'kube bin')
   mkdirSync(binDir)
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
 /** A release archive with upstream's layout whose binaries are the given shell scripts. */
 const archiveOf = (
@@ -104,10 +104,10 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
     })
 
     it('creates a missing bin-dir behind a dangling symlink that root owns', async () => {
-      symlinkSync('disk/kube', join(folder, 'linked'))
-      const wanted = { ...complete('3.5.16'), binDir: join(folder, 'linked/bin') }
+      symlinkSync('disk/kube', join(tempDir, 'linked'))
+      const wanted = { ...complete('3.5.16'), binDir: join(tempDir, 'linked/bin') }
       await uploadArchive(session, wanted)
-      expect(readdirSync(join(folder, 'disk/kube/bin/.etcd'))).toEqual([release(wanted)])
+      expect(readdirSync(join(tempDir, 'disk/kube/bin/.etcd'))).toEqual([release(wanted)])
     })
 
     it.each([
@@ -125,7 +125,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
     it.runIf(process.getuid?.() === 0).each([0o700, 0o755])(
       'runs an unverified binary without privileges (parent directory mode %o)',
       async (mode) => {
-        chmodSync(folder, mode)
+        chmodSync(tempDir, mode)
         const says = `#!/bin/sh\n[ "$(id -u) $(id -G)" = '65534 65534' ] && [ ! -w "$0" ] && echo 'etcd Version: 3.5.30'\n`
         const wanted = archiveOf(`nobody-${mode}`, '3.5.30', { etcd: says, etcdctl: tool, etcdutl: tool })
         await uploadArchive(session, wanted)

@@ -7,7 +7,7 @@ import { Encrypter, generateIdentity, identityToRecipient } from 'age-encryption
 import { expect, it, onTestFinished } from 'vitest'
 import { SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { anyHost, defaults, sshKey, type Texts } from '../inputs/setting.js'
-import { makeArchive, withFolder, withServer } from '../runner/mirror.fixture.js'
+import { makeArchive, withTempDir, withServer } from '../runner/mirror.fixture.js'
 import { startServer } from '../ssh/server.js'
 import { pathOf, textOf } from '../workflows/workflow.js'
 
@@ -129,14 +129,14 @@ const SCENARIOS: readonly (readonly [modules: readonly string[], Scenario])[] = 
 ]
 
 it.each(SCENARIOS)('dist/index.js can load and use the lazily loaded packages %j', (_, scenario) =>
-  withFolder(scenario),
+  withTempDir(scenario),
 )
 
 const stderrOf = (bundle: string): string =>
   spawnSync(process.execPath, [bundle, 'health'], { env: {}, encoding: 'utf8' }).stderr
 
 it('index.js reports that it needs the rest of dist/ if it is copied alone', () =>
-  withFolder(async (directory) => {
+  withTempDir(async (directory) => {
     await copyFile(BUNDLE, join(directory, 'index.js'))
     expect(stderrOf(join(directory, 'index.js'))).toMatch(
       /^etcd-deploy cannot start.*the whole dist directory\.\n$/,
@@ -144,7 +144,7 @@ it('index.js reports that it needs the rest of dist/ if it is copied alone', () 
   }))
 
 it('index.js refuses to load files from another build', () =>
-  withFolder(async (directory) => {
+  withTempDir(async (directory) => {
     await cp(pathOf('dist'), directory, { recursive: true })
     const bundle = join(directory, 'index.js')
     await writeFile(bundle, textOf('dist/index.js').replace("etcdDeployBuild = '", '$&0'))

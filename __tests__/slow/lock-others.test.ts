@@ -7,24 +7,24 @@ import { holdLock } from '../../src/host/lock.js'
 import type { HeldCommand } from '../../src/ssh/host-session.js'
 import { localSession, SHELLS } from '../host/local-session.js'
 import { OLDER_LOCK_SCRIPT } from '../host/older-lock-script.js'
-import { ownFolder } from '../host/private-directory.js'
+import { privateDirectory } from '../host/private-directory.js'
 import { processOf } from '../host/unprivileged-user.js'
 
 const info = { run: 'https://ci/run/7', actor: 'octocat', since: '2026-11-23T08:00:00Z' }
-let folder: string
+let tempDir: string
 let others: ChildProcess[]
 
 beforeEach(() => {
-  folder = ownFolder('locks-')
-  chmodSync(folder, 0o755)
+  tempDir = privateDirectory('locks-')
+  chmodSync(tempDir, 0o755)
   others = []
 })
 afterEach(() => {
   for (const child of others) child.kill('SIGKILL')
-  rmSync(folder, { recursive: true, force: true })
+  rmSync(tempDir, { recursive: true, force: true })
 })
 
-const old = (): string => join(folder, 'etcd-deploy-etcd.lock')
+const old = (): string => join(tempDir, 'etcd-deploy-etcd.lock')
 const modeOf = (path: string): string => (statSync(path).mode & 0o777).toString(8)
 const other = async (script: string, uid?: number): Promise<void> => {
   others.push(await processOf(script, uid))
@@ -34,7 +34,7 @@ const other = async (script: string, uid?: number): Promise<void> => {
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
   'the host lock with other users and earlier releases, using $name',
   ({ argv }) => {
-    const take = () => holdLock(localSession(argv), { serviceName: 'etcd', info, directory: folder })
+    const take = () => holdLock(localSession(argv), { serviceName: 'etcd', info, directory: tempDir })
     const heart = () => new Readable({ read: () => {} })
     const takeAsBefore = (): Promise<HeldCommand> =>
       localSession(argv).hold({
@@ -43,7 +43,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
         timeoutMs: 15_000,
         stdin: heart(),
         args: [
-          folder,
+          tempDir,
           'etcd',
           Buffer.from(JSON.stringify({ ...info, run: 'older' })).toString('base64'),
           '60',
@@ -59,17 +59,17 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
 
     test('is accessible only to root, as are its directory and the legacy lock file', async () => {
       const lock = await take()
-      expect([join(folder, 'etcd-deploy'), join(folder, 'etcd-deploy/etcd.lock'), old()].map(modeOf)).toEqual(
-        ['700', '600', '600'],
-      )
+      expect(
+        [join(tempDir, 'etcd-deploy'), join(tempDir, 'etcd-deploy/etcd.lock'), old()].map(modeOf),
+      ).toEqual(['700', '600', '600'])
       await lock.release()
     })
 
     test('tightens the permissions of an existing directory and legacy lock file', async () => {
       writeFileSync(old(), '', { mode: 0o644 })
-      mkdirSync(join(folder, 'etcd-deploy'), { mode: 0o755 })
+      mkdirSync(join(tempDir, 'etcd-deploy'), { mode: 0o755 })
       await expectTaken()
-      expect([join(folder, 'etcd-deploy'), old()].map(modeOf)).toEqual(['700', '600'])
+      expect([join(tempDir, 'etcd-deploy'), old()].map(modeOf)).toEqual(['700', '600'])
     })
 
     test.each<[string, string, number | undefined]>([
@@ -83,11 +83,11 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
         undefined,
       ],
     ])('is acquired even if %s on the legacy lock file', async (_name, script, uid) => {
-      const mine = join(folder, 'mine')
+      const mine = join(tempDir, 'mine')
       mkdirSync(mine)
       chmodSync(mine, 0o777)
       writeFileSync(old(), 'left by a run that was killed', { mode: 0o644 })
-      await other(`file='${old()}' folder='${folder}' mine='${mine}'\n${script}`, uid)
+      await other(`file='${old()}' folder='${tempDir}' mine='${mine}'\n${script}`, uid)
       await expectTaken()
       // The other process now holds a lock on an unlinked file.
       await expectTaken()
@@ -107,7 +107,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
     test('cannot be opened by other users', async () => {
       const lock = await take()
       await expect(other(`exec 9<'${old()}'`)).rejects.toThrow(/ended/)
-      await expect(other(`exec 9<'${join(folder, 'etcd-deploy/etcd.lock')}'`)).rejects.toThrow(/ended/)
+      await expect(other(`exec 9<'${join(tempDir, 'etcd-deploy/etcd.lock')}'`)).rejects.toThrow(/ended/)
       await lock.release()
     })
   },

@@ -11,24 +11,24 @@ import { SEED } from '../simulation/play.js'
 const { join, remove, stages } = GOOD
 
 /** Treats every started member as if it had caught up. */
-const withoutPatience: Engine<RolloutResult> = (task, policy, world, signal, rules = MEMBER_RULES) =>
-  join(task, policy, world, signal, {
+const withoutPatience: Engine<RolloutResult> = (task, policy, driver, signal, rules = MEMBER_RULES) =>
+  join(task, policy, driver, signal, {
     ...rules,
     checkMember: (view, want) => (want.version === undefined ? rules.checkMember(view, want) : PASSED),
   })
 
-const withoutLearner: Engine<RolloutResult> = (task, policy, world, signal, rules) => {
+const withoutLearner: Engine<RolloutResult> = (task, policy, driver, signal, rules) => {
   const addLearner = async (member: string, through: string): Promise<string> => {
-    const id = await world.addLearner(member, through)
-    await world.promote(member, id, through)
+    const id = await driver.addLearner(member, through)
+    await driver.promote(member, id, through)
     return id
   }
-  return join(task, policy, { ...world, addLearner }, signal, rules)
+  return join(task, policy, { ...driver, addLearner }, signal, rules)
 }
 
 /** Ignores the health of the other members. */
-const withoutGate: Engine<RolloutResult> = (task, policy, world, signal, rules = MEMBER_RULES) =>
-  remove(task, policy, world, signal, {
+const withoutGate: Engine<RolloutResult> = (task, policy, driver, signal, rules = MEMBER_RULES) =>
+  remove(task, policy, driver, signal, {
     checkMember: () => PASSED,
     checkCluster: () => PASSED,
     nextMember: (view, asked, done) => rules.nextMember(view, asked, done, []),
@@ -40,20 +40,20 @@ const finished = ({ members }: RolloutTask): RolloutResult => ({
   untouched: [],
 })
 
-const allAtOnce: Engine<RolloutResult> = async (task, _, world) => {
+const allAtOnce: Engine<RolloutResult> = async (task, _, driver) => {
   const through = task.members.find(({ leaves }) => leaves === undefined)?.name ?? ''
   for (const { leaves } of task.members) {
-    if (leaves !== undefined) await world.remove(leaves, through).catch(() => undefined)
+    if (leaves !== undefined) await driver.remove(leaves, through).catch(() => undefined)
   }
   return finished(task)
 }
 
-const withoutVote: Engine<RolloutResult> = async (task, _, world) => {
+const withoutVote: Engine<RolloutResult> = async (task, _, driver) => {
   const through = task.members.find(({ joins }) => joins === undefined)?.name ?? ''
   for (const { name, joins } of task.members) {
     if (joins === undefined) continue
-    await world.addLearner(name, through).catch(() => undefined)
-    await world.startNewMember(name).catch(() => undefined)
+    await driver.addLearner(name, through).catch(() => undefined)
+    await driver.startNewMember(name).catch(() => undefined)
   }
   return finished(task)
 }

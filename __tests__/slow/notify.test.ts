@@ -19,8 +19,8 @@ const shown = ({ log, post, summary, outputs, report }: RunResult): string =>
   JSON.stringify([log.replace(/^::add-mask::.*/gm, ''), post.log, summary, outputs, report])
 
 /** Starts a run that waits for its connection. `saw` returns the environment of its proxy command. */
-const startHanging = async (inputs: Record<string, string>, env: Record<string, string>, folder: string) => {
-  const file = join(folder, 'environment')
+const startHanging = async (inputs: Record<string, string>, env: Record<string, string>, dir: string) => {
+  const file = join(dir, 'environment')
   const started = await start(
     { ...inputs, 'ssh-proxy-command': `env >>${file}; cat >/dev/null; : %h` },
     { env },
@@ -79,8 +79,8 @@ it("a failed notification keeps the operation's error, and hides a token that th
 })
 
 it('the post step opens the issue of a cancelled run, whose commands never see the token', async () => {
-  const { github, env, folder } = await startJob()
-  const { started, saw } = await startHanging(ALERT, { ...env, GITHUB_TOKEN: TOKEN }, folder)
+  const { github, env, folder: dir } = await startJob()
+  const { started, saw } = await startHanging(ALERT, { ...env, GITHUB_TOKEN: TOKEN }, dir)
   const result = await cancel(started)
   expect(result.post).toEqual({ exitCode: 0, log: expect.stringContaining('Opened an issue') })
   expect(github.issues).toMatchObject([{ body: expect.stringContaining('the run was cancelled') }])
@@ -88,12 +88,12 @@ it('the post step opens the issue of a cancelled run, whose commands never see t
 })
 
 it('the post step removes the digest from the comment of a killed plan', async () => {
-  const { github, env, folder } = await startJob()
+  const { github, env, folder: dir } = await startJob()
   const inputs = { ...UNREACHABLE, operation: 'plan', notify: 'comment' }
   await run(inputs, { env })
   const [comment] = github.comments
   comment!.body = comment!.body.replace(`${HEAD}  -->`, `${EARLIER} ${DIGEST} -->`)
-  const { started } = await startHanging(inputs, env, folder)
+  const { started } = await startHanging(inputs, env, dir)
   started.signal('SIGKILL')
   await started.done
   expect(github.comments.map(({ body }) => body)).toEqual([
@@ -119,11 +119,11 @@ it('expect-plan: pull-request refuses an unapproved deploy before it connects', 
 it.each(['clusters/etcd.yml', 'clusters/production/args', '.github/workflows/deploy.yml'])(
   'expect-plan: pull-request refuses a re-run after a later commit has changed %s',
   async (changed) => {
-    const { github, env, folder } = await startJob()
-    const config = join(folder, 'clusters/etcd.yml')
-    mkdirSync(join(folder, 'clusters/production'), { recursive: true })
+    const { github, env, folder: dir } = await startJob()
+    const config = join(dir, 'clusters/etcd.yml')
+    mkdirSync(join(dir, 'clusters/production'), { recursive: true })
     writeFileSync(config, "clusters: { production: { etcd-args: '@production/args' } }")
-    writeFileSync(join(folder, 'clusters/production/args'), '--auto-compaction-retention=8h')
+    writeFileSync(join(dir, 'clusters/production/args'), '--auto-compaction-retention=8h')
     github.pulls.push({ number: PULL, author: 'ada', head: HEAD, commit: MERGE })
     github.permissions = { bob: 'write' }
     github.addComment(PULL, BOT, releasedComment(HEAD, DIGEST))
@@ -136,7 +136,7 @@ it.each(['clusters/etcd.yml', 'clusters/production/args', '.github/workflows/dep
       GITHUB_WORKFLOW_REF: 'org/repo/.github/workflows/deploy.yml@refs/heads/main',
     }
     const inputs = { ...UNREACHABLE, config, cluster: 'production', 'expect-plan': 'pull-request' }
-    const result = await run(inputs, { workspace: folder, env: { ...env, ...rerun } })
+    const result = await run(inputs, { workspace: dir, env: { ...env, ...rerun } })
     expect(result.errors).toEqual([
       [
         'expect-plan found no approved plan.',

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 
 const PROJECT = join(import.meta.dirname, '../..')
-const folder = mkdtempSync(join(tmpdir(), 'package-test-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const tempDir = mkdtempSync(join(tmpdir(), 'package-test-'))
+afterAll(() => rmSync(tempDir, { recursive: true, force: true }))
 
 const { version, scripts } = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8')) as {
   readonly version: string
@@ -33,16 +33,16 @@ describe('the npm package', () => {
   it('installs from a tarball without any other package, and runs', () => {
     const npm = (...args: readonly string[]): string =>
       execFileSync('npm', [...args, '--silent', '--offline', '--no-audit', '--no-fund'], {
-        cwd: folder,
+        cwd: tempDir,
         encoding: 'utf8',
       })
     const tarball = npm('pack', PROJECT).trim().split('\n').at(-1)!
-    writeFileSync(join(folder, 'package.json'), '{}')
+    writeFileSync(join(tempDir, 'package.json'), '{}')
     npm('install', `./${tarball}`)
     expect(
-      execFileSync('node_modules/.bin/etcd-deploy', ['--version'], { cwd: folder, encoding: 'utf8' }),
+      execFileSync('node_modules/.bin/etcd-deploy', ['--version'], { cwd: tempDir, encoding: 'utf8' }),
     ).toBe(`${version}\n`)
-    const { packages } = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8')) as {
+    const { packages } = JSON.parse(readFileSync(join(tempDir, 'package-lock.json'), 'utf8')) as {
       packages: object
     }
     expect(Object.keys(packages)).toEqual(['', 'node_modules/etcd-deploy'])

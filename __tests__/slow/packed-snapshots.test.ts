@@ -9,8 +9,8 @@ import { afterAll, expect, it } from 'vitest'
 import { openSnapshotFile } from '../../src/runner/snapshot-file.js'
 import { altered, SNAPSHOT } from '../etcd/snapshot.fixture.js'
 
-const folder = mkdtempSync(join(tmpdir(), 'etcd-deploy-packed-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const tempDir = mkdtempSync(join(tmpdir(), 'etcd-deploy-packed-'))
+afterAll(() => rmSync(tempDir, { recursive: true }))
 
 const digest = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest()
 /** Even when compressed, this is larger than the tail of a zip that is kept in memory. */
@@ -24,7 +24,7 @@ const age = (bytes: Uint8Array) => encrypter.encrypt(bytes)
 
 /** Runs a real archiver in a directory with these files, and returns its output. */
 const packed = (command: string, files: Record<string, Uint8Array | string>): Buffer => {
-  const cwd = mkdtempSync(join(folder, 'files-'))
+  const cwd = mkdtempSync(join(tempDir, 'files-'))
   for (const [name, bytes] of Object.entries(files)) {
     mkdirSync(dirname(join(cwd, name)), { recursive: true })
     writeFileSync(join(cwd, name), bytes)
@@ -41,7 +41,7 @@ const xz = (bytes: Uint8Array, flags = '') => packed(`xz -0c ${flags} a`, { a: b
 const zstdWithWindow = (bytes: Uint8Array, descriptor: number) => zstd(bytes).fill(descriptor, 5, 6)
 
 const open = (bytes: Uint8Array) => {
-  const path = join(folder, 'given')
+  const path = join(tempDir, 'given')
   writeFileSync(path, bytes)
   return openSnapshotFile({ path, identities: [KEY], signal: new AbortController().signal })
 }
@@ -156,5 +156,5 @@ it('decompressing a snapshot stops after the header if the content is not a snap
   // These are 64 GiB of zeros.
   const { facts } = await open(Buffer.concat(Array.from({ length: 4096 }, () => frame)))
   expect(facts).toMatchObject({ size: 0, head: Buffer.alloc(512) })
-  expect(readFileSync(join(folder, 'given')).length).toBeLessThan(1 << 22)
+  expect(readFileSync(join(tempDir, 'given')).length).toBeLessThan(1 << 22)
 })

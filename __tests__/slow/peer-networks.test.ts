@@ -23,8 +23,8 @@ import type { HostSession } from '../../src/ssh/host-session.js'
 import { deploy, problemsIn, readWith } from '../inputs/setting.js'
 import { blockedOf, findingsOf, readyOf } from '../plan/acts.js'
 import { expectWording, mentioning } from '../plan/findings.js'
-import { carryOut, clusterBefore, inputsFor, look, type Model } from '../plan/steps/model.js'
-import * as w from '../plan/world.js'
+import { applyFirstStep, clusterBefore, inputsFor, observeModel, type Model } from '../plan/steps/model.js'
+import * as w from '../plan/fixtures.js'
 
 /** Returns `hosts` with a line for each of three hosts, in which N is the host's number. */
 const lines = (...each: readonly string[]): string =>
@@ -59,7 +59,7 @@ describe('listen= and peer= in hosts', () => {
         ...host,
         service: { ...host.service, unit: w.publicFile(units[index]!) },
       }))
-      const kept = fillUnsetInputs(omitted, w.world(hosts))
+      const kept = fillUnsetInputs(omitted, w.observedState(hosts))
       expect(kept.members.map((member) => wantedUnit(kept, member))).toEqual(units)
       expect(needsAnotherObservation(guessUnsetInputs(omitted, units), kept)).toBe(false)
     },
@@ -117,7 +117,7 @@ const networks: readonly HostNetwork[] = w.names.map((member, index) => ({
 }))
 
 const planOn = (model: Model, hosts: string, more: Partial<Observed> = {}) => {
-  const seen = look(model, asking(hosts))
+  const seen = observeModel(model, asking(hosts))
   const withAddresses = seen.hosts.map((host, index) => ({
     ...host,
     addresses: NETWORKS.map((network) => `${network}${index + 1}`),
@@ -147,7 +147,7 @@ const turnsOf = async (before: Model, hosts: string): Promise<readonly Model[]> 
     for (const stage of ready.stages.filter(({ kind }) => kind === 'roll' || kind === 'certificates'))
       for (const item of stage.items) {
         const stages = [{ ...stage, items: [item] }] as typeof ready.stages
-        turns.push(await carryOut(turns.at(-1)!, { plan: { ...ready, stages }, target, remaining: [] }))
+        turns.push(await applyFirstStep(turns.at(-1)!, { plan: { ...ready, stages }, target, remaining: [] }))
       }
     expect(steps).toBeLessThan(4)
   }
@@ -205,7 +205,7 @@ describe('changing the addresses of a running cluster', () => {
     ))
 
   it('is refused for members that run in containers', async () => {
-    const { hosts, ...observed } = look(await before, w.desired)
+    const { hosts, ...observed } = observeModel(await before, w.desired)
     const kinds = (line: string) =>
       networkFindings(
         {
@@ -238,7 +238,7 @@ describe('a member that joins in another network', () => {
   ) => {
     const { members, leaving = [] } = readWith({ ...deploy, hosts, 'allow-even-members': 'true' }).desired
     const asked = { ...inputs, members, leaving, certificates: { ...inputs.certificates, sans } }
-    const observed = change({ ...look(model, asked), networks })
+    const observed = change({ ...observeModel(model, asked), networks })
     return planRun(fillUnsetInputs(asked, observed), observed, { now: w.now })
   }
 
@@ -259,7 +259,7 @@ describe('a member that joins in another network', () => {
       const ready = readyOf(plan)
       expect(membersIn(allStages(ready), 'join')).toEqual([w.names[2]])
       kinds.push(...ready.stages.map(({ kind }) => kind))
-      if (!kinds.includes('join')) model = await carryOut(model, { plan: ready, target, remaining: [] })
+      if (!kinds.includes('join')) model = await applyFirstStep(model, { plan: ready, target, remaining: [] })
     }
     expect(kinds.filter((kind) => /certificates|join/.test(kind))).toEqual(['certificates', 'join'])
     expect(model.map((host, index) => ipsOf(host).includes(SANS[index]!))).toEqual([true, true])
@@ -314,7 +314,7 @@ describe('a member that joins in another network', () => {
     for (let steps = 0; ; steps++) {
       const { plan, target } = planFor(model, ALL.split('\n').slice(0, 2).join('\n'), [], { inputs })
       if (readyOf(plan).stages.length === 0) break
-      model = await carryOut(model, { plan: readyOf(plan), target, remaining: [] })
+      model = await applyFirstStep(model, { plan: readyOf(plan), target, remaining: [] })
       expect(steps).toBeLessThan(6)
     }
     expect(membersIn(readyOf(planFor(model, ALL, [], { inputs }).plan).stages, 'join')).toEqual([w.names[2]])
@@ -324,7 +324,7 @@ describe('a member that joins in another network', () => {
     const inputs = { ...inputsFor({ size: [3, 3] }), leftOut: KEPT_INPUTS }
     const alone = await clusterBefore({ size: [1, 1] })
     const { plan, target } = planFor(alone, ALL, [], { inputs })
-    const renewed = await carryOut(alone, { plan: readyOf(plan), target, remaining: [] })
+    const renewed = await applyFirstStep(alone, { plan: readyOf(plan), target, remaining: [] })
     expect(ipsOf(renewed[0]!)).toContain('10.9.0.1')
     expect(planFor(renewed, ALL, [], { inputs }).target.certificates.sans).toEqual([])
   })
@@ -337,7 +337,7 @@ describe('the addresses that a member must bind', () => {
       ...w.bareHost(member),
       ...(addresses && { addresses }),
     }))
-    return findingsOf(planRun(desired, w.world(hosts), { now: w.now }).plan)
+    return findingsOf(planRun(desired, w.observedState(hosts), { now: w.now }).plan)
   }
 
   it('are checked before a bootstrap, also without listen= and peer=', () =>
@@ -360,7 +360,7 @@ describe('the addresses that a member must bind', () => {
   const kindsAmong = (hosts: Observed['hosts'], operation: Desired['operation']) =>
     networkFindings(
       { ...w.desired, operation },
-      w.world(hosts.map((host) => ({ ...host, addresses: ['10.9.9.9'] }))),
+      w.observedState(hosts.map((host) => ({ ...host, addresses: ['10.9.9.9'] }))),
     ).map(({ kind }) => kind)
   const stopped = w.but(w.butService(w.runningHost, { activeState: 'failed' }), { process: undefined })
 
@@ -373,6 +373,6 @@ describe('the addresses that a member must bind', () => {
   it('may be corrected after a first start that could not bind them', () => {
     const desired = asking(lines('10.0.0.N listen=10.9.9.9'))
     const hosts = w.members.map((one) => ({ ...stopped(one), hasMemberData: false, addresses: ['10.9.9.9'] }))
-    expect(refusalIfCannotStart(desired, w.world(hosts))).toBeUndefined()
+    expect(refusalIfCannotStart(desired, w.observedState(hosts))).toBeUndefined()
   })
 })

@@ -8,8 +8,8 @@ import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { IS_LONG_RUN } from '../long.js'
 import { actsOf, findingsOf } from '../plan/acts.js'
-import { anyWorld, nearlyBlankWorld } from '../plan/any-world.js'
-import * as w from '../plan/world.js'
+import { anyObserved, nearlyBlankObserved } from '../plan/any-observed.js'
+import * as w from '../plan/fixtures.js'
 
 const planOf = (observed: Observed) => makePlan(w.desired, observed, { now: w.now })
 
@@ -25,7 +25,7 @@ describe('safe bootstrap: only empty hosts are bootstrapped', () => {
   it('never bootstraps if any host has data without the bootstrap marker file, or another etcd', () => {
     let bootstraps = 0
     fc.assert(
-      fc.property(fc.oneof(anyWorld, nearlyBlankWorld), (observed) => {
+      fc.property(fc.oneof(anyObserved, nearlyBlankObserved), (observed) => {
         const plan = planOf(observed)
         const starts = actsOf(plan).some(({ kind }) => kind === 'bootstrap')
         if (starts) bootstraps++
@@ -41,7 +41,7 @@ describe('safe bootstrap: only empty hosts are bootstrapped', () => {
 
   it('never starts a member whose required WAL is missing, or bootstraps the others', () => {
     fc.assert(
-      fc.property(anyWorld, (observed) => {
+      fc.property(anyObserved, (observed) => {
         const gone = ({ service, hasMemberData, process }: HostObserved): boolean =>
           unitRequiresWal(service.unit?.text ?? '', w.desired.layout) &&
           !hasMemberData &&
@@ -71,7 +71,7 @@ describe('safe bootstrap: only empty hosts are bootstrapped', () => {
 
   it('never bootstraps an empty member while others have data, unless it has the marker file of an unfinished bootstrap', () => {
     fc.assert(
-      fc.property(anyWorld, (observed) => {
+      fc.property(anyObserved, (observed) => {
         const empty = observed.hosts.filter(({ hasMemberData }) => !hasMemberData)
         const unmarked = empty.filter(({ bootstrapMarker }) => bootstrapMarker !== w.marker)
         fc.pre(empty.length < observed.hosts.length && unmarked.length > 0)
@@ -90,7 +90,7 @@ describe('safe bootstrap: only empty hosts are bootstrapped', () => {
           index === survivor ? (waits ? w.waitingHost : ready)(member) : marked(member),
         )
         expect(1).toBeLessThan(quorumOf(hosts.length))
-        expect(planKind(planOf(w.world(hosts)))).toBe(waits ? 'bootstrap' : 'blocked')
+        expect(planKind(planOf(w.observedState(hosts)))).toBe(waits ? 'bootstrap' : 'blocked')
       }),
     )
   })
@@ -117,7 +117,10 @@ describe('idempotence: a converged cluster has an empty plan', () => {
             process: { ...host.process!, pid },
           }
         })
-        expect(planOf(w.world(hosts, { cluster: w.cluster }))).toMatchObject({ kind: 'ready', stages: [] })
+        expect(planOf(w.observedState(hosts, { cluster: w.cluster }))).toMatchObject({
+          kind: 'ready',
+          stages: [],
+        })
       }),
     )
   })
@@ -147,8 +150,8 @@ describe('drift on one host of a converged cluster', () => {
   it('is reported for that member, and the plan changes no other member', () => {
     fc.assert(
       fc.property(fc.constantFrom(...mutations), fc.integer({ min: 0, max: 2 }), ([, mutate], index) => {
-        const hosts = w.convergedWorld.hosts.map((host, at) => (at === index ? mutate(host) : host))
-        const plan = planOf({ ...w.convergedWorld, hosts })
+        const hosts = w.convergedState.hosts.map((host, at) => (at === index ? mutate(host) : host))
+        const plan = planOf({ ...w.convergedState, hosts })
         expect(['blocked', 'change']).toContain(planKind(plan))
         const touched = actsOf(plan).map(({ member }) => member)
         const named = [...findingsOf(plan).map(({ member }) => member), ...touched]
@@ -173,8 +176,8 @@ describe('drift on one host of a converged cluster', () => {
           const text = unit.text.replace(new RegExp(`${flag}=`), `${flag}=changed`)
           return { ...host, service: { ...host.service, unit: { ...unit, text } } }
         }
-        const hosts = w.convergedWorld.hosts.map((host, at) => (at === 0 ? change(host) : host))
-        const acts = actsOf(planOf({ ...w.convergedWorld, hosts }))
+        const hosts = w.convergedState.hosts.map((host, at) => (at === 0 ? change(host) : host))
+        const acts = actsOf(planOf({ ...w.convergedState, hosts }))
         expect(acts.find(({ kind }) => kind === 'roll')?.reason).toContain(`${flag}: changed`)
       }),
     )

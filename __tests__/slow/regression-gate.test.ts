@@ -7,14 +7,14 @@ import { portReading, simulatedHealthHosts } from '../simulation/health-hosts.js
 import { play, SEED } from '../simulation/play.js'
 import { type Fault, QUIET, type Scenario, scenarios } from '../simulation/scenario.js'
 import { simulate } from '../simulation/simulate.js'
-import { startRun } from '../simulation/world.js'
+import { startRun } from '../simulation/simulated-run.js'
 
 it('simulated rolling changes that compare health before and after each restart keep the invariants in 100 random scenarios', () => {
   const simulateWithGate = (scenario: Scenario) => {
     const markers = new Map<string, HealthBaseline>()
-    return simulate(scenario, (task, policy, world, signal) => {
-      const health = simulatedHealthHosts(world, markers, () => portReading(true))
-      return rollingRestartEngine(task, policy, { ...world, health }, signal)
+    return simulate(scenario, (task, policy, driver, signal) => {
+      const health = simulatedHealthHosts(driver, markers, () => portReading(true))
+      return rollingRestartEngine(task, policy, { ...driver, health }, signal)
     })
   }
   return play(scenarios, simulateWithGate, ['rolled', 'stopped', 'died'], { numRuns: 100, seed: SEED })
@@ -26,20 +26,20 @@ const closedByReboots = async (fault: Fault, hooks: boolean): Promise<readonly s
   const markers = new Map<string, HealthBaseline>()
   const isClosed = (member: string) => cluster.hosts.some(({ name, stops }) => name === member && stops > 0)
   for (const faults of [[fault], [], []]) {
-    const { world, signal, died } = startRun(cluster, { ...QUIET, faults, hooks }, () => 0.5)
-    const health = simulatedHealthHosts(world, markers, (member) => portReading(!isClosed(member)))
+    const { driver, signal, died } = startRun(cluster, { ...QUIET, faults, hooks }, () => 0.5)
+    const health = simulatedHealthHosts(driver, markers, (member) => portReading(!isClosed(member)))
     const members = task.members.map((member) => ({ ...member, roll: !isClosed(member.name) }))
     const engine = restartEngine({
       isDue: () => Promise.resolve(true),
-      openTurn: (member) => world.audit(member, ''),
-      restartFrozen: (member) => world.restart(member),
-      reboot: (member) => world.restart(member),
+      openTurn: (member) => driver.audit(member, ''),
+      restartFrozen: (member) => driver.restart(member),
+      reboot: (member) => driver.restart(member),
       closeTurn: () => Promise.resolve(undefined),
     })
     const running = engine(
       { ...task, members, act: 'reboot' },
       { ...POLICY, hasAfterHook: hooks },
-      { ...world, health },
+      { ...driver, health },
       signal,
       RESTART_RULES,
     )

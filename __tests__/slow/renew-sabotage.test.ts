@@ -10,36 +10,36 @@ type Renew = Engines['renew']
 
 /** The real engine, with some of its calls replaced. */
 const withCalls =
-  (calls: (world: ClusterDriver) => Partial<ClusterDriver>): Renew =>
+  (calls: (driver: ClusterDriver) => Partial<ClusterDriver>): Renew =>
   (task, policy, run) =>
-    ENGINES.renew(task, policy, { ...run, world: { ...run.world, ...calls(run.world) } })
+    ENGINES.renew(task, policy, { ...run, driver: { ...run.driver, ...calls(run.driver) } })
 
-const withRestart = withCalls((world) => ({
-  swap: (member) => world.swap(member).then(() => world.restart(member)),
+const withRestart = withCalls((driver) => ({
+  swap: (member) => driver.swap(member).then(() => driver.restart(member)),
 }))
 
-const withoutRevert = withCalls(() => ({ rollBack: () => Promise.resolve() }))
+const withoutRollback = withCalls(() => ({ rollBack: () => Promise.resolve() }))
 
-const withoutConfirmation = withCalls((world) => ({
+const withoutConfirmation = withCalls((driver) => ({
   disarm: () => Promise.resolve('confirmed'),
   observe: async (closely) => {
-    const view = await world.observe(closely)
+    const view = await driver.observe(closely)
     return { ...view, members: view.members.map((member) => ({ ...member, armed: false })) }
   },
 }))
 
-const deafToTimer = withCalls((world) => ({
-  disarm: (member) => world.disarm(member).then(() => 'confirmed'),
+const deafToTimer = withCalls((driver) => ({
+  disarm: (member) => driver.disarm(member).then(() => 'confirmed'),
 }))
 
-const withoutProof: Renew = (task, policy, run) =>
+const withoutVerification: Renew = (task, policy, run) =>
   ENGINES.renew(task, policy, { ...run, prove: () => Promise.resolve() })
 
 const withoutCancel: Renew = (task, policy, run) =>
   ENGINES.renew(task, policy, { ...run, signal: new AbortController().signal })
 
-const withoutGate: Renew = (task, policy, { world, prove, signal }) =>
-  createRenewalEngine(prove)(task, policy, world, signal, {
+const withoutGate: Renew = (task, policy, { driver, prove, signal }) =>
+  createRenewalEngine(prove)(task, policy, driver, signal, {
     ...RENEW_RULES,
     checkMember: () => PASSED,
     checkCluster: () => PASSED,
@@ -65,12 +65,12 @@ const withoutRepair: Renew = (task, policy, run) =>
 const confirmingLeftovers: Engines['settle'] = (task, policy, run) =>
   ENGINES.settle(task, policy, {
     ...run,
-    world: { ...run.world, inspectUnconfirmed: () => Promise.resolve(undefined) },
+    driver: { ...run.driver, inspectUnconfirmed: () => Promise.resolve(undefined) },
   })
 
 it.each<[what: string, engines: Partial<Engines>, invariant: RegExp]>([
   ['restarts members', { renew: withRestart }, /was restarted for a new pair/],
-  ['leaves a rejected certificate in place', { renew: withoutRevert }, /neither confirmed nor reverted/],
+  ['leaves a rejected certificate in place', { renew: withoutRollback }, /neither confirmed nor reverted/],
   [
     'has unconfirmed certificates on two members at once',
     { renew: withoutConfirmation },
@@ -78,7 +78,7 @@ it.each<[what: string, engines: Partial<Engines>, invariant: RegExp]>([
   ],
   ['leaves a rollback timer armed', { renew: withoutConfirmation }, /is armed after success/],
   ['ignores that the rollback timer has fired', { renew: deafToTimer }, /is not as asked after success/],
-  ['skips verification', { renew: withoutProof }, /the refused pair of \S+ was confirmed/],
+  ['skips verification', { renew: withoutVerification }, /the refused pair of \S+ was confirmed/],
   ['continues after cancellation', { renew: withoutCancel }, /after the run was cancelled/],
   ['has no health gate', { renew: withoutGate }, /got a new pair while \S+ was unhealthy/],
   ['continues after a rollback', { renew: withoutStop }, /was touched after \S+ was reverted/],

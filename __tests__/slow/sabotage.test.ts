@@ -10,18 +10,18 @@ import { type Scenario, scenarios, unguarded } from '../simulation/scenario.js'
 import { type Engine, simulate } from '../simulation/simulate.js'
 
 /** Every member passes, regardless of its health. */
-const withoutGate: Engine = (task, policy, world, signal) =>
-  rollingRestartEngine(task, policy, world, signal, {
+const withoutGate: Engine = (task, policy, driver, signal) =>
+  rollingRestartEngine(task, policy, driver, signal, {
     ...DEFAULT_RULES,
     checkMember: () => PASSED,
     checkCluster: () => PASSED,
   })
 
-const leaderFirst: Engine = (task, policy, world, signal) =>
-  rollingRestartEngine(task, policy, world, signal, {
+const leaderFirst: Engine = (task, policy, driver, signal) =>
+  rollingRestartEngine(task, policy, driver, signal, {
     ...DEFAULT_RULES,
-    nextMember: (view, asked, done, sick) => {
-      const next = nextMember(view, asked, done, sick)
+    nextMember: (view, asked, done, unhealthy) => {
+      const next = nextMember(view, asked, done, unhealthy)
       const leader = findLeader(view)?.name
       const waits = asked.members.some(({ name, roll }) => roll && name === leader && !done.includes(name))
       return next.kind === 'next' && waits && leader !== undefined ? { ...next, member: leader } : next
@@ -29,40 +29,40 @@ const leaderFirst: Engine = (task, policy, world, signal) =>
   })
 
 /** Observes the cluster only after a restart, and reuses that observation until the next restart. */
-const withOldEyes: Engine = (task, policy, world, signal) => {
+const withOldEyes: Engine = (task, policy, driver, signal) => {
   let seen: ClusterView | undefined
   const restart = (member: string): Promise<void> => {
     seen = undefined
-    return world.restart(member)
+    return driver.restart(member)
   }
   const disarm: ClusterDriver['disarm'] = async (member) => {
-    const outcome = await world.disarm(member)
-    seen = await world.observe()
+    const outcome = await driver.disarm(member)
+    seen = await driver.observe()
     return outcome
   }
-  const observe = async (): Promise<ClusterView> => seen ?? world.observe()
-  return rollingRestartEngine(task, policy, { ...world, restart, disarm, observe }, signal)
+  const observe = async (): Promise<ClusterView> => seen ?? driver.observe()
+  return rollingRestartEngine(task, policy, { ...driver, restart, disarm, observe }, signal)
 }
 
 /** Continues with the remaining members after one fails, as if it had succeeded. */
-const withoutStop: Engine = async (task, policy, world, signal) => {
+const withoutStop: Engine = async (task, policy, driver, signal) => {
   try {
-    return await rollingRestartEngine(task, policy, world, signal)
+    return await rollingRestartEngine(task, policy, driver, signal)
   } catch (error) {
     const failed = error instanceof RolloutFailure && !error.cancelled ? error.result.reverted : undefined
     if (failed === undefined) throw error
-    const view = await world.observe()
+    const view = await driver.observe()
     const members: RolloutTask['members'] = task.members.map((member) => {
       const version = view.members.find(({ name }) => name === member.name)?.status?.version
       return member.name === failed ? { ...member, roll: false, version: version ?? member.version } : member
     })
-    return withoutStop({ ...task, members }, policy, world, signal)
+    return withoutStop({ ...task, members }, policy, driver, signal)
   }
 }
 
 /** Assumes that every member belongs to the cluster that answers, even if that was bootstrapped again. */
-const intoAnyLife: Engine = (task, policy, world, signal) =>
-  rollingRestartEngine(task, policy, world, signal, {
+const intoAnyLife: Engine = (task, policy, driver, signal) =>
+  rollingRestartEngine(task, policy, driver, signal, {
     ...DEFAULT_RULES,
     checkCluster: (view, want) => {
       const listed = view.listed?.map((row) => ({ ...row, clientUrls: ['https://somewhere:2379'] }))
@@ -119,12 +119,12 @@ describe('the simulation detects an engine that violates an invariant', () => {
   )
 })
 
-const FOUNDED_ANEW = /durability: \S+ leads a cluster founded anew/
+const BOOTSTRAPPED_AGAIN = /durability: \S+ leads a cluster founded anew/
 const INTO_ANOTHER = /durability: \S+ was started with its data into a cluster that was founded anew/
 
 describe('with replaced disks and units that do not check for the WAL', () => {
   it('the simulation detects lost writes when a quorum bootstraps an empty cluster', async () => {
-    expect(await isCaught(rollingRestartEngine, FOUNDED_ANEW, unguarded)).toBe(true)
+    expect(await isCaught(rollingRestartEngine, BOOTSTRAPPED_AGAIN, unguarded)).toBe(true)
   }, 120_000)
 
   it('the simulation detects an engine that starts the surviving member in the empty cluster', async () => {

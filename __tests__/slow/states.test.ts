@@ -7,7 +7,7 @@ import { workFingerprint } from '../../src/plan/steps/digest.js'
 import { answerTo } from '../plan/states/answers.js'
 import { members, REAL, STATE_NAMES, type StateName } from '../plan/states/hosts.js'
 import { statesPage } from '../plan/states/page.js'
-import { type Hosts, isPossible } from '../plan/states/worlds.js'
+import { type Hosts, isPossible } from '../plan/states/fixtures.js'
 
 const PAGE = '../../docs/develop/states.md'
 

@@ -28,11 +28,11 @@ const keygen = (...args: readonly string[]): string =>
 
 export const sshAuthority = (): SshAuthority => {
   const inside = <T>(work: (at: (name: string) => string) => T): T => {
-    const folder = mkdtempSync(join(tmpdir(), 'etcd-deploy-ssh-ca-'))
+    const dir = mkdtempSync(join(tmpdir(), 'etcd-deploy-ssh-ca-'))
     try {
-      return work((name) => join(folder, name))
+      return work((name) => join(dir, name))
     } finally {
-      rmSync(folder, { recursive: true })
+      rmSync(dir, { recursive: true })
     }
   }
   const made = (at: string, kind: SshKeyKind): void =>

@@ -22,8 +22,8 @@ export interface TestCertificates {
 
 /** Creates the certificates with the openssl CLI in a temporary directory. */
 export const testCertificates = (): TestCertificates => {
-  const folder = mkdtempSync(join(tmpdir(), 'test-certificates-'))
-  const file = (name: string): string => join(folder, name)
+  const dir = mkdtempSync(join(tmpdir(), 'test-certificates-'))
+  const file = (name: string): string => join(dir, name)
   const read = (name: string): string => readFileSync(file(name), 'utf8')
   const openssl = (...args: string[]): void => void execFileSync('openssl', args, { stdio: 'ignore' })
   const curve = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes']
@@ -75,6 +75,6 @@ export const testCertificates = (): TestCertificates => {
       client: identity('client', 'DNS:client.test'),
     }
   } finally {
-    rmSync(folder, { recursive: true })
+    rmSync(dir, { recursive: true })
   }
 }

@@ -13,8 +13,9 @@ import { failureOf } from './open.js'
 import { userKey } from './server.js'
 
 const target = { user: 'ops', host: 'fd00::7', port: 2222 }
-const place = { what: 'cannot connect over SSH', where: 'etcd-7 (ops@[fd00::7]:2222)', target }
-const sentence = (trouble: ConnectProblem): string => connectFailure(new ConnectError(trouble), place).message
+const connection = { what: 'cannot connect over SSH', where: 'etcd-7 (ops@[fd00::7]:2222)', target }
+const sentence = (trouble: ConnectProblem): string =>
+  connectFailure(new ConnectError(trouble), connection).message
 
 const socket = (code: string): ConnectProblem => ({ kind: 'socket', code, message: `connect ${code}` })
 const key = { type: 'ssh-ed25519', fingerprint: 'SHA256:abc' }
@@ -193,9 +194,9 @@ describe('explaining a failed SSH connection', () => {
   })
 
   it("says nothing about the cluster's state, and leaves an already explained error unchanged", () => {
-    const failure = connectFailure(new ConnectError(socket('ECONNREFUSED')), place)
+    const failure = connectFailure(new ConnectError(socket('ECONNREFUSED')), connection)
     expect(failure.facts.state).toBeUndefined()
-    expect(connectFailure(failure, place)).toBe(failure)
+    expect(connectFailure(failure, connection)).toBe(failure)
   })
 })
 

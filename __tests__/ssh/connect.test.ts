@@ -138,13 +138,13 @@ describe('the SSH login', () => {
   })
 
   it('reports a truncated key list from the agent', async () => {
-    const folder = await mkdtemp(join(tmpdir(), 'agent-'))
-    const agentSocket = join(folder, 'socket')
+    const dir = await mkdtemp(join(tmpdir(), 'agent-'))
+    const agentSocket = join(dir, 'socket')
     const cutOff = Buffer.from([0, 0, 0, 9, 12, 0, 0, 0, 1, 0, 0, 1, 0])
     const agent = createServer((socket) => socket.once('data', () => socket.end(cutOff)))
     await once(agent.listen(agentSocket), 'listening')
     cleanups.push(
-      () => rm(folder, { recursive: true }),
+      () => rm(dir, { recursive: true }),
       () => Promise.resolve(agent.close()),
     )
     const failure = await failureOf(open(await serve(), { auth: { agentSocket } }))

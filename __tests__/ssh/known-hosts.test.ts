@@ -155,18 +155,18 @@ describe('parsing known_hosts', () => {
 })
 
 describe('compatibility with ssh-keygen', () => {
-  let folder = ''
+  let dir = ''
   let hashed = ''
   let printed = ''
   beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'known-hosts-'))
-    const file = join(folder, 'known_hosts')
+    dir = mkdtempSync(join(tmpdir(), 'known-hosts-'))
+    const file = join(dir, 'known_hosts')
     writeFileSync(file, `node1,[node2]:2222,fd00::1 ${entry}\n`)
     printed = execFileSync('ssh-keygen', ['-lf', file]).toString()
     execFileSync('ssh-keygen', ['-Hf', file], { stdio: 'ignore' })
     hashed = readFileSync(file, 'utf8')
   })
-  afterAll(() => rmSync(folder, { recursive: true }))
+  afterAll(() => rmSync(dir, { recursive: true }))
 
   it('reads host names that ssh-keygen has hashed', () => {
     expect(hashed).toMatch(/^\|1\|/)

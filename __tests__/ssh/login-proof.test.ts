@@ -6,14 +6,14 @@ import { openSshKey, parsed } from './keys.js'
 import { failureOf, open } from './open.js'
 import { startServer, type TestServer, type TestServerOptions, userKey } from './server.js'
 
-let folder: string
+let tempDir: string
 let server: TestServer | undefined
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'login-'))
+  tempDir = mkdtempSync(join(tmpdir(), 'login-'))
 })
 afterEach(async () => {
   await server?.close()
-  rmSync(folder, { recursive: true })
+  rmSync(tempDir, { recursive: true })
 })
 
 const serve = async (options: TestServerOptions, user = 'root'): Promise<TestServer> =>
@@ -21,7 +21,7 @@ const serve = async (options: TestServerOptions, user = 'root'): Promise<TestSer
 
 /** Returns options for a login shell or forced command that runs only this script. */
 const runs = (script: string): TestServerOptions => {
-  const path = join(folder, 'shell')
+  const path = join(tempDir, 'shell')
   writeFileSync(path, `#!/bin/sh\n${script}\n`, { mode: 0o755 })
   return { loginShell: [path] }
 }
@@ -112,9 +112,9 @@ describe('a sudo failure after a login banner', () => {
     ],
     ['sudo prints nothing', 'exit 1', /^sudo failed \(Welcome to this host/],
   ])('is explained if %s', async (_name, sudo, why) => {
-    writeFileSync(join(folder, 'sudo'), `#!/bin/sh\n${sudo}\n`, { mode: 0o755 })
-    writeFileSync(join(folder, 'id'), '#!/bin/sh\necho 0\n', { mode: 0o755 })
-    const options = { path: folder, ...runs('echo "Welcome to this host"; shift; exec sh -c "$1"') }
+    writeFileSync(join(tempDir, 'sudo'), `#!/bin/sh\n${sudo}\n`, { mode: 0o755 })
+    writeFileSync(join(tempDir, 'id'), '#!/bin/sh\necho 0\n', { mode: 0o755 })
+    const options = { path: tempDir, ...runs('echo "Welcome to this host"; shift; exec sh -c "$1"') }
     const failure = await failureOf(open(await serve(options, 'ops'), {}, 'ops'))
     expect(failure.facts.what).toBe('ops cannot become root with sudo')
     expect(failure.facts.why).toMatch(why)

@@ -10,16 +10,16 @@ import { startServer, type TestServer } from './server.js'
 
 let server: TestServer
 let session: HostSession
-let folder: string
+let tempDir: string
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'run-'))
+  tempDir = mkdtempSync(join(tmpdir(), 'run-'))
   server = await startServer()
   session = await open(server)
 })
 afterEach(async () => {
   await session.close()
   await server.close()
-  rmSync(folder, { recursive: true })
+  rmSync(tempDir, { recursive: true })
 })
 
 const asked = (script: string, more: object = {}) => ({
@@ -110,7 +110,7 @@ describe('running a command over SSH', () => {
   })
 
   it('times out, reports the outcome as unknown, and lets the host terminate the command', async () => {
-    const file = join(folder, 'pid')
+    const file = join(tempDir, 'pid')
     const failure = await failureOf(run('echo $$ >"$1"; sleep 60', { timeoutMs: 3000, args: [file] }))
     const pid = Number(readFileSync(file, 'utf8'))
     expect(failure.message).toMatch(/etcd-a \(root@127\.0\.0\.1:\d+\): could not try something/)

@@ -124,9 +124,9 @@ describe('connecting to all hosts', () => {
 
 describe('a command that is run ahead of time during the SSH login', () => {
   const open = async (script: string) => {
-    const folder = await mkdtemp(join(tmpdir(), 'first-command-'))
-    onTestFinished(() => rm(folder, { recursive: true }))
-    const file = join(folder, 'a file')
+    const dir = await mkdtemp(join(tmpdir(), 'first-command-'))
+    onTestFinished(() => rm(dir, { recursive: true }))
+    const file = join(dir, 'a file')
     const firstCommand = { label: 'read', script, args: [file], timeoutMs: 9000 }
     await writeFile(file, 'at login')
     const server = await serve()

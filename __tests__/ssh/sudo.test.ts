@@ -92,9 +92,9 @@ describe('sudo', () => {
 
 /** Returns a directory for PATH with a stub sudo that runs `script`, and a stub `id` that reports root. */
 const fakeSudo = (script: string): string => {
-  const folder = mkdtempSync(join(tmpdir(), 'fake-sudo-'))
-  cleanups.unshift(async () => rmSync(folder, { recursive: true }))
-  writeFileSync(join(folder, 'sudo'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
-  writeFileSync(join(folder, 'id'), '#!/bin/sh\necho 0\n', { mode: 0o755 })
-  return folder
+  const dir = mkdtempSync(join(tmpdir(), 'fake-sudo-'))
+  cleanups.unshift(async () => rmSync(dir, { recursive: true }))
+  writeFileSync(join(dir, 'sudo'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+  writeFileSync(join(dir, 'id'), '#!/bin/sh\necho 0\n', { mode: 0o755 })
+  return dir
 }

@@ -38,13 +38,13 @@ const hosted = () => {
   }
 }
 
-const WAYS: readonly (readonly [string, (session: HostSession) => Promise<unknown>])[] = [
+const METHODS: readonly (readonly [string, (session: HostSession) => Promise<unknown>])[] = [
   ['run', (session) => session.run(command)],
   ['hold', (session) => session.hold(command)],
   ['openTcp', (session) => session.openTcp('10.0.0.1', 2379, 1000)],
 ]
 
-describe.each(WAYS)('a cancellable SSH session (%s)', (_, way) => {
+describe.each(METHODS)('a cancellable SSH session (%s)', (_, way) => {
   it('passes results and errors through until the run is cancelled', async () => {
     const { session, started } = hosted()
     const result = way(session)

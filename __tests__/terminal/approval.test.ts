@@ -5,8 +5,8 @@ import type { Desired } from '../../src/cluster/desired.js'
 import { recordFacts } from '../../src/plan/record.js'
 import { planRetention } from '../../src/plan/stages/retention.js'
 import { deletesMoreThanUsual, logWithoutRepeats, requireApproval } from '../../src/terminal/approval.js'
-import { running } from '../plan/change/worlds.js'
-import * as w from '../plan/world.js'
+import { running } from '../plan/change/fixtures.js'
+import * as w from '../plan/fixtures.js'
 
 const ID = 'cdf818194e3a8c32'
 const deploy = w.desired

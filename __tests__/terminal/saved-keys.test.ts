@@ -15,10 +15,10 @@ const hosts = ['192.0.2.1', '192.0.2.2', '192.0.2.3']
 const DEPLOY = { flags: { operation: 'deploy' } }
 const sshKey = openSshKey('ed25519')
 
-const folderOf = (folder: string, ca = ours) => ({
-  [`${folder}/ca.pem`]: ca.certificatePem,
-  [`${folder}/ca-key.pem`]: ca.privateKeyPem(),
-  [`${folder}/etcd-deploy`]: sshKey,
+const keyFilesIn = (dir: string, ca = ours) => ({
+  [`${dir}/ca.pem`]: ca.certificatePem,
+  [`${dir}/ca-key.pem`]: ca.privateKeyPem(),
+  [`${dir}/etcd-deploy`]: sshKey,
 })
 
 /** Returns a home directory in which `init` has run with `--keys-dir ~/keys`. */
@@ -26,7 +26,7 @@ const afterInit = (
   more: Readonly<Record<string, string>> = {},
   files: Readonly<Record<string, string>> = {},
 ) => {
-  const made = homeWith({ ...folderOf('keys'), ...more })
+  const made = homeWith({ ...keyFilesIn('keys'), ...more })
   const own = Object.fromEntries(Object.entries(files).map(([input, name]) => [input, join(made.home, name)]))
   writeKeyRecord(
     { hosts, folder: join(made.home, 'keys'), files: own },
@@ -62,16 +62,16 @@ describe('the CA and SSH keys that init stored for the CLI', () => {
   })
 
   it('are found without a cluster name, by matching hosts against the known_hosts file beside them', async () => {
-    const folder = '.config/etcd-deploy/192.0.2.9-2'
+    const dir = '.config/etcd-deploy/192.0.2.9-2'
     const { find } = homeWith({
-      ...folderOf(folder),
-      [`${folder}/known_hosts`]: '[192.0.2.2]:23 ssh-ed25519 AAAA\n',
+      ...keyFilesIn(dir),
+      [`${dir}/known_hosts`]: '[192.0.2.2]:23 ssh-ed25519 AAAA\n',
     })
     expect((await find({ hosts }, DEPLOY)).source.read('ca-key')).not.toBe('')
   })
 
   it('are selected by ca-cert, never guessed, if two clusters have the same addresses', async () => {
-    const { find } = afterInit(folderOf('.config/etcd-deploy/192.0.2.1', other))
+    const { find } = afterInit(keyFilesIn('.config/etcd-deploy/192.0.2.1', other))
     const { source } = await find({ hosts, 'ca-cert': '@../.config/etcd-deploy/192.0.2.1/ca.pem' }, DEPLOY)
     expect(source.read('ca-key')).toBe(other.privateKeyPem().trim())
     const unsure = (await find({ hosts }, DEPLOY)).source
@@ -96,7 +96,7 @@ describe('the CA and SSH keys that init stored for the CLI', () => {
 
   it('are found if an editor saved the index file with a byte order mark and CRLF', async () => {
     const note = `\ufeff{\r\n"hosts": ["192.0.2.3"],\r\n"folder": "~/moved"\r\n}\r\n`
-    const { find } = homeWith({ ...folderOf('moved'), '.config/etcd-deploy/x.json': note })
+    const { find } = homeWith({ ...keyFilesIn('moved'), '.config/etcd-deploy/x.json': note })
     expect((await find({ hosts })).logLine).toBe(
       'Using SSH keys from ~/moved/etcd-deploy; ca.pem in ~/moved.',
     )

@@ -5,8 +5,8 @@ import { type Decision, decideNextStep, planFrom } from '../../src/run/deploy/de
 import * as operation from '../../src/run/deploy/deploy.js'
 import type { Progress, Run } from '../../src/run/run.js'
 import { performAfterApproval } from '../../src/terminal/approval.js'
-import { running } from '../plan/change/worlds.js'
-import * as w from '../plan/world.js'
+import { running } from '../plan/change/fixtures.js'
+import * as w from '../plan/fixtures.js'
 
 afterEach(() => void vi.restoreAllMocks())
 

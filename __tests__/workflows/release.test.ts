@@ -9,9 +9,9 @@ const { jobs } = workflowsIn('.github/workflows/')['.github/workflows/release.ym
 
 let home: string
 const at = (...path: string[]): string => join(home, ...path)
-const git = (folder: string, line: string): string =>
+const git = (dir: string, line: string): string =>
   execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...line.split(' ')], {
-    cwd: at(folder),
+    cwd: at(dir),
     encoding: 'utf8',
     stdio: 'pipe',
   }).trim()

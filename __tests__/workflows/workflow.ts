@@ -49,11 +49,11 @@ export const textOf = (path: string): string => readFileSync(new URL(path, ROOT)
 export const pathOf = (path: string): string => fileURLToPath(new URL(path, ROOT))
 
 /** Returns the workflows in a directory, keyed by their path in the repository. */
-export const workflowsIn = (folder: string): Readonly<Record<string, Workflow>> =>
+export const workflowsIn = (dir: string): Readonly<Record<string, Workflow>> =>
   Object.fromEntries(
-    readdirSync(new URL(folder, ROOT))
+    readdirSync(new URL(dir, ROOT))
       .filter((name) => /\.ya?ml$/.test(name) && name !== 'etcd-clusters.yml')
-      .map((name) => [`${folder}${name}`, parse(textOf(`${folder}${name}`)) as Workflow]),
+      .map((name) => [`${dir}${name}`, parse(textOf(`${dir}${name}`)) as Workflow]),
   )
 
 /** fleet.yml only calls fleet-jobs.yml, which is generated from the reusable workflow. Both have their own tests. */

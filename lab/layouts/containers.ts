@@ -8,14 +8,14 @@ import {
   asVariables,
   type Entry,
   file,
-  folder,
+  directory,
   type Form,
   memberNames,
   memberSettings,
   newCluster,
   pairFiles,
   portTls,
-  programs,
+  binaries,
   quote,
   url,
   USUAL_PORTS,
@@ -135,8 +135,8 @@ export const staticPod: Form = {
     return {
       prepare: completeImage(container),
       files: [
-        ...programs(context, container.image + container.binDir),
-        folder(pki, '755'),
+        ...binaries(context, container.image + container.binDir),
+        directory(pki, '755'),
         ...pairFiles(`${pki}/ca`, ca),
         ...pairFiles(`${pki}/server`, server),
         ...pairFiles(`${pki}/peer`, peer),
@@ -149,8 +149,8 @@ export const staticPod: Form = {
       ],
       alsoOwns: [container.image, '/etc/kubernetes/manifests'],
       state: [
-        folder(dataDir),
-        folder('/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs'),
+        directory(dataDir),
+        directory('/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs'),
         launcher(container),
       ],
       start: startContainer(container),
@@ -218,7 +218,7 @@ export const docker: Form = {
     return {
       prepare: completeImage(container),
       files: [
-        ...programs(context, container.image + container.binDir),
+        ...binaries(context, container.image + container.binDir),
         file('/srv/etcd/certs/ca.crt', ca.certificate),
         ...pairFiles('/srv/etcd/certs/server', pair, '644'),
         file(
@@ -228,9 +228,9 @@ export const docker: Form = {
       ],
       alsoOwns: [container.image, '/srv/etcd'],
       state: [
-        folder('/var/lib/docker', '710'),
-        folder(VOLUME, '755', '1001:0'),
-        folder(dataDir, '700', '1001:0'),
+        directory('/var/lib/docker', '710'),
+        directory(VOLUME, '755', '1001:0'),
+        directory(dataDir, '700', '1001:0'),
         file(recordFile, JSON.stringify(record), '600'),
         launcher(container),
       ],

@@ -20,7 +20,7 @@ export interface Ports {
 }
 
 /** The service, data directory and ports of one member. */
-export interface MemberPlaces {
+export interface MemberPathsAndPorts {
   /** The unit without `.service`; absent for containers. */
   readonly service?: string
   /** An absolute path, as the host sees it. */
@@ -29,7 +29,7 @@ export interface MemberPlaces {
 }
 
 /** Everything that a layout needs to describe one host. */
-export interface InstallContext extends MemberPlaces {
+export interface InstallContext extends MemberPathsAndPorts {
   readonly host: LabHost
   readonly hosts: readonly LabHost[]
   readonly version: string
@@ -59,7 +59,7 @@ export interface Installation {
 export interface Form {
   readonly summary: string
   /** Returns the service, data directory and ports of the member on the host with this number. */
-  placesOn(host: number): MemberPlaces
+  placesOn(host: number): MemberPathsAndPorts
   /** The ports of a second cluster on the same hosts. */
   readonly eventsPorts?: Ports
   readonly packaged?: true
@@ -94,10 +94,10 @@ export const file = (
   text: typeof text === 'string' ? text : `${text.join('\n')}\n`,
 })
 
-export const folder = (path: string, mode = '700', owner = 'root:root'): Entry => ({ path, mode, owner })
+export const directory = (path: string, mode = '700', owner = 'root:root'): Entry => ({ path, mode, owner })
 
 /** etcd 3.4 has no etcdutl. */
-export const programs = (
+export const binaries = (
   { stock, version }: InstallContext,
   dir: string,
   names = version.startsWith('3.4.') ? ['etcd', 'etcdctl'] : ['etcd', 'etcdctl', 'etcdutl'],

@@ -11,7 +11,7 @@ import {
   type Entry,
   ETCD_USER,
   file,
-  folder,
+  directory,
   type Form,
   type Installation,
   type InstallContext,
@@ -19,7 +19,7 @@ import {
   newCluster,
   pairFiles,
   portTls,
-  programs,
+  binaries,
   runBySystemd,
   type Settings,
   unit,
@@ -28,7 +28,7 @@ import {
 
 const VARIABLES = '/etc/etcd/etcd.conf'
 
-const placesOn = () => ({ service: 'etcd', dataDir: '/var/lib/etcd', ports: USUAL_PORTS })
+const pathsAndPortsOn = () => ({ service: 'etcd', dataDir: '/var/lib/etcd', ports: USUAL_PORTS })
 const nodeName = ({ number }: LabHost): string => `node${number}`
 
 /** Returns the settings with `http://` in place of `https://`. */
@@ -48,13 +48,13 @@ const etcdService = (
     ...files,
     unit('etcd', ['Description=etcd'], ['Type=notify', 'User=etcd', ...lines, 'Restart=on-failure']),
   ],
-  state: [folder(dataDir, '700', ETCD_USER)],
+  state: [directory(dataDir, '700', ETCD_USER)],
   ...runBySystemd('etcd'),
 })
 
 export const plainHttp: Form = {
   summary: "Patroni's guides: plain HTTP, a config file, no listener on loopback",
-  placesOn,
+  placesOn: pathsAndPortsOn,
   tls: 'none',
   install(context) {
     const config = {
@@ -63,7 +63,7 @@ export const plainHttp: Form = {
       'data-dir': context.dataDir,
       ...newCluster('postgres'),
     }
-    const files = [...programs(context, '/usr/bin'), file('/etc/etcd/etcd.yaml', stringify(config))]
+    const files = [...binaries(context, '/usr/bin'), file('/etc/etcd/etcd.yaml', stringify(config))]
     return Promise.resolve(
       etcdService(context, files, ['ExecStart=/usr/bin/etcd --config-file /etc/etcd/etcd.yaml']),
     )
@@ -72,7 +72,7 @@ export const plainHttp: Form = {
 
 export const autobase: Form = {
   summary: 'autobase: bash -c sets GOMAXPROCS and starts etcd, one pair for all members, no etcdutl',
-  placesOn,
+  placesOn: pathsAndPortsOn,
   async install(context) {
     const { hosts, ca, dataDir } = context
     const names = [...hosts.map(({ address }) => `IP:${address}`), 'IP:127.0.0.1', 'DNS:localhost']
@@ -85,8 +85,8 @@ export const autobase: Form = {
       ...portTls('peer-', '/etc/etcd/tls/server'),
     }
     const files = [
-      ...programs(context, '/usr/local/bin', ['etcd', 'etcdctl']),
-      folder('/etc/etcd', '750', ETCD_USER),
+      ...binaries(context, '/usr/local/bin', ['etcd', 'etcdctl']),
+      directory('/etc/etcd', '750', ETCD_USER),
       file('/etc/etcd/tls/ca.crt', ca.certificate, '644', ETCD_USER),
       ...pairFiles('/etc/etcd/tls/server', pair, '400', ETCD_USER),
       file(VARIABLES, asVariables(settings, '"'), '644', ETCD_USER),
@@ -101,19 +101,19 @@ export const autobase: Form = {
 
 export const autoTls: Form = {
   summary: "etcd's clustering guide: --auto-tls and --peer-auto-tls, so there is no CA",
-  placesOn,
+  placesOn: pathsAndPortsOn,
   tls: 'auto',
   install(context) {
     const settings = { ...memberSettings(context, nodeName), 'data-dir': context.dataDir }
     const flags = Object.entries(settings).map(([name, value]) => `--${name}=${value}`)
     const start = `ExecStart=/usr/local/bin/etcd --auto-tls --peer-auto-tls ${flags.join(' ')}`
-    return Promise.resolve(etcdService(context, programs(context, '/usr/local/bin'), [start]))
+    return Promise.resolve(etcdService(context, binaries(context, '/usr/local/bin'), [start]))
   },
 }
 
 export const rpm: Form = {
   summary: "RHEL's package: one member, plain HTTP, etcd's default peer URL, a start through bash -c",
-  placesOn: () => ({ ...placesOn(), dataDir: '/var/lib/etcd/default.etcd' }),
+  placesOn: () => ({ ...pathsAndPortsOn(), dataDir: '/var/lib/etcd/default.etcd' }),
   tls: 'none',
   isSingle: true,
   install(context) {
@@ -124,7 +124,7 @@ export const rpm: Form = {
       'listen-client-urls': `${own},http://localhost:${context.ports.client}`,
       'advertise-client-urls': own,
     }
-    const files = [...programs(context, '/usr/bin'), file(VARIABLES, asVariables(settings, '"'))]
+    const files = [...binaries(context, '/usr/bin'), file(VARIABLES, asVariables(settings, '"'))]
     const installation = etcdService(context, files, [
       'WorkingDirectory=/var/lib/etcd/',
       `EnvironmentFile=-${VARIABLES}`,
@@ -132,14 +132,14 @@ export const rpm: Form = {
     ])
     return Promise.resolve({
       ...installation,
-      state: [folder('/var/lib/etcd', '755', ETCD_USER), ...installation.state],
+      state: [directory('/var/lib/etcd', '755', ETCD_USER), ...installation.state],
     })
   },
 }
 
 export const hostNames: Form = {
   summary: "EDB's TPA: plain HTTP, members that advertise host names and listen on every interface",
-  placesOn,
+  placesOn: pathsAndPortsOn,
   tls: 'none',
   advertisesNames: true,
   install(context) {
@@ -154,7 +154,7 @@ export const hostNames: Form = {
       'initial-cluster': hosts.map(({ name }) => `${name}=http://${name}:${ports.peer}`).join(','),
       ...newCluster('postgres'),
     }
-    const files = [...programs(context, '/usr/bin'), file(VARIABLES, asVariables(settings))]
+    const files = [...binaries(context, '/usr/bin'), file(VARIABLES, asVariables(settings))]
     return Promise.resolve(
       etcdService(context, files, [`EnvironmentFile=${VARIABLES}`, 'ExecStart=/usr/bin/etcd']),
     )

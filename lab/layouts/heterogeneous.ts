@@ -10,17 +10,17 @@ import {
   type Entry,
   ETCD_USER,
   file,
-  folder,
+  directory,
   type Form,
   type InstallContext,
   type Installation,
   memberNames,
-  type MemberPlaces,
+  type MemberPathsAndPorts,
   memberSettings,
   newCluster,
   pairFiles,
   portTls,
-  programs,
+  binaries,
   runBySystemd,
   type Settings,
   unit,
@@ -29,7 +29,7 @@ import {
 
 /** One way to run a member. */
 interface Style {
-  places(host: number): MemberPlaces
+  places(host: number): MemberPathsAndPorts
   install(context: InstallContext): Promise<Installation>
 }
 
@@ -56,7 +56,7 @@ const tlsFiles = async (
     pairFiles(`${dir}/${stem}`, await issuePair(context, stem), '600', owner),
   )
   return [
-    folder(dir, '755', owner),
+    directory(dir, '755', owner),
     file(`${dir}/ca.crt`, context.ca.certificate, '644', owner),
     ...(await Promise.all(pairs)).flat(),
   ]
@@ -84,7 +84,7 @@ const numbered: Style = {
     }).map(([name, value]) => `--${name}=${value}`)
     return {
       files: [
-        ...programs(context, '/usr/local/bin'),
+        ...binaries(context, '/usr/local/bin'),
         ...(await tlsFiles(context, tls, ['member'])),
         unit(service, HEAD, [
           'Type=notify',
@@ -92,7 +92,7 @@ const numbered: Style = {
           'Restart=on-failure',
         ]),
       ],
-      state: [folder(dataDir)],
+      state: [directory(dataDir)],
       ...runBySystemd(service),
     }
   },
@@ -117,7 +117,7 @@ const instance: Style = {
     return {
       prepare: addUser('keeper'),
       files: [
-        ...programs(context, '/opt/etcd/bin'),
+        ...binaries(context, '/opt/etcd/bin'),
         ...(await tlsFiles(context, tls, ['server', 'peer'], owner)),
         file(
           `/etc/etcd/${nameOf(host.number)}.env`,
@@ -133,7 +133,7 @@ const instance: Style = {
         ]),
       ],
       // force-new-cluster needs a data directory whose parents only root can write to.
-      state: [folder(dirname(dataDir), '755'), folder(dataDir, '700', owner)],
+      state: [directory(dirname(dataDir), '755'), directory(dataDir, '700', owner)],
       ...runBySystemd(service),
     }
   },
@@ -153,7 +153,7 @@ const plain: Style = {
     return {
       prepare: addUser('etcd'),
       files: [
-        ...programs(context, '/opt/bin'),
+        ...binaries(context, '/opt/bin'),
         ...(await tlsFiles(context, tls, ['node'], owner)),
         file('/etc/etcd/etcd.yml', stringify(config, { lineWidth: 0 })),
         unit('etcd', HEAD, [
@@ -164,7 +164,7 @@ const plain: Style = {
           'Restart=on-failure',
         ]),
       ],
-      state: [folder(home, '755', owner)],
+      state: [directory(home, '755', owner)],
       ...runBySystemd('etcd'),
     }
   },

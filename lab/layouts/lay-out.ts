@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 import type { Lab, LabHost } from '../lab.js'
 import { labAuthority, type Pair } from './authority.js'
 import { docker, staticPod } from './containers.js'
-import { type Entry, type Form, type Installation, type MemberPlaces, quote, url } from './form.js'
+import { type Entry, type Form, type Installation, type MemberPathsAndPorts, quote, url } from './form.js'
 import { autobase, autoTls, hostNames, plainHttp, rpm } from './guides.js'
 import { motley } from './heterogeneous.js'
 import { byHand, configFile, debian, etcdadm, kubeasz, kubespray } from './services.js'
@@ -68,7 +68,7 @@ export interface LaidOut extends Cluster {
   fingerprint(): Promise<string>
 }
 
-interface Member extends Installation, MemberPlaces {
+interface Member extends Installation, MemberPathsAndPorts {
   readonly host: LabHost
 }
 

@@ -8,7 +8,7 @@ import {
   type Entry,
   ETCD_USER,
   file,
-  folder,
+  directory,
   type Form,
   initialCluster,
   memberNames,
@@ -17,7 +17,7 @@ import {
   pairFiles,
   type Ports,
   portTls,
-  programs,
+  binaries,
   runBySystemd,
   type Settings,
   unit,
@@ -39,13 +39,13 @@ export const kubeasz: Form = {
     const cluster = initialCluster(hosts, ({ address }) => `etcd-${address}`, context.ports)
     return {
       files: [
-        ...programs(context, '/opt/kube/bin'),
+        ...binaries(context, '/opt/kube/bin'),
         file('/etc/kubernetes/ssl/ca.pem', ca.certificate),
         file('/etc/kubernetes/ssl/etcd.pem', pair.certificate),
         file('/etc/kubernetes/ssl/etcd-key.pem', pair.key),
         file('/etc/systemd/system/etcd.service', unitText(documentUnit(host.address, cluster))),
       ],
-      state: [folder(dataDir)],
+      state: [directory(dataDir)],
       ...runBySystemd('etcd'),
     }
   },
@@ -79,7 +79,7 @@ dpkg --force-unsafe-io --log=/dev/null --install /root/etcd-*.deb
 rm /usr/sbin/policy-rc.d
 chown etcd:etcd /var/lib/etcd`,
       files: [
-        folder('/etc/etcd', '755'),
+        directory('/etc/etcd', '755'),
         file('/etc/etcd/ca.crt', ca.certificate),
         file('/etc/etcd/server.crt', pair.certificate),
         file('/etc/etcd/server.key', pair.key, '640', 'root:etcd'),
@@ -170,8 +170,8 @@ export const kubespray: Form = {
     return {
       prepare: ADD_USER,
       files: [
-        ...programs(context, '/usr/local/bin'),
-        folder(ssl, '700', 'etcd:root'),
+        ...binaries(context, '/usr/local/bin'),
+        directory(ssl, '700', 'etcd:root'),
         ...pemFiles('ca', ca),
         ...pairs.flat(),
         ...clusterFiles('', context.ports, 'k8s_etcd', [
@@ -184,7 +184,7 @@ export const kubespray: Form = {
         ]),
         ...clusterFiles('-events', EVENTS_PORTS, 'k8s_events_etcd'),
       ],
-      state: [folder(dataDir), folder(`${dataDir}-events`)],
+      state: [directory(dataDir), directory(`${dataDir}-events`)],
       ...runBySystemd('etcd', 'etcd-events'),
     }
   },
@@ -219,9 +219,9 @@ export const etcdadm: Form = {
     const joinedSoFar = hosts.slice(0, hosts.indexOf(host) + 1)
     return {
       files: [
-        ...programs(context, '/opt/bin', ['etcd', 'etcdctl']),
-        folder('/etc/etcd', '755'),
-        folder(pki),
+        ...binaries(context, '/opt/bin', ['etcd', 'etcdctl']),
+        directory('/etc/etcd', '755'),
+        directory(pki),
         ...pairFiles(`${pki}/ca`, ca),
         ...(await pair('server', `/CN=${host.name}`, memberNames(host, host.name))),
         ...(await pair('peer', `/CN=${host.name}`, [`DNS:${host.name}`, `IP:${host.address}`])),
@@ -268,7 +268,7 @@ export const etcdadm: Form = {
           'initial-cluster-state': joinedSoFar.length === 1 ? 'new' : 'existing',
         }),
       ],
-      state: [folder(dataDir)],
+      state: [directory(dataDir)],
       ...runBySystemd('etcd'),
     }
   },
@@ -299,8 +299,8 @@ export const configFile: Form = {
     return {
       prepare: ADD_USER,
       files: [
-        ...programs(context, '/opt/etcd/bin'),
-        folder('/etc/etcd/tls', '755', ETCD_USER),
+        ...binaries(context, '/opt/etcd/bin'),
+        directory('/etc/etcd/tls', '755', ETCD_USER),
         file('/etc/etcd/tls/ca.crt', ca.certificate, '644', ETCD_USER),
         ...pairFiles('/etc/etcd/tls/node', pair, '600', ETCD_USER),
         file('/etc/etcd/prod.yml', stringify(config, { lineWidth: 0 })),
@@ -316,7 +316,7 @@ export const configFile: Form = {
           ],
         ),
       ],
-      state: [folder('/srv/etcd', '755', ETCD_USER), folder(dataDir, '700', ETCD_USER)],
+      state: [directory('/srv/etcd', '755', ETCD_USER), directory(dataDir, '700', ETCD_USER)],
       ...runBySystemd('etcd-prod'),
     }
   },
@@ -344,8 +344,8 @@ export const byHand: Form = {
     return {
       prepare: ADD_USER,
       files: [
-        ...programs(context, '/usr/local/bin'),
-        folder(certs, '755', ETCD_USER),
+        ...binaries(context, '/usr/local/bin'),
+        directory(certs, '755', ETCD_USER),
         file(`${certs}/ca.crt`, ca.certificate, '644', ETCD_USER),
         ...pairFiles(`${certs}/server`, server, '600', ETCD_USER),
         ...pairFiles(`${certs}/peer`, peer, '600', ETCD_USER),
@@ -360,7 +360,7 @@ export const byHand: Form = {
           ],
         ),
       ],
-      state: [folder(dataDir, '700', ETCD_USER)],
+      state: [directory(dataDir, '700', ETCD_USER)],
       ...runBySystemd('etcd3'),
     }
   },

@@ -11,10 +11,10 @@ export const archivesHere = (): ReadonlyMap<string, string> => {
   const mirror = join(process.env['ETCD_DEPLOY_LAB_DIR'] ?? '/var/cache/etcd-deploy-lab', 'mirror')
   if (!existsSync(mirror)) return new Map()
   return new Map(
-    readdirSync(mirror).flatMap((folder) => {
-      const version = folder.replace(/^v/, '')
-      const archive = readdirSync(join(mirror, folder)).find((name) => name.endsWith('.tar.gz'))
-      return archive === undefined ? [] : [[version, join(mirror, folder, archive)] as const]
+    readdirSync(mirror).flatMap((dir) => {
+      const version = dir.replace(/^v/, '')
+      const archive = readdirSync(join(mirror, dir)).find((name) => name.endsWith('.tar.gz'))
+      return archive === undefined ? [] : [[version, join(mirror, dir, archive)] as const]
     }),
   )
 }
@@ -25,9 +25,9 @@ export const archivesHere = (): ReadonlyMap<string, string> => {
  * does not run.
  */
 export const flagsOf = (archive: string, candidates: Iterable<string>): ReadonlySet<string> => {
-  const folder = mkdtempSync(join(tmpdir(), 'etcd-flags-'))
+  const dir = mkdtempSync(join(tmpdir(), 'etcd-flags-'))
   try {
-    const etcd = join(folder, 'etcd')
+    const etcd = join(dir, 'etcd')
     const unpack = ['-xzOf', archive, '--wildcards', '*/etcd']
     writeFileSync(etcd, execFileSync('tar', unpack, { maxBuffer: 1 << 28 }))
     chmodSync(etcd, 0o755)
@@ -38,7 +38,7 @@ export const flagsOf = (archive: string, candidates: Iterable<string>): Readonly
     if (named.length < 50) throw new Error(`${archive}: its help names ${named.length} flags only`)
     return new Set([...new Set([...named, ...candidates, ...UNNAMED])].filter((name) => reads(etcd, name)))
   } finally {
-    rmSync(folder, { recursive: true })
+    rmSync(dir, { recursive: true })
   }
 }
 

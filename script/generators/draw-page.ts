@@ -33,14 +33,14 @@ export const drawPage = async (
   theme: Theme,
   width = WIDTH,
 ): Promise<number> => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-page-'))
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-page-'))
   try {
-    const page = join(folder, 'page.html')
+    const page = join(dir, 'page.html')
     await writeFile(page, await renderHtml(markdown, theme))
     const chromium = (...args: readonly string[]) =>
       promisify(execFile)(
         process.env['CHROMIUM'] ?? 'chromium',
-        [...FLAGS, `--user-data-dir=${join(folder, 'profile')}`, ...args, `file://${page}`],
+        [...FLAGS, `--user-data-dir=${join(dir, 'profile')}`, ...args, `file://${page}`],
         { maxBuffer: 1 << 26, timeout: 120_000 },
       )
     const { stdout } = await chromium(`--window-size=${width},${FIRST_HEIGHT}`, '--dump-dom')
@@ -50,7 +50,7 @@ export const drawPage = async (
     await chromium(`--window-size=${width},${height}`, `--screenshot=${file}`)
     return (await stat(file)).size
   } finally {
-    await rm(folder, { recursive: true, force: true })
+    await rm(dir, { recursive: true, force: true })
   }
 }
 

@@ -19,7 +19,7 @@ const QUICK_START = {
 }
 const TLS = QUICK_START['ca-dir']
 const ETCDCTL = `${QUICK_START['bin-dir']}/etcdctl --cacert=${TLS}/ca.pem --cert=${TLS}/etcd.pem --key=${TLS}/etcd-key.pem`
-const FOLDER = join(import.meta.dirname, '../../docs/pictures')
+const PICTURES_DIR = join(import.meta.dirname, '../../docs/pictures')
 
 const inputsFor = async (lab: Lab, version: string): Promise<Record<string, string>> => ({
   ...(await lab.inputs(HOSTS, version)),
@@ -30,7 +30,7 @@ const inputsFor = async (lab: Lab, version: string): Promise<Record<string, stri
 const draw = async (name: string, result: RunResult, exitCode: 0 | 1, width?: number): Promise<void> => {
   if (result.exitCode !== exitCode) throw new Error(`${name}: exit status ${result.exitCode}\n${result.log}`)
   for (const theme of ['light', 'dark'] as const) {
-    const file = join(FOLDER, theme === 'light' ? `${name}.png` : `${name}-${theme}.png`)
+    const file = join(PICTURES_DIR, theme === 'light' ? `${name}.png` : `${name}-${theme}.png`)
     const bytes = await drawPage(result.summary, file, theme, width)
     console.log(`${file}: ${Math.round(bytes / 1024)} KiB`)
   }
@@ -53,7 +53,7 @@ const inputsWithPortTaken = async (lab: Lab): Promise<Record<string, string>> =>
 const upToFirstTable = (page: string): string => page.slice(0, page.indexOf('|\n\n') + 1)
 
 const main = async (): Promise<void> => {
-  await mkdir(FOLDER, { recursive: true })
+  await mkdir(PICTURES_DIR, { recursive: true })
   const lab = await labUp(process.env['PICTURES_LAB'] ?? 'pictures', 3, [FROM, TO])
   await lab.command('reset', 'all')
   const deployed = await run(await inputsFor(lab, FROM))

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { assembleScript, type ShellFile } from '../../src/host/assemble.js'
 
-const FOLDER = join(import.meta.dirname, '../../src/host/sh')
+const SCRIPTS_DIR = join(import.meta.dirname, '../../src/host/sh')
 
 /** Lists the directories whose files are parts that scripts include. script/lint reads it too. */
 const PART_DIRECTORIES = join(import.meta.dirname, '../lib/shell-parts.txt')
@@ -11,7 +11,7 @@ const isPart = (path: string): boolean =>
   readFileSync(PART_DIRECTORIES, 'utf8').split('\n').includes(dirname(path))
 
 const shellFiles = (): readonly string[] =>
-  readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.sh'))
+  readdirSync(SCRIPTS_DIR, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.sh'))
 
 export const scriptPaths = (): readonly string[] => shellFiles().filter((path) => !isPart(path))
 
@@ -20,7 +20,7 @@ export const partPaths = (): readonly string[] => shellFiles().filter(isPart)
 /** The text of a shell file, by its path in the folder of them all: "lib/member-change.sh". */
 export type ReadShell = (path: string) => string
 
-export const readShell: ReadShell = (path) => readFileSync(join(FOLDER, path), 'utf8')
+export const readShell: ReadShell = (path) => readFileSync(join(SCRIPTS_DIR, path), 'utf8')
 
 /** Drops empty lines and comment lines, and splits the rest at each `. PATH`. */
 const parseShell = (text: string): ShellFile => {
@@ -54,7 +54,7 @@ export const shellJson = (): string => {
   const scripts = new Map<string, ShellFile>()
   for (const path of scriptPaths().toSorted((a, b) => (basename(a) < basename(b) ? -1 : 1))) {
     const name = basename(path, '.sh')
-    if (scripts.has(name)) throw new Error(`two scripts in ${FOLDER} are named ${name}.sh`)
+    if (scripts.has(name)) throw new Error(`two scripts in ${SCRIPTS_DIR} are named ${name}.sh`)
     scripts.set(name, parseScript(readShell(path)))
   }
   const parts = partPaths()

@@ -27,7 +27,7 @@ export type Shard = (typeof SHARDS)[number]
 /** The shards that parse diagrams. script/test installs mermaid only for these. */
 export const MERMAID_SHARDS: readonly Shard[] = ['roll', 'slow']
 
-export const folderOf = (shard: Shard): string =>
+export const shardDirectory = (shard: Shard): string =>
   shard === 'slow' ? '__tests__/slow/' : `__tests__/e2e/${shard}/`
 
 /**
@@ -84,7 +84,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^docs\/authentication\.md/, ['tls-health']],
   [/^docs\/enable-tls\.md/, ['adopted']],
 
-  ...SHARDS.map((shard) => [new RegExp(`^${folderOf(shard)}`), [shard]] as const),
+  ...SHARDS.map((shard) => [new RegExp(`^${shardDirectory(shard)}`), [shard]] as const),
   // The slow tests share the fixtures of the unit tests, and repeat those of the scripts for hosts under bash.
   [/^__tests__\/(?!e2e\/|invariants\/).*\/.*(?<!\.test\.ts)$/, ['slow']],
   [/^__tests__\/host\//, ['slow']],

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { Results } from '../../__tests__/results-reporter.js'
 import { whyNoHosts } from '../../lab/lab.js'
-import { folderOf, MERMAID_SHARDS, type Shard, SHARDS, shardsFor } from './shards.js'
+import { shardDirectory, MERMAID_SHARDS, type Shard, SHARDS, shardsFor } from './shards.js'
 import { NOTHING, type Part, summaryOf } from './summary.js'
 
 const USAGE = `usage: script/test [--unit [FILE...] | --full [SHARD...] | --changed [REV] | --long [SHARD...]] [--strict] [--list] [--record]
@@ -25,8 +25,8 @@ const execute = (
   counted?: (ok: boolean) => Results,
 ): Part => {
   console.log(`\n== ${name}`)
-  const folder = mkdtempSync(join(tmpdir(), 'etcd-deploy-test-'))
-  const file = join(folder, 'results.json')
+  const dir = mkdtempSync(join(tmpdir(), 'etcd-deploy-test-'))
+  const file = join(dir, 'results.json')
   const began = performance.now()
   const { status } = spawnSync(program!, words, {
     stdio: 'inherit',
@@ -36,7 +36,7 @@ const execute = (
   const results = existsSync(file)
     ? { ...NOTHING, ...(JSON.parse(readFileSync(file, 'utf8')) as Partial<Results>) }
     : counted?.(ok)
-  rmSync(folder, { recursive: true })
+  rmSync(dir, { recursive: true })
   return { name, seconds: (performance.now() - began) / 1000, ok, results }
 }
 
@@ -123,7 +123,7 @@ const runShards = (machine: Machine, shards: readonly Shard[]): void => {
     run('installing gitlab-ci-local', ['script/setup', 'gitlab'])
   for (const shard of shards) {
     if (shard === 'slow') withoutHosts(machine, shard, 'slow', 'bash')
-    else withHosts(machine, shard, 'script/as-root', ...VITEST, '--project=e2e', folderOf(shard))
+    else withHosts(machine, shard, 'script/as-root', ...VITEST, '--project=e2e', shardDirectory(shard))
   }
 }
 

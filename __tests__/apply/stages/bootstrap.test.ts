@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it, vi } from 'vitest'
 import { startNewCluster, requireWalOnceActive, prepareHosts } from '../../../src/apply/stages/bootstrap.js'
 import type { Site } from '../../../src/host/site.js'
-import { names } from '../../plan/world.js'
+import { names } from '../../plan/fixtures.js'
 import { hostsThat } from '../context.fixture.js'
 
 const items = names.map((member) => ({ member, reason: 'all at once' }))

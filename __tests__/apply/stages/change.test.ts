@@ -15,9 +15,9 @@ import {
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import { localSession } from '../../host/local-session.js'
 import { siteOf } from '../../host/site.js'
-import { changed } from '../../plan/change/worlds.js'
-import * as w from '../../plan/world.js'
-import { members, names } from '../../plan/world.js'
+import { changed } from '../../plan/change/fixtures.js'
+import * as w from '../../plan/fixtures.js'
+import { members, names } from '../../plan/fixtures.js'
 import { testCertificates, type TestCertificates } from '../../ssh/certificates.js'
 import { hostsThat } from '../context.fixture.js'
 
@@ -54,7 +54,7 @@ const pairOf = ({ cert, key }: Identity): CertificatePair => ({
 })
 
 /** Verifies the certificate that `first` serves against its peer `second`, which may have a new one too. */
-const prove = async ({
+const verify = async ({
   allowed = 'server',
   caOfSecond = certificates.ca,
   second,
@@ -86,21 +86,21 @@ const prove = async ({
 
 describe('the verification of a new certificate', () => {
   it('passes with peer certificates alone if the peers allow only one common name', async () => {
-    await expect(prove()).resolves.toBeUndefined()
+    await expect(verify()).resolves.toBeUndefined()
   })
 
   it('fails if a peer that keeps its certificate does not trust the new one', async () => {
-    await expect(prove({ caOfSecond: certificates.otherCa })).rejects.toThrow(
+    await expect(verify({ caOfSecond: certificates.otherCa })).rejects.toThrow(
       /a new connection for second, which must trust it, failed: .*certificate/,
     )
   })
 
   it('fails if the peers do not allow its common name', async () => {
-    await expect(prove({ allowed: 'etcd' })).rejects.toThrow(/a new connection for first itself failed/)
+    await expect(verify({ allowed: 'etcd' })).rejects.toThrow(/a new connection for first itself failed/)
   })
 
   it('fails if the new certificate of a peer is rejected', async () => {
-    await expect(prove({ second: certificates.client })).rejects.toThrow(
+    await expect(verify({ second: certificates.client })).rejects.toThrow(
       /a new connection for second as its peer failed/,
     )
   })

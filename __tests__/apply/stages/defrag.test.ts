@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { compactHistory } from '../../../src/apply/stages/defrag.js'
-import { convergedWorld, names } from '../../plan/world.js'
+import { convergedState, names } from '../../plan/fixtures.js'
 import { type Answer, hostsThat } from '../context.fixture.js'
 
 /**
@@ -13,7 +13,7 @@ const compactAt = async (revision: string, answer: Answer = {}): Promise<readonl
     asked.push(`${member} ${args.find((word) => /^\d+$/.test(word))}`)
     return answer
   })
-  const cluster = convergedWorld.cluster!
+  const cluster = convergedState.cluster!
   const statuses = names.map((member) => ({
     member,
     revision,
@@ -23,7 +23,7 @@ const compactAt = async (revision: string, answer: Answer = {}): Promise<readonl
   }))
   await compactHistory(
     names.map((member) => ({ member, reason: '' })),
-    { ...context, observed: { ...convergedWorld, cluster: { ...cluster, statuses } } },
+    { ...context, observed: { ...convergedState, cluster: { ...cluster, statuses } } },
   )
   return asked
 }

@@ -23,7 +23,7 @@ const failureWith = async (moves: readonly DirectoryMove[]): Promise<string> => 
   // This test does not check the version or the cluster ID.
   const runEngine: RunEngine = (task, way, rules) => {
     const members = task.members.map((member) => ({ ...member, version: '' }))
-    return way({ ...task, members, clusterId: '' }, POLICY, run.world, run.signal, rules)
+    return way({ ...task, members, clusterId: '' }, POLICY, run.driver, run.signal, rules)
   }
   const within: ApplyContext = {
     ...context,

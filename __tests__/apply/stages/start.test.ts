@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { startStoppedMembers } from '../../../src/apply/stages/start.js'
 import type { Observed, OfflineData } from '../../../src/cluster/observed.js'
 import type { Command } from '../../../src/ssh/host-session.js'
-import * as w from '../../plan/world.js'
+import * as w from '../../plan/fixtures.js'
 import { type Answer, hostsThat } from '../context.fixture.js'
 
 const [one, two, three] = w.names as [string, string, string]
@@ -41,7 +41,7 @@ const answersOf =
 
 const started = async (
   fates: readonly Fate[],
-  observed: Observed = w.world(w.hostsOf(stopped, stopped, stopped), { offlineData }),
+  observed: Observed = w.observedState(w.hostsOf(stopped, stopped, stopped), { offlineData }),
 ) => {
   const { context, ran, said } = hostsThat(answersOf(fates))
   const desired = { ...context.desired, health: { ...context.desired.health, timeoutMs: 300 } }
@@ -94,12 +94,15 @@ describe('starting stopped members', () => {
 
   it('counts members that were already running toward the quorum', async () => {
     const hosts = w.hostsOf(stopped, waits, stopped)
-    const { error, starts } = await started(['serves', 'waits', 'ends'], w.world(hosts, { offlineData }))
+    const { error, starts } = await started(
+      ['serves', 'waits', 'ends'],
+      w.observedState(hosts, { offlineData }),
+    )
     expect([error, starts]).toEqual([undefined, 2])
   })
 
   it('requires every started member to serve if another member is replaced next', async () => {
-    const observed = w.world(w.hostsOf(stopped, stopped, w.runningHost), { cluster: w.cluster })
+    const observed = w.observedState(w.hostsOf(stopped, stopped, w.runningHost), { cluster: w.cluster })
     expect((await started(['serves', 'ends', 'serves'], observed)).error).toContain(`${two}: etcd did not`)
     expect((await started(['serves', 'serves', 'serves'], observed)).error).toBeUndefined()
   })

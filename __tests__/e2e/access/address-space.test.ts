@@ -9,21 +9,21 @@ import { passed, shownLog } from '../support/shape.js'
 import { SSHD_ANEW } from './sshd.js'
 
 let lab: Lab
-let folder: string
+let tempDir: string
 beforeAll(async () => {
   lab = await e2eLab()
-  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-ulimit-'))
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-ulimit-'))
   await resetHosts(lab, [1])
 })
 afterAll(async () => {
   await resetHosts(lab, [1])
   await lab.on(1, SSHD_ANEW)
-  await rm(folder, { recursive: true })
+  await rm(tempDir, { recursive: true })
 })
 
 /** Runs the action on host 1 with this much address space. */
 const runWithin = async (gigabytes: number, more: Readonly<Record<string, string>>) => {
-  const node = join(folder, 'node')
+  const node = join(tempDir, 'node')
   const program = process.env['E2E_NODE'] ?? process.execPath
   // Unlike dash, bash passes on variables with a hyphen in their name.
   await writeFile(node, `#!/bin/bash\nulimit -v ${gigabytes * 1024 * 1024}\nexec '${program}' "$@"\n`, {

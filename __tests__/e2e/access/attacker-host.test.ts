@@ -20,7 +20,7 @@ let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>
 let changes = 0
 
-const PLACES = {
+const INPUTS = {
   'data-dir': '/srv/etcd/data',
   'wal-dir': '/srv/log/wal',
   version: VERSION,
@@ -29,7 +29,7 @@ const PLACES = {
 }
 const inputs = async (host: number, more: Readonly<Record<string, string>> = {}) => ({
   ...(await lab.inputs([host], VERSION)),
-  ...PLACES,
+  ...INPUTS,
   ...more,
 })
 /** Returns a different setting on each call, so that the member is restarted. */

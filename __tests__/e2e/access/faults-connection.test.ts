@@ -65,8 +65,8 @@ describe('a run against hosts that are unreachable or refuse the login', () => {
   })
 
   test('reports the key, the user and the accepted login methods if the SSH key is rejected', async () => {
-    const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-key-'))
-    const path = join(folder, 'other')
+    const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-key-'))
+    const path = join(dir, 'other')
     try {
       await promisify(execFile)('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', path])
       const key = await readFile(path, 'utf8')
@@ -81,7 +81,7 @@ describe('a run against hosts that are unreachable or refuse the login', () => {
       expect(failure).toContain('~root/.ssh/authorized_keys')
       expect(log.replace(/^::add-mask::.*$/gm, '')).not.toContain(key.split('\n')[1])
     } finally {
-      await rm(folder, { recursive: true })
+      await rm(dir, { recursive: true })
     }
   })
 

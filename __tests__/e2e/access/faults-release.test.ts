@@ -18,7 +18,7 @@ const NO_RELEASE = '3.5.99'
 
 describe('a deploy of an etcd release that is unavailable or invalid', () => {
   let lab: Lab
-  let folder: string
+  let dir: string
   let where: (host: number) => string
   /** Returns the inputs for a single-member cluster on a host. */
   let alone: (host: number, more: Record<string, string>) => Promise<Record<string, string>>
@@ -27,14 +27,14 @@ describe('a deploy of an etcd release that is unavailable or invalid', () => {
 
   beforeAll(async () => {
     lab = await e2eLab()
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-release-'))
+    dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-release-'))
     mirror = await serveArchive(lab.mirror.archives[VERSION]?.file ?? '', VERSION, NO_RELEASE)
     where = (host) => `etcd-${lab.hosts[host - 1]?.address}`
     alone = async (host, more) => ({ ...(await lab.inputs([host], VERSION)), ...more })
   })
   afterAll(async () => {
     mirror.close()
-    await rm(folder, { recursive: true })
+    await rm(dir, { recursive: true })
   })
 
   beforeEach(() => blankHosts(lab))
@@ -94,7 +94,7 @@ describe('a deploy of an etcd release that is unavailable or invalid', () => {
     expect(said.failure).toContain(`${digest}, expected ${wrong} (archive-sha256)`)
     expect(said.failure).toContain('nothing was changed on any host')
 
-    const page = join(folder, 'page.tar.gz')
+    const page = join(dir, 'page.tar.gz')
     await writeFile(page, '<!DOCTYPE html><title>Please log in</title>')
     const asPage = await refused(lab, await alone(1, { archive: page }), [1])
     expect(asPage.failure).toContain('a web page')
@@ -110,13 +110,13 @@ describe('a deploy of an etcd release that is unavailable or invalid', () => {
   test('an archive that cannot be unpacked or run, or has the wrong version, leaves no files and blocks no later deploy', async () => {
     const digest = await sha256OfFile(lab.mirror.archives[VERSION]?.file ?? '')
     mirror.sums(digest)
-    const foreign = await repacked(lab, folder, 'foreign', async (etcd) => {
+    const foreign = await repacked(lab, dir, 'foreign', async (etcd) => {
       const file = await open(etcd, 'r+')
       // e_machine of the ELF header: 0xf3 is RISC-V, which has no release of etcd.
       await file.write(Buffer.from([0xf3, 0]), 0, 2, 18)
       await file.close()
     })
-    const corrupt = await repacked(lab, folder, 'corrupt', async (etcd) => {
+    const corrupt = await repacked(lab, dir, 'corrupt', async (etcd) => {
       const { size } = await stat(etcd)
       const file = await open(etcd, 'r+')
       // Keep the ELF header and overwrite the code.
@@ -165,13 +165,13 @@ describe('a deploy of an etcd release that is unavailable or invalid', () => {
 /** Repacks the lab's archive with a modified etcd binary, and returns the inputs that use it. */
 const repacked = async (
   lab: Lab,
-  folder: string,
+  dir: string,
   name: string,
   change: (etcd: string) => Promise<void>,
 ): Promise<Record<string, string>> => {
   const call = promisify(execFile)
-  const work = join(folder, name)
-  const archive = join(folder, `${name}.tar.gz`)
+  const work = join(dir, name)
+  const archive = join(dir, `${name}.tar.gz`)
   await mkdir(work)
   await call('tar', ['-xzf', lab.mirror.archives[VERSION]?.file ?? '', '-C', work, '--exclude=*.md'])
   const etcd = (await call('find', [work, '-name', 'etcd', '-type', 'f'])).stdout.trim()

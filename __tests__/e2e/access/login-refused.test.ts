@@ -77,13 +77,13 @@ describe('the error for a refused SSH login', () => {
   })
 
   test('reports that the agent offered more keys than the server allows', async () => {
-    const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-agent-'))
-    const agentSocket = join(folder, 'socket')
+    const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-agent-'))
+    const agentSocket = join(dir, 'socket')
     const agent = spawn('ssh-agent', ['-D', '-a', agentSocket], { stdio: ['ignore', 'pipe', 'inherit'] })
     try {
       await once(agent.stdout, 'data')
       for (const number of [1, 2, 3]) {
-        const file = join(folder, `key${number}`)
+        const file = join(dir, `key${number}`)
         await call('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', file])
         await call('ssh-add', ['-q', file], { env: { ...process.env, SSH_AUTH_SOCK: agentSocket } })
       }
@@ -94,7 +94,7 @@ describe('the error for a refused SSH login', () => {
       expect(next).toContain('set ssh-private-key')
     } finally {
       agent.kill()
-      await rm(folder, { recursive: true, force: true })
+      await rm(dir, { recursive: true, force: true })
     }
   })
 })

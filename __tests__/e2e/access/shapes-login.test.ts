@@ -71,8 +71,8 @@ test('a deploy needs no SSH key if sshd accepts the method "none"', async () => 
 })
 
 test('a deploy connects through a jump host with keys from ssh-agent', { tags: ['long'] }, async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-agent-'))
-  const socket = join(folder, 'socket')
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-agent-'))
+  const socket = join(dir, 'socket')
   const agent = spawn('ssh-agent', ['-D', '-a', socket], { stdio: ['ignore', 'pipe', 'inherit'] })
   try {
     await once(agent.stdout, 'data')
@@ -91,7 +91,7 @@ test('a deploy connects through a jump host with keys from ssh-agent', { tags: [
   } finally {
     agent.kill()
     await lab.on(1, BACK())
-    await rm(folder, { recursive: true, force: true })
+    await rm(dir, { recursive: true, force: true })
   }
 })
 

@@ -19,12 +19,12 @@ let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>
 /** Inputs for one member on host 1, whose authorized_keys has only the lab's own key. */
 let inputs: Record<string, string>
-let folder: string
+let tempDir: string
 
 beforeAll(async () => {
   lab = await e2eLab()
   cache = await makeToolCache()
-  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-reach-'))
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-reach-'))
   await resetHosts(lab)
   inputs = await lab.inputs([1], VERSION)
   await lab.on(
@@ -35,7 +35,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await lab?.on(1, `rm -f /etc/ssh/sshd_config.d/00-ca.conf /etc/ssh/user-ca.pub; ${SSHD_ANEW}`)
   await cache?.remove()
-  await rm(folder, { recursive: true, force: true })
+  await rm(tempDir, { recursive: true, force: true })
 })
 
 const addressOf = (host: number): string => lab.hosts[host - 1]?.address ?? ''
@@ -80,12 +80,12 @@ test.each(['rsa', 'ecdsa'] as const)(
 )
 
 test('a run logs in with an SSH certificate that the agent holds without its plain key', async () => {
-  const socket = join(folder, 'socket')
+  const socket = join(tempDir, 'socket')
   const agent = spawn('ssh-agent', ['-D', '-a', socket], { stdio: ['ignore', 'pipe', 'inherit'] })
   try {
     await once(agent.stdout, 'data')
     const { privateKey, certificate, publicKey } = ca.sign('rsa')
-    const file = join(folder, 'id')
+    const file = join(tempDir, 'id')
     await writeFile(file, privateKey, { mode: 0o600 })
     await writeFile(`${file}-cert.pub`, certificate)
     await writeFile(`${file}-plain.pub`, publicKey)

@@ -28,9 +28,9 @@ const layOut = async (name: FormName): Promise<void> => {
 
 const addressOf = (host: number): string => lab.hosts[host - 1]!.address
 const leaving = (): Record<string, string> => ({ ...four, hosts: `${four['hosts']?.trimEnd()} leave` })
-const placesOn = (host: number) => cluster.form.placesOn(host)
+const pathsAndPortsOn = (host: number) => cluster.form.placesOn(host)
 const systemctl = (host: number, words: string) =>
-  lab.on(host, `systemctl ${words} ${placesOn(host).service}`)
+  lab.on(host, `systemctl ${words} ${pathsAndPortsOn(host).service}`)
 const processes = (...hosts: number[]) => Promise.all(hosts.map((host) => systemctl(host, 'show -p MainPID')))
 
 /** Returns the ID of the started voter on each host; empty if it has none. */
@@ -45,7 +45,7 @@ const voters = async (): Promise<readonly string[]> => {
 const loseDisk = async (host: number): Promise<void> => {
   await cluster.etcdctl('move-leader', (await voters())[host === 2 ? 0 : 1]!)
   await systemctl(host, 'stop')
-  await lab.on(host, `rm -rf ${placesOn(host).dataDir} /srv/etcd/log`)
+  await lab.on(host, `rm -rf ${pathsAndPortsOn(host).dataDir} /srv/etcd/log`)
 }
 
 /** Deploys under writes, and checks that nothing is left to do. Returns the log. */
@@ -63,11 +63,11 @@ const change = async (inputs: Record<string, string> = {}): Promise<string> => {
 const layoutOn = (host: number): Promise<string> =>
   lab.on(
     host,
-    `systemctl show -p FragmentPath,DropInPaths,EnvironmentFiles,User,Type,UnitFileState ${placesOn(host).service}
-pid=$(systemctl show --value -p MainPID ${placesOn(host).service}); readlink /proc/$pid/exe
+    `systemctl show -p FragmentPath,DropInPaths,EnvironmentFiles,User,Type,UnitFileState ${pathsAndPortsOn(host).service}
+pid=$(systemctl show --value -p MainPID ${pathsAndPortsOn(host).service}); readlink /proc/$pid/exe
 { cat /proc/$pid/cmdline /proc/$pid/environ | tr '\\0' '\\n'; cat /etc/etcd/prod.yml 2>/dev/null; } | grep -v '^ETCDCTL_\\|etcd-key.pem' |
   grep -oE '/etc/[^ "]+' | while read -r file; do stat -c '%n %a %U:%G' $file \${file%/*}; done | sed -E 's/member-(node.|etcd[0-9]|etcd-[0-9.]*[0-9])/member/' | sort -u
-stat -c '%a %U:%G' ${placesOn(host).dataDir}`,
+stat -c '%a %U:%G' ${pathsAndPortsOn(host).dataDir}`,
   )
 
 const testMembers = (name: FormName): void => {
@@ -83,7 +83,7 @@ const testMembers = (name: FormName): void => {
     expect(await change(leaving())).toContain("from that tool's inventory")
     expect((await voters())[3]).toBe('')
     expect(await systemctl(4, 'show --value -p ActiveState,UnitFileState')).toBe('inactive\ndisabled\n')
-    expect(await lab.on(4, `ls ${placesOn(4).dataDir}; [ ! -e /srv/etcd/log ]`)).toMatch(
+    expect(await lab.on(4, `ls ${pathsAndPortsOn(4).dataDir}; [ ! -e /srv/etcd/log ]`)).toMatch(
       /^member\.removed-\S+\n$/,
     )
     expect(await processes(1, 2, 3)).toEqual(before)

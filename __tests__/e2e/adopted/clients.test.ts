@@ -17,7 +17,7 @@ import { adopt, underWrites } from '../support/adopted.js'
 import { blankHosts, e2eLab, LATEST, missingIn } from '../support/lab.js'
 import { findPatroni, NODES, type Patroni, startPatroni } from '../support/patroni.js'
 import { caInputs } from '../support/to-tls.js'
-import { waysIn } from '../support/ways-in.js'
+import { accessByClient } from '../support/client-access.js'
 
 type Texts = Readonly<Record<string, string>>
 
@@ -32,13 +32,13 @@ beforeAll(async () => {
 afterAll(() => blankHosts(lab, HOSTS))
 
 /** Returns the page's code blocks with their placeholders filled in. Certificates are in `folder`. */
-const filledPage = (folder: string) => {
+const filledPage = (dir: string) => {
   const [root, patroni, app] = [1, 2, 3].map(() => randomBytes(12).toString('hex'))
   const blocksBelow = (heading: string, password = '') =>
     readPage(PAGE.split(/^#+ /m).find((section) => section.startsWith(heading))!).blocks.map(({ text }) =>
       text
         .replaceAll(/10\.0\.0\.(\d)/g, (_, host: string) => lab.hosts[Number(host) - 1]!.address)
-        .replaceAll(/\$\{\{ runner\.temp \}\}|\/etc(?=\/)/g, folder)
+        .replaceAll(/\$\{\{ runner\.temp \}\}|\/etc(?=\/)/g, dir)
         .replace('${{ secrets.ETCD_PASSWORD }}', root!)
         .replace('${{ secrets.USER_PASSWORDS }}', JSON.stringify(`patroni=${patroni}\napp=${app}`))
         .replace(/\bPASSWORD$/m, password),
@@ -86,9 +86,9 @@ const TITLE =
 describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () => {
   test.for(LATEST.slice(0, 2))('with etcd %s', { timeout: 900_000 }, async (version, { skip }) => {
     skip(missingIn(lab, [version]).length > 0, 'that release is not on this machine')
-    const folder = await mkdtemp(join(tmpdir(), 'clients-'))
-    onTestFinished(() => rm(folder, { recursive: true }))
-    const page = filledPage(folder)
+    const dir = await mkdtemp(join(tmpdir(), 'clients-'))
+    onTestFinished(() => rm(dir, { recursive: true }))
+    const page = filledPage(dir)
     const cluster = await adopt(lab, 'plain-http', HOSTS, version)
     const addresses = HOSTS.map((host) => lab.hosts[host - 1]!.address)
     const patroni = await startPatroni(programs, { addresses })
@@ -121,7 +121,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
     }
     const tryWaysIn = async () => {
       const [nameless, named] = [(await preparedApp()).client, cluster.client]
-      return waysIn(addresses, cluster.ca.certificate, {
+      return accessByClient(addresses, cluster.ca.certificate, {
         'a certificate without a CN': { cert: nameless.certificate, key: nameless.key },
         'a certificate with a CN': { cert: named.certificate, key: named.key },
       })

@@ -107,13 +107,13 @@ const testForm = (name: FormName): void => {
         memberNames(lab.hosts[1]!),
         10,
       )
-      const folder = '/var/lib/etcd/fixtures'
+      const dir = '/var/lib/etcd/fixtures'
       const warnings = await restart(
-        `echo ${quote(certificate)} >${folder}/client/cert.pem; echo ${quote(key)} >${folder}/client/key.pem`,
+        `echo ${quote(certificate)} >${dir}/client/cert.pem; echo ${quote(key)} >${dir}/client/key.pem`,
       )
-      expect(warnings).toMatch(new RegExp(`expires in (9|10) days.* delete ${folder} `))
-      expect((await cluster.succeed('deploy', NO_CA)).warnings.join('\n')).toContain(` delete ${folder} `)
-      expect(await restart(`rm -r ${folder}`)).not.toContain('expires')
+      expect(warnings).toMatch(new RegExp(`expires in (9|10) days.* delete ${dir} `))
+      expect((await cluster.succeed('deploy', NO_CA)).warnings.join('\n')).toContain(` delete ${dir} `)
+      expect(await restart(`rm -r ${dir}`)).not.toContain('expires')
     })
   }
 

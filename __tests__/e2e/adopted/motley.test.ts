@@ -105,7 +105,7 @@ const stop = (hosts: readonly number[]) =>
  * Checks that each member runs as its own user on its own directory, that no host has anything under the
  * name of another host's service, and that no file of the other tool has changed.
  */
-const expectEachAtItsPlaces = async (): Promise<void> => {
+const expectOwnPathsAndPorts = async (): Promise<void> => {
   expect(await onEach('ps -o user= -p $pid')).toEqual(['root', 'keeper', 'etcd'])
   expect(await onEach('ls -l /proc/$pid/fd | grep -c " $data/member/snap/db$"')).toEqual(thrice('1'))
   const named = 'ls -d /var/lib/etcd-deploy/* /opt/etcd-deploy/* /etc/systemd/system/etcd*.d 2>/dev/null'
@@ -176,7 +176,7 @@ test('a deploy applies a setting to members configured by flags, variables or a 
   for (const line of await onEach("journalctl -o cat _PID=$pid | grep 'starting an etcd server'"))
     expect(line).toContain('"snapshot-count":12345')
   expect(await memberIds()).toEqual(before)
-  await expectEachAtItsPlaces()
+  await expectOwnPathsAndPorts()
   await expectEmptyPlan(setting)
 })
 
@@ -195,7 +195,7 @@ test("on adopted hosts with different layouts, a deploy rolls back a flag that e
   expect(result.log).toContain(`${serviceOn(host)}.service - etcd`)
   expect(result.log).not.toMatch(/etcd1\.service could not be found|-u etcd1\b/)
   expect(await units()).toEqual(unitsBefore)
-  await expectEachAtItsPlaces()
+  await expectOwnPathsAndPorts()
 })
 
 test('a deploy removes its new files from all hosts, and restarts no member, if it cannot write them on one host', async () => {
@@ -222,7 +222,7 @@ test("on adopted hosts with different layouts, health reports a stopped member's
   await stop([1, 3])
   await cluster.succeed('deploy')
   expect(await memberIds()).toEqual(before)
-  await expectEachAtItsPlaces()
+  await expectOwnPathsAndPorts()
 })
 
 test('layout: own is refused for members with different layouts, with a list of the differences', async () => {
@@ -244,7 +244,7 @@ test("on adopted hosts with different layouts, restore keeps each member's own p
   expect(outputs['cluster-id']).not.toBe(confirm)
   expect(await valuesOnEach('whole/')).toEqual(thrice('saved\n'))
   expect(await voters()).toEqual(NAMES)
-  await expectEachAtItsPlaces()
+  await expectOwnPathsAndPorts()
   await expectEmptyPlan()
 })
 
@@ -268,7 +268,7 @@ const reach36 = async ({ skip }: TestContext): Promise<void> => {
 
 test('an upgrade to 3.6 finds the raft snapshots of members with different data directories', async (context) => {
   await reach36(context)
-  await expectEachAtItsPlaces()
+  await expectOwnPathsAndPorts()
   await expectEmptyPlan()
 })
 
@@ -296,7 +296,7 @@ test('on 3.6, force-new-cluster rebuilds the cluster from a member other than th
   await cluster.succeed('deploy', { 'force-new-cluster': 'm2', confirm })
   expect([await clusterId(), await voters()]).toEqual([confirm, NAMES])
   expect(await valuesOnEach('forced/')).toEqual(thrice('kept\n'))
-  await expectEachAtItsPlaces()
+  await expectOwnPathsAndPorts()
 })
 
 // This changes files of the other tool, which the tests above compare.

@@ -54,15 +54,15 @@ test('plan warns that a restore needs root to own the data directory, and the re
 })
 
 test('a missing etcdctl on an adopted member is reported, and the running member is not treated as down', async () => {
-  const wish = { version: VERSION, 'etcd-args': '--max-txn-ops=256' }
+  const requested = { version: VERSION, 'etcd-args': '--max-txn-ops=256' }
   await lab.on(2, 'rm /usr/bin/etcdctl /opt/etcd-deploy/etcd/etcdctl')
-  expect(findingsOf(await cluster.refusal('plan', wish))).toContainEqual(
+  expect(findingsOf(await cluster.refusal('plan', requested))).toContainEqual(
     finding('program-missing', 'node2', 'to /usr/bin'),
   )
   const restore = await cluster.refusal('plan-restore', { 'restore-from': 'latest' })
   expect(kindsOf(restore)).toEqual(['program-missing'])
   await lab.on(2, 'cp /opt/etcd-deploy/etcd/.etcd/*/etcdctl /usr/bin/')
-  await cluster.succeed('plan', wish)
+  await cluster.succeed('plan', requested)
 })
 
 test('a packaged etcd without configured URLs is backed up and upgraded once hosts lists it as localhost, as advised', async () => {

@@ -35,8 +35,8 @@ beforeAll(async () => {
 afterAll(() => blankHosts(lab, HOSTS))
 
 /** Returns the application as a client of the gateway, with the files that `client-certificates` wrote. */
-const clientIn = async (folder: string, urls: readonly string[]) => {
-  const read = (file: string) => readFile(join(folder, file))
+const clientIn = async (dir: string, urls: readonly string[]) => {
+  const read = (file: string) => readFile(join(dir, file))
   const tls = { ca: await read('ca.crt'), cert: await read('client.crt'), key: await read('client.key') }
   return gatewayClient({ ...APP, urls, tls })
 }
@@ -139,18 +139,18 @@ describe.each<[string, FormName, string]>([
   })
 
   test('an upgrade, a new setting and a new member fail no request of a JSON gateway client', async () => {
-    const wish = { version: VERSION, 'etcd-args': '--max-txn-ops=256' }
-    const { outputs } = await app.underWrites(() => succeed('deploy', wish))
+    const requested = { version: VERSION, 'etcd-args': '--max-txn-ops=256' }
+    const { outputs } = await app.underWrites(() => succeed('deploy', requested))
     expect(outputs).toMatchObject({
       healthy: 'true',
       version: VERSION,
       'max-write-gap-ms': expect.stringMatching(/^\d+$/),
     })
     const { hosts = '', 'ssh-known-hosts': known = '' } = await lab.inputs(HOSTS, VERSION)
-    const four = { ...wish, hosts, 'ssh-known-hosts': known, 'allow-even-members': 'true' }
+    const four = { ...requested, hosts, 'ssh-known-hosts': known, 'allow-even-members': 'true' }
     await app.underWrites(() => succeed('deploy', four))
     await app.underWrites(() => succeed('deploy', { ...four, hosts: `${hosts.trimEnd()} leave` }))
-    expect((await succeed('plan', wish)).outputs['plan-kind']).toBe('none')
+    expect((await succeed('plan', requested)).outputs['plan-kind']).toBe('none')
   })
 
   test('restore-keys and restore work, and restore needs the password that was valid when the snapshot was taken', async () => {
@@ -182,7 +182,7 @@ describe.each<[string, FormName, string]>([
 
 describe('passwords in a cluster that the action created, whose member certificates match no etcd user', () => {
   let inputs: Record<string, string>
-  let folder: string
+  let dir: string
   let urls: string[]
   let clusterId: string | undefined
 
@@ -191,20 +191,20 @@ describe('passwords in a cluster that the action created, whose member certifica
     expect(result.exitCode, shownLog(result)).toBe(exitCode)
     return result
   }
-  const clientOf = (name: string) => clientIn(join(folder, name), urls)
+  const clientOf = (name: string) => clientIn(join(dir, name), urls)
 
   beforeAll(async () => {
     await blankHosts(lab, HOSTS)
-    folder = await mkdtemp(join(tmpdir(), 'clients-'))
+    dir = await mkdtemp(join(tmpdir(), 'clients-'))
     urls = lab.hosts.slice(0, 3).map(({ address }) => `https://${address}:2379`)
     // A login does no harm while authentication is off.
     inputs = { ...(await lab.inputs([1, 2, 3], VERSION)), ...LOGIN, soak: '0s' }
-    const clients = `named=${folder}/named\napp=${folder}/app login=password`
+    const clients = `named=${dir}/named\napp=${dir}/app login=password`
     clusterId = (await runTo(0, { 'client-certificates': clients })).outputs['cluster-id']
     const pki = '/etc/kubernetes/ssl'
     const etcdctl = `/opt/kube/bin/etcdctl --endpoints=${urls[0]} --cacert=${pki}/ca.pem --cert=${pki}/etcd.pem --key=${pki}/etcd-key.pem`
     for (const words of ENABLE) await lab.on(1, `${etcdctl} ${words.map(quote).join(' ')}`)
-    return () => rm(folder, { recursive: true })
+    return () => rm(dir, { recursive: true })
   })
 
   test('the gateway accepts a certificate without a CN, also during a rolling restart', async () => {
@@ -267,13 +267,13 @@ test('layout: own is refused while it would lock out password clients, which kee
   expect(findingsOf(await cluster.refusal('plan', own))).toEqual([
     finding('layout-locks-clients-out', 'db-1', 'login=password in client-certificates'),
   ])
-  const folder = await mkdtemp(join(tmpdir(), 'clients-'))
-  onTestFinished(() => rm(folder, { recursive: true }))
-  await cluster.succeed('health', { ...LOGIN, 'client-certificates': `app=${folder}/app login=password` })
+  const dir = await mkdtemp(join(tmpdir(), 'clients-'))
+  onTestFinished(() => rm(dir, { recursive: true }))
+  await cluster.succeed('health', { ...LOGIN, 'client-certificates': `app=${dir}/app login=password` })
   const withNames = { ...LOGIN, 'etcd-args': '--client-cert-auth=true', 'allow-downtime': 'true' }
   expect((await cluster.succeed('deploy', withNames)).warnings.join()).toContain('gRPC client')
   await cluster.succeed('deploy', own)
-  const app = await clientIn(join(folder, 'app'), cluster.clientUrls)
+  const app = await clientIn(join(dir, 'app'), cluster.clientUrls)
   await app.put('/app/kept/1')
   expect(await app.keysIn('/app/kept/')).toEqual(['/app/kept/1'])
 })

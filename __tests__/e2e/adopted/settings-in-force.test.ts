@@ -53,11 +53,11 @@ test('a deploy applies settings to an adopted member through a copy of its confi
   expect(saying(await cluster.succeed('health'), 'can read the metrics')).toBe(1)
 
   // Mount an old file over the copy, so that etcd never sees the new settings.
-  const folder = '/etc/systemd/system/etcd-prod.service.d'
+  const dir = '/etc/systemd/system/etcd-prod.service.d'
   await lab.on(
     1,
-    `cp -p ${folder}/zz-etcd-deploy.yml /etc/etcd/old.yml; ` +
-      `printf '[Service]\\nBindReadOnlyPaths=/etc/etcd/old.yml:${folder}/zz-etcd-deploy.yml\\n' >${folder}/10-old.conf; ` +
+    `cp -p ${dir}/zz-etcd-deploy.yml /etc/etcd/old.yml; ` +
+      `printf '[Service]\\nBindReadOnlyPaths=/etc/etcd/old.yml:${dir}/zz-etcd-deploy.yml\\n' >${dir}/10-old.conf; ` +
       'systemctl daemon-reload',
   )
   const ignored = await cluster.refusal('deploy', {

@@ -3,14 +3,14 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
-import { outsideClient } from '../support/cluster-at-work.js'
+import { outsideClient } from '../support/running-cluster.js'
 import { documentUnit, unitText } from '../support/document.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab, OLD, VERSION } from '../support/lab.js'
 import { sharedCertificate } from '../support/openssl.js'
 import { refused } from '../support/refusal.js'
 import { makeToolCache, passed, runningArgv, settled, shownLog } from '../support/shape.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 import { readBack, startWriter } from '../support/writers.js'
 
 const HOSTS = [1, 2, 3]
@@ -71,7 +71,7 @@ describe("taking over a cluster that kubeasz's playbook created", () => {
       hardening: 'false',
       soak: '0s',
     }
-    unplanned = await worldOf(lab, HOSTS)
+    unplanned = await hostState(lab, HOSTS)
     plan = await run({ ...inputs, 'ca-key': '', operation: 'plan' }, cache.options)
     expect(plan.exitCode, shownLog(plan)).toBe(0)
     clusterId = reportOf(plan).plan?.clusterId ?? 'not told'
@@ -91,7 +91,7 @@ describe("taking over a cluster that kubeasz's playbook created", () => {
       '--listen-metrics-urls: (none) -> http://127.0.0.1:2381',
     ])
       expect(plan.log).toContain(difference)
-    expect(await worldOf(lab, HOSTS)).toEqual(unplanned)
+    expect(await hostState(lab, HOSTS)).toEqual(unplanned)
   })
 
   test('refuses to change service-user for existing data', async () => {
@@ -129,7 +129,7 @@ describe("taking over a cluster that kubeasz's playbook created", () => {
     }
     passed(deployed)
     expect(deployed.outputs).toMatchObject({ changed: 'true', 'cluster-id': clusterId })
-    await settled({ lab, hosts: HOSTS, inputs, options: cache.options }, await worldOf(lab, HOSTS))
+    await settled({ lab, hosts: HOSTS, inputs, options: cache.options }, await hostState(lab, HOSTS))
   })
 
   describe('after the takeover', { tags: ['long'] }, () => {
@@ -155,7 +155,7 @@ describe("taking over a cluster that kubeasz's playbook created", () => {
       expect(result.outputs).toMatchObject({ version: VERSION, 'cluster-id': clusterId })
       for (const host of HOSTS)
         expect((await runningArgv(lab, host)).join(' ')).not.toContain('http://127.0.0.1:2379')
-      await settled({ lab, hosts: HOSTS, inputs: safe, options: cache.options }, await worldOf(lab, HOSTS))
+      await settled({ lab, hosts: HOSTS, inputs: safe, options: cache.options }, await hostState(lab, HOSTS))
     })
   })
 })

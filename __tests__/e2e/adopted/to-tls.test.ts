@@ -13,7 +13,7 @@ import { initFor } from '../support/init.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, newestIn, VERSION } from '../support/lab.js'
 import { shownLog } from '../support/shape.js'
-import { caInputs, fireRevertTimer, listedSchemes, overTls, plainAnswers } from '../support/to-tls.js'
+import { caInputs, fireRollbackTimer, listedSchemes, overTls, plainAnswers } from '../support/to-tls.js'
 
 type Texts = Readonly<Record<string, string>>
 
@@ -91,7 +91,7 @@ describe('enabling TLS on a cluster with a config file', () => {
       const point = { command: 'confirm the change', turn: 1, act: killing({ fate: 'drop' }) }
       const killed = await disturbed(gates, inputs, point, { post: false }).finally(() => gates.close())
       expect(killed.signal).toBe('SIGKILL')
-      for (const host of MEMBERS) await fireRevertTimer(lab, host)
+      for (const host of MEMBERS) await fireRollbackTimer(lab, host)
       expect(await listedSchemes(cluster)).not.toEqual(before)
       await succeed('backup')
       expect((await change({})).log).toContain('no member is restarted for that')
@@ -197,11 +197,11 @@ test(
     const user = { name: 'root', password: 'that of root' }
     await cluster.etcdctl('user', 'add', user.name, `--new-user-password=${user.password}`)
     await cluster.etcdctl('auth', 'enable')
-    const folder = await mkdtemp(join(tmpdir(), 'client-'))
-    onTestFinished(() => rm(folder, { recursive: true }))
+    const dir = await mkdtemp(join(tmpdir(), 'client-'))
+    onTestFinished(() => rm(dir, { recursive: true }))
     const login = { ...DOWNTIME, 'etcd-user': user.name, 'etcd-password': user.password }
-    await change({ ...login, tls: 'both', 'client-certificates': `patroni=${folder}` })
-    const read = (file: string) => readFile(join(folder, file))
+    await change({ ...login, tls: 'both', 'client-certificates': `patroni=${dir}` })
+    const read = (file: string) => readFile(join(dir, file))
     const tls = { ca: await read('ca.crt'), cert: await read('client.crt'), key: await read('client.key') }
     const secure = gatewayClient({ ...user, urls: overTls(cluster).clientUrls, tls })
     await gatewayClient({ ...user, urls: cluster.clientUrls, tls: {} }).put('/app/plain')

@@ -24,12 +24,12 @@ const BASE64_LINE = 76
 let lab: Lab
 let inputs: Record<string, string>
 /** Holds file variables and secret files, outside the directories where the sampler looks for leaks. */
-let folder: string
+let tempDir: string
 let clusterId: string
 
 beforeAll(async () => {
   lab = await e2eLab()
-  folder = await mkdtemp('/run/etcd-deploy-files-')
+  tempDir = await mkdtemp('/run/etcd-deploy-files-')
   await resetHosts(lab, [HOST])
   inputs = {
     ...(await lab.inputs([HOST], VERSION)),
@@ -40,7 +40,7 @@ beforeAll(async () => {
   const first = await run(inputs)
   passed(first)
   clusterId = first.outputs['cluster-id'] ?? ''
-  return () => rm(folder, { recursive: true })
+  return () => rm(tempDir, { recursive: true })
 })
 
 /** The inputs as variables with a prefix. */
@@ -48,7 +48,7 @@ const variables = (texts: Readonly<Record<string, string>>, prefix?: string): Re
   Object.fromEntries(Object.entries(texts).map(([name, text]) => [variableOf(name, prefix), text]))
 
 const fileOf = async (name: string, text: string): Promise<string> => {
-  const path = join(folder, name)
+  const path = join(tempDir, name)
   await writeFile(path, text, { mode: 0o600 })
   return path
 }

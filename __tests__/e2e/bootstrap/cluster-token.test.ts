@@ -6,7 +6,7 @@ import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { e2eLab, missingIn, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { makeToolCache, passed, shownLog } from '../support/shape.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 
 const HOSTS = [1, 2, 3]
 const TOKEN = /--initial-cluster-token=(\S+)/
@@ -57,13 +57,13 @@ describe('a cluster created without cluster-token', () => {
   })
 
   test('keeps the cluster ID when cluster-token is omitted or changed', async () => {
-    const before = await worldOf(lab, HOSTS)
+    const before = await hostState(lab, HOSTS)
     for (const token of ['', 'etcd-cluster-0']) {
       const again = await run({ ...inputs, 'cluster-token': token }, cache.options)
       passed(again)
       expect(again.outputs).toMatchObject({ changed: 'false', 'cluster-id': first.outputs['cluster-id'] })
     }
-    expect(await worldOf(lab, HOSTS)).toEqual(before)
+    expect(await hostState(lab, HOSTS)).toEqual(before)
   })
 
   test('gets a new token and cluster ID when it is recreated at the same addresses', async () => {

@@ -126,18 +126,18 @@ test('the CLI stops at the first signal, and reports the interrupted step', asyn
 })
 
 test('the CLI writes results to ETCD_DEPLOY_RESULTS_DIR, and deletes stale cache files of a killed run', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-results-'))
-  const stale = join(folder, 'cache', 'etcd-deploy', '.partial-of-a-killed-run')
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-results-'))
+  const stale = join(dir, 'cache', 'etcd-deploy', '.partial-of-a-killed-run')
   await mkdir(stale, { recursive: true })
   const dayAgo = new Date(Date.now() - 25 * 3_600_000)
   await utimes(stale, dayAgo, dayAgo)
-  const env = { ETCD_DEPLOY_RESULTS_DIR: join(folder, 'results'), XDG_CACHE_HOME: join(folder, 'cache') }
+  const env = { ETCD_DEPLOY_RESULTS_DIR: join(dir, 'results'), XDG_CACHE_HOME: join(dir, 'cache') }
   const result = await startElsewhere({ words: health(), env })
   expect(result.exitCode, result.log).toBe(0)
   expect(result.files).toEqual({})
-  expect(await readFile(join(folder, 'results', 'etcd-deploy.env'), 'utf8')).toContain('_HEALTHY=true\n')
+  expect(await readFile(join(dir, 'results', 'etcd-deploy.env'), 'utf8')).toContain('_HEALTHY=true\n')
   expect(existsSync(stale)).toBe(false)
-  await rm(folder, { recursive: true })
+  await rm(dir, { recursive: true })
 })
 
 /** The same check as a person runs it: a subcommand, and host keys in ~/.ssh/known_hosts. */

@@ -7,7 +7,7 @@ import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { certificateText } from '../support/openssl.js'
 import { sampleSecrets, secretsSeen, type SecretSampler } from '../support/secrets.js'
 import { etcdctl } from '../support/shape.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 
 /** Deploys three members once, checks the result in detail, and then deploys again. */
 describe('a deploy to three blank hosts', () => {
@@ -141,7 +141,7 @@ describe('a deploy to three blank hosts', () => {
   })
 
   test('a second run changes nothing: same files, same processes', async () => {
-    const before = await worldOf(lab, [1, 2, 3])
+    const before = await hostState(lab, [1, 2, 3])
     const second = await run({ ...inputs, 'commit-probe': '0' })
     expect(second.exitCode).toBe(0)
     expect(second.outputs['changed']).toBe('false')
@@ -149,18 +149,18 @@ describe('a deploy to three blank hosts', () => {
     expect(second.outputs['plan-kind']).toBe('none')
     // The member's own data must not be reported as another etcd's.
     expect(second.log).not.toContain('also on this host')
-    expect(await worldOf(lab, [1, 2, 3])).toEqual(before)
+    expect(await hostState(lab, [1, 2, 3])).toEqual(before)
   })
 
   test('refuses hosts that omit a member, reports the member, and changes nothing', async () => {
-    const before = await worldOf(lab, [1, 2, 3])
+    const before = await hostState(lab, [1, 2, 3])
     const [first, second, third] = lab.hosts.map(({ address }) => address)
     const result = await run({ ...inputs, hosts: `${first}\n${second}`, 'allow-even-members': 'true' })
     expect(result.exitCode).toBe(1)
     expect(result.outputs['changed']).toBe('false')
     const unlisted = findingsOf(result).filter(({ kind }) => kind === 'not-in-hosts')
     expect(unlisted.map(({ member }) => member)).toEqual([expect.stringContaining(`etcd-${third} `)])
-    expect(await worldOf(lab, [1, 2, 3])).toEqual(before)
+    expect(await hostState(lab, [1, 2, 3])).toEqual(before)
   })
 
   test('members come back by themselves after their host was rebooted', async () => {

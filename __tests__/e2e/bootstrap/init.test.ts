@@ -50,7 +50,7 @@ beforeAll(async () => {
   lab = await e2eLab()
   await blankHosts(lab, HOSTS)
   addresses = HOSTS.map((host) => lab.hosts[host - 1]!.address)
-  for (const folder of ['repository', 'bin']) mkdirSync(join(home, folder), { recursive: true })
+  for (const dir of ['repository', 'bin']) mkdirSync(join(home, dir), { recursive: true })
   spawnSync('git', ['init', repository])
   writeFileSync(join(home, 'bin/gh'), textOf('__tests__/docs/stub-gh.sh'), { mode: 0o755 })
 })

@@ -27,16 +27,16 @@ test.for(Object.entries(SOURCES))(
   async ([, source]) => {
     const lab = await e2eLab()
     await resetHosts(lab, [HOST])
-    const folder = await mkdtemp(join(tmpdir(), 'installed-'))
-    onTestFinished(() => rm(folder, { recursive: true }))
-    await writeFile(join(folder, 'package.json'), '{}')
-    await sh(`npm install --offline --no-audit --no-fund --cache cache "$(${source})"`, folder)
+    const dir = await mkdtemp(join(tmpdir(), 'installed-'))
+    onTestFinished(() => rm(dir, { recursive: true }))
+    await writeFile(join(dir, 'package.json'), '{}')
+    await sh(`npm install --offline --no-audit --no-fund --cache cache "$(${source})"`, dir)
     // Each operation loads its own files of the bundle.
-    await sh('diff -r "$1/dist" node_modules/etcd-deploy/dist', folder)
+    await sh('diff -r "$1/dist" node_modules/etcd-deploy/dist', dir)
 
     const inputs = Object.entries(await lab.inputs([HOST], VERSION))
     const result = await startElsewhere({
-      bundle: join(folder, 'node_modules/.bin/etcd-deploy'),
+      bundle: join(dir, 'node_modules/.bin/etcd-deploy'),
       words: ['deploy'],
       env: Object.fromEntries(
         inputs.map(([name, value]) => [`ETCD_DEPLOY_${name.toUpperCase().replaceAll('-', '_')}`, value]),

@@ -50,7 +50,7 @@ const paste = async (commands: string): Promise<{ here: string; github: string }
     string,
     string,
   ]
-  for (const folder of [here, bin, github]) await mkdir(folder)
+  for (const dir of [here, bin, github]) await mkdir(dir)
   const program = (name: string, text: string) => writeFile(join(bin, name), text, { mode: 0o755 })
   await program('gh', textOf('__tests__/docs/stub-gh.sh'))
   // Leaves the developer's known_hosts untouched. Without quotes, ssh splits a path at a space.

@@ -53,18 +53,18 @@ const README_JOBS = new Map(workflowsOn('README.md').flatMap(({ jobs }) => Objec
 const home = mkdtempSync(join(tmpdir(), 'etcd-deploy-quick-start-'))
 const github = join(home, 'github')
 let lab: Lab
-let place: ReturnType<typeof moveIn>
+let workspace: ReturnType<typeof moveIn>
 
 const withLabAddresses = (text: string): string =>
   text.replace(/\b192\.168\.1\.(\d)\b/g, (_, host) => lab.hosts[Number(host) - 1]!.address)
 
 /** Pastes commands into a terminal and confirms each plan. Throws if one of the commands fails. */
 const paste = async (commands: string): Promise<string> => {
-  const { screen } = await typeInTerminal(place, `set -e\n${withLabAddresses(commands)}`, [], YES)
+  const { screen } = await typeInTerminal(workspace, `set -e\n${withLabAddresses(commands)}`, [], YES)
   return screen.map(textOfLine).join('\n')
 }
 
-const clusterFile = (): string => join(place.cwd, 'etcd-clusters.yml')
+const clusterFile = (): string => join(workspace.cwd, 'etcd-clusters.yml')
 
 const setInClusterFile = (input: string, value: unknown): void => {
   const file = parseDocument(readFileSync(clusterFile(), 'utf8'))
@@ -76,11 +76,11 @@ const setInClusterFile = (input: string, value: unknown): void => {
 const start = (job: Job, context: Context = {}): Promise<JobResult> =>
   runJob(
     job,
-    place.cwd,
+    workspace.cwd,
     { ...secretsOf(job, github), 'github.token': TOKEN, ...context },
     {
-      'download-base-url': place.env.ETCD_DEPLOY_DOWNLOAD_BASE_URL,
-      'archive-sha256': place.env.ETCD_DEPLOY_ARCHIVE_SHA256,
+      'download-base-url': workspace.env.ETCD_DEPLOY_DOWNLOAD_BASE_URL,
+      'archive-sha256': workspace.env.ETCD_DEPLOY_ARCHIVE_SHA256,
     },
   )
 
@@ -111,11 +111,11 @@ beforeAll(async () => {
   if (missingIn(lab, [RECOMMENDED, NEWER]).length > 0) return
   await blankHosts(lab)
   const day = { lab, hosts: HOSTS, from: RECOMMENDED, to: NEWER, home }
-  place = moveIn(day)
+  workspace = moveIn(day)
   const [init = '', create = ''] = blocksOf('README.md', 'sh').filter((text) =>
     text.startsWith('etcd-deploy '),
   )
-  await typeInTerminal(place, `${init} >~/steps`, initAnswers(day))
+  await typeInTerminal(workspace, `${init} >~/steps`, initAnswers(day))
   // The stub for ssh knows the hosts' keys, so init would not have asked to confirm them.
   installStubs()
   await paste(create)
@@ -187,7 +187,9 @@ test('docs/lost-quorum.md: the example rebuilds the cluster from the member that
 
 test('docs/hooks.md: the first example drains and enables each member during a restart', async () => {
   const calls = join(home, 'load-balancer.log')
-  writeFileSync(join(place.cwd, 'load-balancer.sh'), `#!/bin/sh\necho "$1 $2" >>${calls}\n`, { mode: 0o755 })
+  writeFileSync(join(workspace.cwd, 'load-balancer.sh'), `#!/bin/sh\necho "$1 $2" >>${calls}\n`, {
+    mode: 0o755,
+  })
   const hooks = parse(blocksOf('docs/hooks.md', 'yaml')[0]!) as Context
   const flags = Object.entries(hooks).map(([name, command]) => `--${name} '${command}'`)
   await paste(`etcd-deploy restart production --soak 0s ${flags.join(' ')}`)

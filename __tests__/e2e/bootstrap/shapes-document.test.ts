@@ -7,7 +7,7 @@ import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { certificateText } from '../support/openssl.js'
 import { refused } from '../support/refusal.js'
 import { deployTwice, etcdctl, makeToolCache, passed } from '../support/shape.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 
 const HOSTS = [1, 2, 3]
 
@@ -89,14 +89,14 @@ describe("three members with kubeasz's settings", () => {
   })
 
   test('accepts cluster-state: existing with the right expect-cluster-id', async () => {
-    const before = await worldOf(lab, HOSTS)
+    const before = await hostState(lab, HOSTS)
     const result = await run(
       { ...inputs, 'cluster-state': 'existing', 'expect-cluster-id': first.outputs['cluster-id'] ?? '' },
       cache.options,
     )
     passed(result)
     expect(result.outputs['changed']).toBe('false')
-    expect(await worldOf(lab, HOSTS)).toEqual(before)
+    expect(await hostState(lab, HOSTS)).toEqual(before)
   })
 
   test('health passes with the right expect-cluster-id', async () => {

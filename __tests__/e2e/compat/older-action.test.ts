@@ -6,11 +6,11 @@ import { reportOf } from '../support/findings.js'
 import { e2eLab, newestIn, resetHosts, VERSION } from '../support/lab.js'
 import { olderAction, RELEASED, type Released } from '../support/older-action.js'
 import { makeToolCache, passed, shownLog } from '../support/shape.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 
 const ONE = [1]
 const THREE = [1, 2, 3]
-const FOUNDED = '3.5.16'
+const INITIAL_VERSION = '3.5.16'
 
 /** Stages that neither restart a member nor affect its next start. */
 const CORRECTIONS = ['correct', 'tools', 'verify']
@@ -56,15 +56,15 @@ beforeAll(async () => {
 })
 afterAll(() => cache?.remove())
 
-const worldOfCluster = ({ hosts, inputs }: Cluster): Promise<readonly string[]> =>
-  worldOf(lab, hosts, { service: inputs['service-name'] ?? 'etcd' })
+const clusterHostState = ({ hosts, inputs }: Cluster): Promise<readonly string[]> =>
+  hostState(lab, hosts, { service: inputs['service-name'] ?? 'etcd' })
 
 /** Checks that the current action plans only corrections, and that planning changes no host. */
 const expectNoRestartPlanned = async (cluster: Cluster): Promise<void> => {
-  const before = await worldOfCluster(cluster)
+  const before = await clusterHostState(cluster)
   const plan = await run({ ...cluster.inputs, operation: 'plan' }, cache.options)
   expect(plan.exitCode, shownLog(plan)).toBe(0)
-  expect(await worldOfCluster(cluster)).toEqual(before)
+  expect(await clusterHostState(cluster)).toEqual(before)
   const others = reportOf(plan).plan?.stages.filter(({ kind }) => !CORRECTIONS.includes(kind))
   expect(others, shownLog(plan)).toEqual([])
 }
@@ -72,7 +72,7 @@ const expectNoRestartPlanned = async (cluster: Cluster): Promise<void> => {
 /** Checks that the current action deploys without a restart, and that the next plan is empty. */
 const expectToStay = async (cluster: Cluster): Promise<void> => {
   const processes = async () =>
-    (await worldOfCluster(cluster)).map((world) => world.slice(world.lastIndexOf('MainPID=')))
+    (await clusterHostState(cluster)).map((state) => state.slice(state.lastIndexOf('MainPID=')))
   const running = await processes()
   await expectNoRestartPlanned(cluster)
   passed(await run(cluster.inputs, cache.options))
@@ -114,7 +114,7 @@ describe.each(RELEASED)('the current action on a cluster created by its release 
       `restarts no member in a cluster of ${hosts.length}, even after that release upgraded etcd`,
       longUnless(hosts === defaults),
       async () => {
-        const cluster = await found(hosts, FOUNDED)
+        const cluster = await found(hosts, INITIAL_VERSION)
         await expectNoRestartPlanned(cluster)
         const upgraded = await withVersion(cluster, VERSION)
         await deployByOlder(upgraded)
@@ -135,7 +135,7 @@ describe.each(RELEASED)('the current action on a cluster created by its release 
 
   test('finishes an upgrade during which that release was killed', { tags: ['long'] }, async () => {
     const hook = { 'after-member': 'echo one member is rolled' }
-    const upgraded = await withVersion(await found(THREE, FOUNDED, hook), VERSION)
+    const upgraded = await withVersion(await found(THREE, INITIAL_VERSION, hook), VERSION)
     const begun = await start(upgraded.inputs, { ...cache.options, ...older.options, post: false })
     await begun.sees('one member is rolled')
     begun.signal('SIGKILL')

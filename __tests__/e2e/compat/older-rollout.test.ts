@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { advisedInputs, kindsOf } from '../support/findings.js'
 import { LATEST } from '../support/lab.js'
 import { olderAction } from '../support/older-action.js'
@@ -35,7 +35,7 @@ const SETTING: Change = {
 const pausedWithCrash = async ({ before, after, check }: Change) => {
   const older = await olderAction('1.2.0')
   onTestFinished(older.remove)
-  const cluster = await clusterAtWork(3, before.version, before, 3, older.options)
+  const cluster = await runningCluster(3, before.version, before, 3, older.options)
   onTestFinished(cluster.leave)
   const inputs = await cluster.inputs(after.version, { ...after, 'stop-after': '1' })
   const staged = await run(inputs, { ...cluster.options, ...older.options })

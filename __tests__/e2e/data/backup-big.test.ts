@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type RunResult, start } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { fill } from '../support/fill.js'
 import { VERSION } from '../support/lab.js'
 import { withPeakMemory } from './peak-memory.js'
@@ -14,22 +14,22 @@ const DATABASE_MIB = 1024
 /** Memory growth beyond this, compared with an empty database, means that the snapshot is being buffered. */
 const GROWTH_MIB = 200
 
-let at: AtWork
-let folder: string
+let at: RunningCluster
+let tempDir: string
 
 beforeAll(async () => {
-  at = await clusterAtWork(1, VERSION)
-  folder = await mkdtemp(join(tmpdir(), 'etcd-backup-'))
+  at = await runningCluster(1, VERSION)
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-backup-'))
 })
 afterAll(async () => {
-  await rm(folder, { recursive: true, force: true })
+  await rm(tempDir, { recursive: true, force: true })
   await at.leave()
 })
 
 /** Runs a backup with a download to the runner, and measures its peak memory in MiB. */
 const backup = async (): Promise<{ readonly result: RunResult; readonly peakMib: number }> => {
   const inputs = { ...(await at.inputs('')), operation: 'backup', 'snapshot-keep': '1' }
-  const started = await start({ ...inputs, 'snapshot-download': folder }, at.options)
+  const started = await start({ ...inputs, 'snapshot-download': tempDir }, at.options)
   return withPeakMemory(started)
 }
 

@@ -6,27 +6,27 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Decrypter, generateIdentity, identityToRecipient } from 'age-encryption'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { endpointInputs } from '../support/endpoints.js'
 import { finding, findingsOf, kindsOf, partsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { shownLog, succeeded } from '../support/shape.js'
 
-let at: AtWork
+let at: RunningCluster
 let inputs: Record<string, string>
 /** The `snapshot-download` directory, and the runner's temporary directory. */
 let [copies, temporary] = ['', '']
 
 beforeAll(async () => {
-  at = await clusterAtWork(3, VERSION)
+  at = await runningCluster(3, VERSION)
   inputs = { ...(await endpointInputs(at, VERSION)), operation: 'backup' }
   await at.lab.on(1, `${etcdctl(at.lab, 1)} put /cfg/balance CANARY-1000`)
 })
 beforeEach(async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-backup-'))
-  ;[copies, temporary] = [join(folder, 'copies'), await mkdtemp(join(folder, 'temp-'))]
-  return () => rm(folder, { recursive: true, force: true })
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-backup-'))
+  ;[copies, temporary] = [join(dir, 'copies'), await mkdtemp(join(dir, 'temp-'))]
+  return () => rm(dir, { recursive: true, force: true })
 })
 afterAll(() => at.leave())
 
@@ -38,8 +38,8 @@ const backup = (more: Readonly<Record<string, string>> = {}): Promise<RunResult>
 const stored = (): Promise<readonly string[]> => readdir(copies).catch(() => [])
 
 /** Returns the files below a directory that currently contain `text`. */
-const filesWith = async (folder: string, text: string): Promise<readonly string[]> => {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch(() => [])
+const filesWith = async (dir: string, text: string): Promise<readonly string[]> => {
+  const entries = await readdir(dir, { recursive: true, withFileTypes: true }).catch(() => [])
   const paths = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name))
   const contents = await Promise.all(paths.map((path) => readFile(path).catch(() => Buffer.alloc(0))))
   return paths.filter((_, index) => contents[index]!.includes(text))

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { fill } from '../support/fill.js'
 import { kindsOf, reportOf } from '../support/findings.js'
 import { etcdctl } from '../support/roll-faults.js'
@@ -11,7 +11,7 @@ const DIR = '/var/backups/etcd'
 /** etcdutl 3.5 does not detect a record that etcd cannot read. */
 const [FOUNDED, NEWER] = ['3.5.30', '3.5.33']
 
-let at: AtWork
+let at: RunningCluster
 const go = (operation: string, more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
   at.go('', { operation, ...more })
 
@@ -25,7 +25,7 @@ const damage = (host: number, text: string, offset: number, byte: string): Promi
     `f=/var/lib/etcd/member/snap/db; for o in $(grep -aob '${text}' $f | cut -d: -f1); do printf '${byte}' | dd of=$f bs=1 seek=$((o + ${offset})) conv=notrunc status=none; done`,
   )
 /** Writes a value, and waits until each member has it in its database file. */
-const putCanary = async (): Promise<void> => {
+const putMarkerValue = async (): Promise<void> => {
   await at.lab.on(1, `${etcdctl(at.lab, 1)} put /cfg/balance CANARY-1000`)
   await at.onAll(
     `timeout 30 sh -c 'until grep -aq CANARY-1000 /var/lib/etcd/member/snap/db; do sleep 0.1; done'`,
@@ -37,10 +37,10 @@ const stored = async (): Promise<readonly string[]> =>
 describe('a backup of a database above 128 MiB', () => {
   let followers: readonly [number, number]
   beforeAll(async () => {
-    at = await clusterAtWork(3, FOUNDED)
+    at = await runningCluster(3, FOUNDED)
     const leader = await at.leaderNow()
     followers = at.hosts.filter((host) => host !== leader) as [number, number]
-    await putCanary()
+    await putMarkerValue()
     await fill(at.addresses[leader - 1]!, at.client, 140)
   })
   afterAll(() => at.leave())
@@ -77,8 +77,8 @@ describe('a backup of a database above 128 MiB', () => {
 
 describe('snapshots of a single member', () => {
   beforeAll(async () => {
-    at = await clusterAtWork(1, FOUNDED, { 'allow-downtime': 'true' })
-    await putCanary()
+    at = await runningCluster(1, FOUNDED, { 'allow-downtime': 'true' })
+    await putMarkerValue()
   })
   afterAll(() => at.leave())
 

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { Decrypter, generateIdentity, identityToRecipient } from 'age-encryption'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { run, type RunResult, start } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { fromBase64 } from '../support/member-gateway.js'
@@ -15,23 +15,23 @@ import { startWriter } from '../support/writers.js'
 
 const DIR = '/var/backups/etcd'
 
-let at: AtWork
-let folder: string
+let at: RunningCluster
+let tempDir: string
 /** The member that snapshots are taken from: the first follower. */
 let source: number
 let inputs: Record<string, string>
 let starts: readonly number[]
 
 beforeAll(async () => {
-  at = await clusterAtWork(3, VERSION)
-  folder = await mkdtemp(join(tmpdir(), 'etcd-backup-'))
+  at = await runningCluster(3, VERSION)
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-backup-'))
   source = (await at.leaderNow()) === 1 ? 2 : 1
   starts = await at.starts()
   // A backup needs no CA.
   inputs = { ...(await at.inputs('')), operation: 'backup', 'ca-cert': '', 'ca-key': '' }
 })
 afterAll(async () => {
-  await rm(folder, { recursive: true, force: true })
+  await rm(tempDir, { recursive: true, force: true })
   await at.leave()
 })
 
@@ -67,7 +67,7 @@ const restored = async (path: string): Promise<ReadonlyMap<string, bigint>> => {
 
 test('a backup under writes holds every key up to its revision, passes a test restore, and restarts no member', async () => {
   const writer = startWriter({ prefix: 'w/', addresses: at.addresses, tls: at.client, everyMs: 5 })
-  const result = good(await backup({ 'snapshot-verify': 'restore', 'snapshot-download': folder }))
+  const result = good(await backup({ 'snapshot-verify': 'restore', 'snapshot-download': tempDir }))
   const { acknowledged, failed } = await writer.stop()
   const { snapshot: path = '', ...told } = result.outputs
   const revision = BigInt(told['snapshot-revision'] ?? '')
@@ -99,7 +99,7 @@ test('a backup keeps the newest snapshots and unrelated files, and downloads onl
   const before = (await there()).filter((name) => name !== 'mine.db')
   good(await backup({ 'snapshot-keep': '2' }))
   const identity = await generateIdentity()
-  const own = join(folder, 'sealed')
+  const own = join(tempDir, 'sealed')
   const result = good(
     await backup({
       'snapshot-keep': '2',

@@ -1,7 +1,7 @@
 /** @module-tag long */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { brokenInvariants } from '../../invariants/outside.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { fill } from '../support/fill.js'
 import { VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
@@ -11,12 +11,12 @@ import { passed } from '../support/shape.js'
 const DATABASE_MIB = 600
 const MIB = 1024 * 1024
 
-let cluster: AtWork
+let cluster: RunningCluster
 const sizes = async (): Promise<readonly number[]> =>
   (await cluster.onAll('stat -c %s /var/lib/etcd/member/snap/db')).map(Number)
 
 beforeAll(async () => {
-  cluster = await clusterAtWork(3, VERSION)
+  cluster = await runningCluster(3, VERSION)
   await fill(cluster.addresses[0]!, cluster.client, DATABASE_MIB)
 }, 1_200_000)
 afterAll(() => cluster?.leave())

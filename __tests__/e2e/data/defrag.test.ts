@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
 import { brokenInvariants, brokenSafety } from '../../invariants/outside.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { advisedInputs, finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { askOnce } from '../support/member-gateway.js'
@@ -17,7 +17,7 @@ const THRESHOLD = { 'defrag-threshold': '40% 10MiB' }
 const QUOTA = 64 * MIB
 const PATIENT = { answerMs: 5000, patienceMs: 120_000 }
 
-let cluster: AtWork
+let cluster: RunningCluster
 const etcdctl = (host: number): string => etcdctlOn(cluster.lab, host)
 const sizes = async (): Promise<readonly number[]> =>
   (await cluster.onAll('stat -c %s /var/lib/etcd/member/snap/db')).map(Number)
@@ -59,7 +59,7 @@ const stageOfAll = (kind: string): unknown =>
 /** The tests share one cluster of three members. */
 describe('defrag', () => {
   beforeAll(async () => {
-    cluster = await clusterAtWork(HOSTS.length, VERSION, { 'etcd-args': `--quota-backend-bytes=${QUOTA}` })
+    cluster = await runningCluster(HOSTS.length, VERSION, { 'etcd-args': `--quota-backend-bytes=${QUOTA}` })
     await cluster.lab.on(1, `head -c 1000000 /dev/zero | tr '\\0' x >/run/value`)
   })
   afterAll(() => cluster.leave())

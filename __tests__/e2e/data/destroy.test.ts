@@ -5,7 +5,7 @@ import type { Lab } from '../../../lab/lab.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 import { type Texts, withLogin, type WithLogin } from './with-login.js'
 
 const HOSTS = [1, 2, 3]
@@ -46,7 +46,7 @@ describe('destroy', () => {
   })
 
   test('changes nothing as a plan, with a wrong cluster ID, or if hosts omits a member', async () => {
-    const before = await worldOf(lab, HOSTS)
+    const before = await hostState(lab, HOSTS)
     const plan = await action.succeed('plan-destroy')
     expect(plan.log).toContain(`confirm: ${confirm}`)
     await expectIdRefused('c0ffee', confirm)
@@ -54,7 +54,7 @@ describe('destroy', () => {
     expect(kindsOf(alone)).toContain('destroy-unlisted')
     const approved = { confirm, 'expect-plan': plan.outputs['plan-digest']! }
     expect((await action.refusal('destroy', { ...approved, ...DELETE })).failure).toContain('expect-plan')
-    expect(await worldOf(lab, HOSTS)).toEqual(before)
+    expect(await hostState(lab, HOSTS)).toEqual(before)
   })
 
   test('sets the data aside, deletes it only with remove-data, frees the hosts, and also destroys a broken cluster', async () => {

@@ -1,6 +1,6 @@
 /** @module-tag long */
 import { expect, onTestFinished, test } from 'vitest'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { countThroughApi, diagnosisOf, lastingCausesIn } from '../support/diagnosis.js'
 import { startApiServer } from '../support/kube-apiserver.js'
 import { callApi } from '../support/kubernetes-client.js'
@@ -28,7 +28,7 @@ const WIDGETS = {
 }
 
 test.skipIf('missing' in tool)('diagnose shows the keys of a Kubernetes API server by resource', async () => {
-  const cluster = await clusterAtWork(1, newestIn(await e2eLab()))
+  const cluster = await runningCluster(1, newestIn(await e2eLab()))
   const { addresses, client: tls } = cluster
   const api = await startApiServer('path' in tool ? tool.path : '', { addresses, tls })
   const { ask, close } = memberGateway(addresses[0]!, tls, { timeoutMs: 30_000 })

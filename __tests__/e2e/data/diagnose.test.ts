@@ -1,6 +1,6 @@
 import { createSocket } from 'node:dgram'
 import { expect, onTestFinished, test } from 'vitest'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { causesIn, countThroughApi, diagnosisOf, lastingCausesIn } from '../support/diagnosis.js'
 import { fill, putMany } from '../support/fill.js'
 import { VERSION } from '../support/lab.js'
@@ -8,17 +8,17 @@ import { type Ask, base64, memberGateway } from '../support/member-gateway.js'
 import { etcdctl as etcdctlOn } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 import { startWriter } from '../support/writers.js'
 
 const MIB = 1024 * 1024
 
-let cluster: AtWork
+let cluster: RunningCluster
 let ask: Ask
 
 shareUntilFailure(async () => {
   const args = `--quota-backend-bytes=${64 * MIB}\n--auto-compaction-retention=0`
-  cluster = await clusterAtWork(3, VERSION, { 'etcd-args': args })
+  cluster = await runningCluster(3, VERSION, { 'etcd-args': args })
   const gateway = memberGateway(cluster.addresses[0]!, cluster.client, { timeoutMs: 30_000 })
   ask = gateway.ask
   return async () => {
@@ -45,7 +45,7 @@ test('diagnose reports nothing for a healthy cluster, changes nothing, shows no 
     await put(key, value.repeat(2))
   await put('huge'.repeat(5000), value.repeat(3))
   const state = async () => [
-    await worldOf(cluster.lab, cluster.hosts),
+    await hostState(cluster.lab, cluster.hosts),
     // The raft index does move: etcd lists its alarms through raft.
     (await ask('/v3/maintenance/status', {}))['header'],
   ]

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
 import { IS_LONG_RUN } from '../../long.js'
 import { type Context, example, filledIn, inputsOf, ourSteps, type Step } from '../../workflows/workflow.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { contextOf, exampleSettings, runDescribed } from '../support/example-settings.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
@@ -24,13 +24,13 @@ const [PRODUCTION, SPARE] = [1, 2]
 const WEEKS = IS_LONG_RUN ? 2 : 1
 const PATHS = { binDir: '/usr/local/bin', caDir: '/etc/etcd/pki' }
 
-let at: AtWork
+let at: RunningCluster
 /** Replaces the artifact or object store that carries the etcd-backup directory between jobs. */
 let store: string
 
 beforeAll(async () => {
   const inputs = { 'bin-dir': PATHS.binDir, 'ca-dir': PATHS.caDir, 'certificate-subject': 'CN=etcd' }
-  at = await clusterAtWork(1, VERSION, inputs)
+  at = await runningCluster(1, VERSION, inputs)
   store = await mkdtemp(join(tmpdir(), 'etcd-store-'))
 })
 afterAll(async () => {

@@ -1,16 +1,16 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Operation, OPERATIONS } from '../../../src/cluster/operations.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { tracesOf } from '../support/refusal.js'
 import { shownLog } from '../support/shape.js'
 
-let cluster: AtWork
+let cluster: RunningCluster
 let clusterId: string
 
 beforeAll(async () => {
-  cluster = await clusterAtWork(1, VERSION, { 'allow-downtime': 'true' })
+  cluster = await runningCluster(1, VERSION, { 'allow-downtime': 'true' })
   expect((await cluster.go(VERSION, { operation: 'backup' })).exitCode).toBe(0)
   clusterId = (await cluster.go(VERSION, { operation: 'status' })).outputs['cluster-id']!
 })

@@ -1,6 +1,6 @@
 /** @module-tag long */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { type ApiServer, startApiServer } from '../support/kube-apiserver.js'
 import { callApi, listObjects, startWatch } from '../support/kubernetes-client.js'
 import { VERSION } from '../support/lab.js'
@@ -15,7 +15,7 @@ interface ApiObject {
 }
 
 describe.skipIf('missing' in tool)('a running Kubernetes API server', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   let api: ApiServer
   let backup: Readonly<Record<string, string>>
   let saved: unknown
@@ -34,7 +34,7 @@ describe.skipIf('missing' in tool)('a running Kubernetes API server', () => {
   const deleteBoth = () => Promise.all([call('DELETE', 'configmaps/lost'), call('DELETE', 'secrets/lost')])
 
   beforeAll(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     api = await startApiServer('path' in tool ? tool.path : '', {
       addresses: cluster.addresses,
       tls: cluster.client,

@@ -14,7 +14,7 @@ const ON_HOST = '/var/backups/etcd-2026-12-26_03:00:00/snapshot.db'
 let lab: Lab
 let action: WithLogin
 let confirm: string
-let wayBack: Texts
+let undoInputs: Texts
 let mirror: Texts
 beforeAll(async () => {
   lab = await e2eLab()
@@ -42,7 +42,7 @@ const listed = async (): Promise<readonly OldData[]> => {
   expect(result.outputs['snapshots']).not.toContain('.removed-')
   return reportOf(result).oldData ?? []
 }
-const folders = () => action.onAll('ls -d /var/lib/etcd/member.* /srv/wal/wal.* 2>/dev/null | wc -l')
+const oldDataCounts = () => action.onAll('ls -d /var/lib/etcd/member.* /srv/wal/wal.* 2>/dev/null | wc -l')
 
 test('restore accepts the path of a snapshot on a host, and the data that it replaced is listed afterwards', async () => {
   for (const host of [1, 2]) {
@@ -58,7 +58,7 @@ test('restore accepts the path of a snapshot on a host, and the data that it rep
   expect((await action.refusal('restore', { 'restore-from': ON_HOST, confirm })).failure).toContain('differ')
   const mistyped = await action.refusal('plan-restore', { 'restore-from': '/root/missing.db' })
   expect(mistyped.failure).toContain('no such file on this machine')
-  wayBack = advised(await restore({ 'restore-from': second, confirm }))
+  undoInputs = advised(await restore({ 'restore-from': second, confirm }))
   expect(await ctl("get '' --from-key")).toBe('a\n2\n')
   expect((await listed()).map((one) => [one.name.split('.')[0], one.clusterId, one.revision])).toEqual(
     HOSTS.flatMap(() => [
@@ -69,11 +69,11 @@ test('restore accepts the path of a snapshot on a host, and the data that it rep
 })
 
 test('an old data directory kept by a restore or destroy can restore single keys or undo that run, and stays unmodified', async () => {
-  const sums = `cd /var/lib/etcd; find member.*-${wayBack['restore-from']!.slice(-16)} -printf '%p %s %T@ %m %u\\n'`
+  const sums = `cd /var/lib/etcd; find member.*-${undoInputs['restore-from']!.slice(-16)} -printf '%p %s %T@ %m %u\\n'`
   const before = await action.onAll(sums)
-  await action.succeed('restore-keys', { ...wayBack, 'restore-keys': 'later/1' })
+  await action.succeed('restore-keys', { ...undoInputs, 'restore-keys': 'later/1' })
   expect(await ctl('get later/ --prefix --keys-only')).toBe('later/1\n\n')
-  await restore(wayBack)
+  await restore(undoInputs)
   await ctl('put last 1')
   const undo = advised(await action.succeed('destroy', { confirm }))
   expect((await listed()).map(({ name }) => name)).toContain(undo['restore-from'])
@@ -84,21 +84,21 @@ test('an old data directory kept by a restore or destroy can restore single keys
 })
 
 test('a backup deletes only old data directories beyond the age in remove-old-data, and a destroy lists the rest', async () => {
-  const time = wayBack['restore-from']!.slice(-16)
+  const time = undoInputs['restore-from']!.slice(-16)
   await action.onAll(
     `mkdir /var/lib/etcd/member.removed-1; for old in /var/lib/etcd/*${time} /srv/wal/*${time}; do mv $old \${old%-*}-20200101T000000Z; done`,
   )
   const { log } = await action.succeed('plan-backup', { 'remove-old-data': '30d' })
   expect(log.match(/- delete \S+20200101T000000Z on /g)).toHaveLength(6)
-  expect(await folders()).toEqual(['7\n', '7\n', '7\n'])
+  expect(await oldDataCounts()).toEqual(['7\n', '7\n', '7\n'])
   await action.succeed('backup', { 'remove-old-data': '30d' })
-  expect(await folders()).toEqual(['5\n', '5\n', '5\n'])
+  expect(await oldDataCounts()).toEqual(['5\n', '5\n', '5\n'])
 
   const end = await action.succeed('destroy', { confirm, 'remove-data': 'true' })
   expect(end.log).toContain(`Destroyed cluster ${confirm}, but older copies of its data remain`)
   const commands = end.log.match(/rm -r \/.+/g)!
   for (const host of HOSTS) await lab.on(host, commands[host - 1]!)
-  expect(await folders()).toEqual(['1\n', '1\n', '1\n'])
+  expect(await oldDataCounts()).toEqual(['1\n', '1\n', '1\n'])
 })
 
 test('undoing a restore keeps the last writes of a member with a long backend-batch-interval', async () => {

@@ -2,7 +2,7 @@
  * etcd 3.5.1 to 3.5.19 keeps a member that joined in its database without a name, and at its first peer URL.
  */
 import { expect, onTestFinished, test } from 'vitest'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { kindsOf } from '../support/findings.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
 import { secondAddress } from '../support/second-address.js'
@@ -20,7 +20,7 @@ type Addresses = Record<'own' | 'extra', string>
  * in `hosts`: it joined with the first one, and then moved.
  */
 const joinedAndMoved = async (lines: (addresses: Addresses) => readonly string[]) => {
-  const cluster = await clusterAtWork(1, VERSION, { 'allow-downtime': 'true', 'allow-even-members': 'true' })
+  const cluster = await runningCluster(1, VERSION, { 'allow-downtime': 'true', 'allow-even-members': 'true' })
   onTestFinished(() => cluster.leave())
   await putKeys(cluster, 'old/', KEYS)
   const [first = '', own = ''] = cluster.lab.hosts.map(({ address }) => address)

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { mirrorDigests } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { newestIn, VERSION } from '../support/lab.js'
 import { findPatroni, otherThan, type Patroni, startPatroni } from '../support/patroni.js'
 import { shownLog } from '../support/shape.js'
@@ -12,7 +12,7 @@ type Texts = Readonly<Record<string, string>>
 
 const { missing, ...programs } = findPatroni()
 
-let cluster: AtWork
+let cluster: RunningCluster
 let patroni: Patroni
 /** The hosts of the current members. */
 let members: readonly number[]
@@ -44,7 +44,7 @@ const TITLE = 'PostgreSQL under Patroni'
 
 describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () => {
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION, { 'certificate-days': '60' })
+    cluster = await runningCluster(3, VERSION, { 'certificate-days': '60' })
     members = cluster.hosts
     patroni = await startPatroni(programs, { addresses: cluster.addresses, tls: cluster.client })
     return async () => {

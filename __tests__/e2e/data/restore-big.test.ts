@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { start } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { fill } from '../support/fill.js'
 import { resetHosts, VERSION } from '../support/lab.js'
 import { withPeakMemory } from './peak-memory.js'
@@ -16,15 +16,15 @@ const DATABASE_MIB = 1024
 const GROWTH_MIB = 200
 const HOSTS = [1, 2, 3]
 
-let at: AtWork
-let folder: string
+let at: RunningCluster
+let tempDir: string
 
 beforeAll(async () => {
-  at = await clusterAtWork(1, VERSION)
-  folder = await mkdtemp(join(tmpdir(), 'etcd-restore-'))
+  at = await runningCluster(1, VERSION)
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-restore-'))
 })
 afterAll(async () => {
-  await rm(folder, { recursive: true, force: true })
+  await rm(tempDir, { recursive: true, force: true })
   await resetHosts(at.lab, HOSTS)
   await at.leave()
 })
@@ -44,13 +44,13 @@ test(
     const recipient = await identityToRecipient(identity)
     const backup = await measure([1], {
       operation: 'backup',
-      'snapshot-download': folder,
+      'snapshot-download': tempDir,
       'snapshot-encrypt-to': recipient,
     })
     await resetHosts(at.lab, [1])
     const restore = await measure(HOSTS, {
       operation: 'restore',
-      'restore-from': folder,
+      'restore-from': tempDir,
       'snapshot-identity': identity,
       snapshot: 'never',
     })

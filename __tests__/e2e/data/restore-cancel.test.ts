@@ -7,7 +7,7 @@ import { hasCommit, olderAction } from '../support/older-action.js'
 import { failed } from '../support/refusal.js'
 import { ALL_ASIDE, killRun, type Restorable, restorable } from '../support/restoring.js'
 import { passed, shownLog } from '../support/shape.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 
 type Texts = Readonly<Record<string, string>>
 
@@ -55,7 +55,7 @@ describe('an interrupted restore', () => {
     await killAt(ALL_ASIDE)
     // Another host may have got the command before the kill, and its temporary etcd logs until it ends.
     await cluster.onAll('flock -w 60 /run/etcd-deploy/etcd.restore true')
-    const before = await worldOf(lab, hosts)
+    const before = await hostState(lab, hosts)
     for (const operation of ['deploy', 'health', 'backup', 'defrag']) {
       const refusal = await cluster.go('', { operation, 'health-timeout': '1s' })
       expect(kindsOf(refusal)).toContain('restore-unfinished')
@@ -67,7 +67,7 @@ describe('an interrupted restore', () => {
     expect(plan.exitCode, shownLog(plan)).toBe(0)
     expect(plan.log).toContain('cancel the restore on ')
     expect(plan.log).toMatch(/clients will notice: .*client\.service/)
-    expect(await worldOf(lab, hosts)).toEqual(before)
+    expect(await hostState(lab, hosts)).toEqual(before)
 
     await killAt(['record the snapshot in use', 1], {
       ...CANCEL,

@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { altered } from '../../etcd/snapshot.fixture.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { newestIn, OLD, resetHosts, VERSION } from '../support/lab.js'
 import { hasCommit, olderAction, RELEASED, releasedSince } from '../support/older-action.js'
@@ -17,16 +17,16 @@ import { readBack } from '../support/writers.js'
 
 type Texts = Readonly<Record<string, string>>
 
-let at: AtWork
-let folder: string
+let at: RunningCluster
+let tempDir: string
 let confirm: string
 
 beforeAll(async () => {
-  at = await clusterAtWork(1, VERSION)
-  folder = await mkdtemp(join(tmpdir(), 'etcd-files-'))
+  at = await runningCluster(1, VERSION)
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-files-'))
 })
 afterAll(async () => {
-  await rm(folder, { recursive: true, force: true })
+  await rm(tempDir, { recursive: true, force: true })
   await at.leave()
 })
 
@@ -35,7 +35,7 @@ const put = (value: string, host = 1) => at.lab.on(host, `${etcdctl(at.lab, host
 /** Takes a snapshot in which the key has `value`, and overwrites the key afterwards. */
 const backUp = async (value: string, more: Texts = {}) => {
   await put(value)
-  const { outputs } = await at.go('', { operation: 'backup', 'snapshot-download': folder, ...more })
+  const { outputs } = await at.go('', { operation: 'backup', 'snapshot-download': tempDir, ...more })
   expect(outputs['failure']).toBe('')
   await put('later')
   confirm = outputs['cluster-id']!
@@ -43,8 +43,8 @@ const backUp = async (value: string, more: Texts = {}) => {
 }
 
 const fileWith = async (bytes: Uint8Array | string): Promise<string> => {
-  await writeFile(join(folder, 'given.db'), bytes)
-  return join(folder, 'given.db')
+  await writeFile(join(tempDir, 'given.db'), bytes)
+  return join(tempDir, 'given.db')
 }
 
 const inputsFor = (from: string, more: Texts = {}) =>
@@ -128,7 +128,7 @@ const snapshotOf = async (version: string): Promise<string> => {
   const inputs = await at.lab.inputs([2], version)
   passed(await run(inputs, at.options))
   await put(version, 2)
-  const { outputs } = await run({ ...inputs, operation: 'backup', 'snapshot-download': folder }, at.options)
+  const { outputs } = await run({ ...inputs, operation: 'backup', 'snapshot-download': tempDir }, at.options)
   return outputs['snapshot-file']!
 }
 

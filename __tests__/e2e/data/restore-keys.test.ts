@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type Gates, openGates } from '../../../lab/gate.js'
 import { type RunResult, start, type StartedRun } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { base64, type Gateway, memberGateway } from '../support/member-gateway.js'
@@ -20,21 +20,21 @@ const LONG_LEASE = '9007199254740993'
 const KEEP = { 'restore-leases': 'keep' }
 const LEFT_OVER = 'ls -A /var/lib | grep scratch; pgrep -a -u 65533; true'
 
-let cluster: AtWork
+let cluster: RunningCluster
 let action: WithLogin
 let gateway: Gateway
 let gates: Gates | undefined
-let folder: string
+let tempDir: string
 beforeAll(async () => {
-  cluster = await clusterAtWork(3, VERSION)
+  cluster = await runningCluster(3, VERSION)
   action = await withLogin(cluster.lab, cluster.hosts)
   gateway = memberGateway(cluster.addresses[0]!, cluster.client, { timeoutMs: 60_000 })
-  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-keys-'))
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-keys-'))
 })
 afterAll(async () => {
   gateway?.close()
   await gates?.close()
-  await rm(folder, { recursive: true, force: true })
+  await rm(tempDir, { recursive: true, force: true })
   await cluster?.leave()
 })
 
@@ -216,9 +216,9 @@ describe('restore-keys from a large file on the runner', { tags: ['long'] }, () 
     await putLost()
     await putMany('/many/small/', 20_000, 200)
     for (let n = 0; n < 14; n++) await put(`/many/large/${n}`, randomBytes(1 << 20))
-    const { outputs } = await action.succeed('backup', { 'snapshot-download': folder })
+    const { outputs } = await action.succeed('backup', { 'snapshot-download': tempDir })
     // The default file name would reveal which cluster the snapshot is from.
-    const file = join(folder, 'many.db')
+    const file = join(tempDir, 'many.db')
     await rename(outputs['snapshot-file']!, file)
     from = { 'restore-from': file }
   })

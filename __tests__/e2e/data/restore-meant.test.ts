@@ -9,7 +9,7 @@ import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { type Texts, withLogin, type WithLogin } from './with-login.js'
 
 const LATEST = { 'restore-from': 'latest' }
-const PLACES = { 'bin-dir': '/usr/local/bin', 'ca-dir': '/etc/etcd/pki', 'data-dir': '/srv/etcd' }
+const PATHS = { 'bin-dir': '/usr/local/bin', 'ca-dir': '/etc/etcd/pki', 'data-dir': '/srv/etcd' }
 const EVENTS = { 'service-name': 'etcd-events' }
 
 let lab: Lab
@@ -33,7 +33,7 @@ const ctl = (words: string): Promise<string> =>
 const revision = async (): Promise<number> => Number(/"revision":(\d+)/.exec(await ctl('get x -w json'))?.[1])
 
 test('repeating a restore days later needs a new confirm value, and restore-from: latest refuses an empty snapshot', async () => {
-  const confirm = await deploy(PLACES)
+  const confirm = await deploy(PATHS)
   await ctl('put a 1')
   await action.succeed('backup')
   const id = await idAfter('restore', { ...LATEST, confirm })
@@ -51,7 +51,7 @@ test('repeating a restore days later needs a new confirm value, and restore-from
 })
 
 test('a destroyed cluster is restored at its former paths and above its last revision', async () => {
-  let confirm = await deploy(PLACES)
+  let confirm = await deploy(PATHS)
   await ctl('put a 1')
   const snapshot = (await action.succeed('backup')).outputs['snapshot']!.split('/').at(-1)!
   const from = { 'restore-from': snapshot, snapshot: 'never' }
@@ -126,15 +126,15 @@ test('an adopted cluster stays down after destroy, and is not restored while ETC
 })
 
 test('plan-restore fails for a database that etcdutl cannot restore', { tags: ['long'] }, async () => {
-  await deploy({ ...PLACES, ...(await lab.inputs([1], '3.5.16')) })
-  const folder = await mkdtemp(`${tmpdir()}/restore-`)
-  onTestFinished(() => rm(folder, { recursive: true }))
+  await deploy({ ...PATHS, ...(await lab.inputs([1], '3.5.16')) })
+  const dir = await mkdtemp(`${tmpdir()}/restore-`)
+  onTestFinished(() => rm(dir, { recursive: true }))
   const coded = await lab.on(
     1,
     'ETCDCTL_API=2 /usr/local/bin/etcdctl backup --data-dir /srv/etcd --backup-dir /root/b >/dev/null 2>&1; base64 /root/b/member/snap/db',
   )
-  await writeFile(`${folder}/db`, Buffer.from(coded, 'base64'))
-  const inputs = { 'restore-from': `${folder}/db`, 'allow-unhashed-snapshot': 'true' }
+  await writeFile(`${dir}/db`, Buffer.from(coded, 'base64'))
+  const inputs = { 'restore-from': `${dir}/db`, 'allow-unhashed-snapshot': 'true' }
   expect((await action.refusal('plan-restore', inputs)).failure).toMatch(
     /etcdutl exited with status \d|panic/,
   )

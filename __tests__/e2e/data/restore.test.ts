@@ -8,7 +8,7 @@ import { keysOn, processes, putKeys } from '../support/lost-disks.js'
 import { failed } from '../support/refusal.js'
 import { type Restorable, restorable } from '../support/restoring.js'
 import { passed, shownLog } from '../support/shape.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 
 /** Tries the old member's certificate at the client port, then prints why both closed ports rejected it. */
 const knock = (address: string): string => `cd /var/lib/etcd-deploy/etcd
@@ -30,11 +30,11 @@ describe('a restore over a running cluster', () => {
 
   /** Runs a restore that must fail before it changes anything. */
   const refusal = async (more: Record<string, string>) => {
-    const before = await worldOf(cluster.lab, cluster.hosts)
+    const before = await hostState(cluster.lab, cluster.hosts)
     const result = failed(await cluster.go('', cluster.asking(more)))
     expect(result.failure).toContain('nothing was changed')
     expect(result.outputs['changed']).toBe('false')
-    expect(await worldOf(cluster.lab, cluster.hosts)).toEqual(before)
+    expect(await hostState(cluster.lab, cluster.hosts)).toEqual(before)
     return result
   }
   const expectRefusal = async (more: Record<string, string>, reason: unknown): Promise<void> =>

@@ -70,7 +70,7 @@ for (const version of [VERSION, OLD, '3.5.16', LATEST[1], LATEST[2]]) {
         arch: 'amd64',
         timeoutMs: 120_000,
       }
-      await withScratchRelease(session, release, (folder) => onHost(`cp -a ${folder} /srv/bin`))
+      await withScratchRelease(session, release, (dir) => onHost(`cp -a ${dir} /srv/bin`))
       await onHost(
         `systemd-run -q --unit=source -p Type=notify /srv/bin/etcd --data-dir=/srv/data --heartbeat-interval=10 --election-timeout=50`,
       )

@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
 import type { StoredSnapshot } from '../../../src/cluster/data/snapshots.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { failed, tracesOf } from '../support/refusal.js'
 import { passed, shownLog } from '../support/shape.js'
 
-let at: AtWork
+let at: RunningCluster
 beforeAll(async () => {
-  at = await clusterAtWork(3, VERSION)
+  at = await runningCluster(3, VERSION)
 })
 afterAll(() => at.leave())
 

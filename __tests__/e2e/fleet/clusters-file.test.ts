@@ -13,7 +13,7 @@ const HOST = 1
 const QUOTA = '--quota-backend-bytes=4294967296'
 
 let lab: Lab
-let folder: string
+let tempDir: string
 let inputs: Record<string, string>
 
 /** Runs the action with only the secrets and these inputs. The file is saved as on Windows. */
@@ -23,7 +23,7 @@ const runDescribed = async (cluster: object, more: Record<string, string> = {}) 
     ...Object.fromEntries(entries.filter(([name]) => isFileKey(name))),
     'ca-cert': '@ca.pem',
   }
-  const config = join(folder, 'etcd-clusters.yml')
+  const config = join(tempDir, 'etcd-clusters.yml')
   const text = stringify({ clusters: { production: cluster }, defaults })
   await writeFile(config, `\ufeff${text.replaceAll('\n', '\r\n')}`)
   return run({ ...Object.fromEntries(entries.filter(([name]) => !isFileKey(name))), config, ...more })
@@ -32,13 +32,13 @@ const runDescribed = async (cluster: object, more: Record<string, string> = {}) 
 beforeAll(async () => {
   lab = await e2eLab()
   await resetHosts(lab, [HOST])
-  folder = await mkdtemp(join(tmpdir(), 'clusters-file-'))
+  tempDir = await mkdtemp(join(tmpdir(), 'clusters-file-'))
   inputs = await lab.inputs([HOST], VERSION)
-  await writeFile(join(folder, 'ca.pem'), inputs['ca-cert']!)
+  await writeFile(join(tempDir, 'ca.pem'), inputs['ca-cert']!)
   passed(await run({ ...inputs, 'etcd-args': QUOTA }))
 })
 
-afterAll(() => rm(folder, { recursive: true }))
+afterAll(() => rm(tempDir, { recursive: true }))
 
 test('the plan is empty when a cluster file describes a cluster that a workflow deployed', async () => {
   const plan = await runDescribed({ 'etcd-args': [QUOTA] }, { operation: 'plan' })
@@ -50,7 +50,7 @@ test("the cluster file overrides the action's defaults, and an input overrides t
   const single = { 'allow-downtime': true, 'etcd-args': ['--heartbeat-interval=150'] }
   const plan = await runDescribed(single, { operation: 'plan' })
   expect(plan.errors).toEqual([])
-  expect(plan.log).toContain(`etcd-args comes from ${folder}/etcd-clusters.yml:4`)
+  expect(plan.log).toContain(`etcd-args comes from ${tempDir}/etcd-clusters.yml:4`)
   expect(plan.warnings.join()).toContain(`etcd runs with ${QUOTA}, and this plan sets it back to 8589934592`)
 
   const refused = await runDescribed(single, { operation: 'plan', 'allow-downtime': 'false' })

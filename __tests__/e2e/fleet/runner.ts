@@ -106,10 +106,10 @@ export const repositoryOnAct = async (): Promise<Repository> => {
   const act = ACT.path
   const home = await mkdtemp(join(tmpdir(), 'etcd-deploy-fleet-'))
   const path = join(home, 'repository')
-  const writeBelow = async (folder: string, files: Readonly<Record<string, string>>): Promise<void> => {
+  const writeBelow = async (dir: string, files: Readonly<Record<string, string>>): Promise<void> => {
     for (const [name, text] of Object.entries(files)) {
-      await mkdir(dirname(join(folder, name)), { recursive: true })
-      await writeFile(join(folder, name), text, { mode: 0o600 })
+      await mkdir(dirname(join(dir, name)), { recursive: true })
+      await writeFile(join(dir, name), text, { mode: 0o600 })
     }
   }
   await writeBelow(home, {
@@ -155,7 +155,7 @@ export const repositoryOnAct = async (): Promise<Repository> => {
       })
       const texts = textOf(FLEET) + text
       const foreign = new Set(texts.match(/(?<=uses: actions\/)\S+/g))
-      const folders = [
+      const dirs = [
         `${OUR_ACTION}=${join(home, 'action')}`,
         ...[...foreign].map((pin) => `actions/${pin}=${join(home, pin.split('@')[0]!)}`),
       ]
@@ -163,7 +163,7 @@ export const repositoryOnAct = async (): Promise<Repository> => {
         event,
         `--workflows=${join(home, 'workflow.yml')}`,
         '--platform=self-hosted=-self-hosted',
-        ...folders.map((folder) => `--local-repository=${folder}`),
+        ...dirs.map((dir) => `--local-repository=${dir}`),
         `--secret-file=${join(home, 'secrets.yml')}`,
         `--eventpath=${join(home, 'event.json')}`,
         `--env=GITHUB_API_URL=${github.url}`,

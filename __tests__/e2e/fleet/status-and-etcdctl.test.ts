@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { endpointInputs } from '../support/endpoints.js'
 import { kindsOf, reportOf } from '../support/findings.js'
 import { inShell } from '../support/in-shell.js'
@@ -11,10 +11,10 @@ import { passed, shownLog } from '../support/shape.js'
 
 const QUOTA = 3 * 2 ** 30
 
-let at: AtWork
+let at: RunningCluster
 
 beforeAll(async () => {
-  at = await clusterAtWork(3, VERSION, { 'etcd-args': `--quota-backend-bytes=${QUOTA}` })
+  at = await runningCluster(3, VERSION, { 'etcd-args': `--quota-backend-bytes=${QUOTA}` })
 })
 afterAll(() => at.leave())
 

@@ -59,7 +59,7 @@ const QUESTION = 'Do this? [y/N]'
 beforeAll(async () => {
   lab = await e2eLab()
   await blankHosts(lab, [1])
-  for (const folder of ['repository/.git', '.ssh']) mkdirSync(join(home, folder), { recursive: true })
+  for (const dir of ['repository/.git', '.ssh']) mkdirSync(join(home, dir), { recursive: true })
   copyFileSync(lab.ssh.keyFile, join(home, 'my-key'))
   const release = `--download-base-url ${lab.mirror.url} --archive-sha256 ${lab.mirror.archives[VERSION]!.sha256}`
   await passes(

@@ -105,14 +105,14 @@ export const createRepository = async (
   // Gitea handles a push later, with the branch's commit at that time. If the next push came first, both would
   // start a deploy, and the second would cancel the first.
   await runner.finish(await runner.nextTask())
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-checkout-'))
-  onTestFinished(() => rm(folder, { recursive: true }))
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-checkout-'))
+  onTestFinished(() => rm(dir, { recursive: true }))
   const fileAt = (ref: string, file: string) =>
     as<{ sha: string; content: string }>('ada', 'GET', `contents/${file}?ref=${ref}`)
   const checkOut = async (commit: string): Promise<void> => {
     const entries = await as<{ name: string; type: string }[]>('ada', 'GET', `contents?ref=${commit}`)
     for (const entry of entries.filter(({ type }) => type === 'file'))
-      await writeFile(join(folder, entry.name), (await fileAt(commit, entry.name)).content, 'base64')
+      await writeFile(join(dir, entry.name), (await fileAt(commit, entry.name)).content, 'base64')
   }
 
   /** Runs the action in the next job that Gitea starts, which must be `job`. */
@@ -120,7 +120,7 @@ export const createRepository = async (
     const task = await runner.nextTask()
     const { context } = task
     expect(context['job']).toBe(job)
-    const [config, eventPath] = [join(folder, FILE), join(folder, 'event.json')]
+    const [config, eventPath] = [join(dir, FILE), join(dir, 'event.json')]
     await checkOut((job === 'plan' && context.event.pull_request?.head.sha) || context['sha']!)
     await writeFile(eventPath, JSON.stringify(context.event))
     const result = await run(
@@ -132,7 +132,7 @@ export const createRepository = async (
         'github-token': context['token']!,
         ...inputs,
       },
-      { workspace: folder, env: { ...options.env, ...environmentOf(task, eventPath) } },
+      { workspace: dir, env: { ...options.env, ...environmentOf(task, eventPath) } },
     )
     await runner.finish(task, result.exitCode === 0 ? 'RESULT_SUCCESS' : 'RESULT_FAILURE')
     const { post, summary, outputs, report } = result

@@ -1,7 +1,7 @@
 /** Faults that need a unit of another tool, host names in the peer URLs, or separate peer certificates. */
 import { writeFile } from 'node:fs/promises'
 import { expect } from 'vitest'
-import type { AtWork } from '../support/cluster-at-work.js'
+import type { RunningCluster } from '../support/running-cluster.js'
 import { pairExpiringIn } from '../support/openssl.js'
 import { SETTLE, testFaults } from './fault-suite.js'
 import { ADOPTED_FAULTS } from './fault-table.js'
@@ -19,11 +19,11 @@ LimitNOFILE=65536
 WantedBy=multi-user.target
 `
 
-const writeOnHost = ({ lab }: AtWork, host: number, path: string, text: string): Promise<void> =>
+const writeOnHost = ({ lab }: RunningCluster, host: number, path: string, text: string): Promise<void> =>
   writeFile(`${lab.dir}/hosts/${host}/root${path}`, text)
 
 /** etcd reads the files at each handshake, and its open peer connections stay up. */
-const installPeerCertificates = async (cluster: AtWork, days: number): Promise<void> => {
+const installPeerCertificates = async (cluster: RunningCluster, days: number): Promise<void> => {
   for (const host of cluster.hosts) {
     const { address, name } = cluster.lab.hosts[host - 1]!
     const { certificate, key } = await pairExpiringIn(cluster.lab, `${address},DNS:${name}`, days)
@@ -33,7 +33,7 @@ const installPeerCertificates = async (cluster: AtWork, days: number): Promise<v
   await cluster.onAll(`chown etcd ${TLS}/peer-key.pem; chmod 600 ${TLS}/peer-key.pem`)
 }
 
-const environmentOf = ({ lab, hosts, addresses, name }: AtWork, host: number): string => {
+const environmentOf = ({ lab, hosts, addresses, name }: RunningCluster, host: number): string => {
   const peerUrl = (of: number) => `https://${lab.hosts[of - 1]!.name}:2380`
   const clientUrl = `https://${addresses[host - 1]}:2379`
   const tls = (prefix: string, file: string) => ({
@@ -61,7 +61,7 @@ const environmentOf = ({ lab, hosts, addresses, name }: AtWork, host: number): s
 }
 
 /** Replaces the deployed cluster with one as a package would set it up, with the same binaries. */
-const reinstallByHand = async (cluster: AtWork): Promise<void> => {
+const reinstallByHand = async (cluster: RunningCluster): Promise<void> => {
   await cluster.onAll('systemctl stop etcd; rm -r /var/lib/etcd/member /var/lib/etcd-deploy')
   await installPeerCertificates(cluster, 100)
   for (const host of cluster.hosts) {

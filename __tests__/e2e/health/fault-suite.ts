@@ -6,7 +6,7 @@ import { createSecureContext } from 'node:tls'
 import { describe, expect, test } from 'vitest'
 import { type ClusterUnderTest, compareWithClients } from '../../../campaign/client-experience.js'
 import { RESTARTED_ENTRY } from '../../../src/cluster/roll/history.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { causesIn, diagnosisOf } from '../support/diagnosis.js'
 import { e2eLab, LATEST, missingIn, VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
@@ -18,7 +18,7 @@ import { followAdvice, printedCommand } from './printed-command.js'
 
 type Inputs = Readonly<Record<string, string>>
 
-export interface Target extends AtWork {
+export interface Target extends RunningCluster {
   readonly version: string
   readonly check: Check
   readonly leader: number
@@ -52,13 +52,13 @@ type Define = (title: string, body: (target: Target) => Promise<void>) => void
 export const onEachRelease = (
   defineTests: (define: Define) => void,
   deployInputs: Inputs = {},
-  afterDeploy?: (cluster: AtWork) => Promise<void>,
+  afterDeploy?: (cluster: RunningCluster) => Promise<void>,
 ): void => {
   describe.each([VERSION, LATEST[1]])('etcd %s', (version) => {
-    let shared: { cluster: AtWork; check: Check } | undefined
+    let shared: { cluster: RunningCluster; check: Check } | undefined
     shareUntilFailure(async () => {
       if (missingIn(await e2eLab(), [version]).length > 0) return undefined
-      const cluster = await clusterAtWork(3, version, deployInputs)
+      const cluster = await runningCluster(3, version, deployInputs)
       await afterDeploy?.(cluster)
       shared = { cluster, check: await prepareChecks(cluster, version) }
       return cluster.leave
@@ -73,7 +73,7 @@ export const onEachRelease = (
   })
 }
 
-const withRoles = async (cluster: AtWork): Promise<Omit<Target, 'version' | 'check'>> => {
+const withRoles = async (cluster: RunningCluster): Promise<Omit<Target, 'version' | 'check'>> => {
   const { lab, hosts } = cluster
   let leader = 0
   await expect.poll(async () => (leader = await cluster.leaderNow()), SETTLE).not.toBe(0)
@@ -93,7 +93,7 @@ const withRoles = async (cluster: AtWork): Promise<Omit<Target, 'version' | 'che
  * Restarts all members, so that neither the counters of etcd and systemd nor the journals show an earlier
  * fault. The audit entry marks this restart as planned.
  */
-const resetCounters = async (cluster: AtWork): Promise<void> => {
+const resetCounters = async (cluster: RunningCluster): Promise<void> => {
   const { follower, otherFollower, leader } = await withRoles(cluster)
   // A leader would wait to transfer its leadership to a member that is stopping too.
   for (const host of [follower, otherFollower, leader]) await cluster.lab.on(host, 'systemctl stop etcd')
@@ -111,7 +111,7 @@ export const testFaults = <Id extends string>(
   faults: Readonly<Record<Id, Fault>>,
   injections: Injections<NoInfer<Id>>,
   deployInputs: Inputs = {},
-  afterDeploy?: (cluster: AtWork) => Promise<void>,
+  afterDeploy?: (cluster: RunningCluster) => Promise<void>,
 ): void =>
   onEachRelease(
     (define) => {

@@ -1,21 +1,24 @@
 /** What a check with root remembers of the last hour, and what it must not take for an outage. */
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { longUnless } from '../../long.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { reportOf } from '../support/findings.js'
 import { e2eLab, LATEST, missingIn, VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed } from '../support/shape.js'
 import { SETTLE } from './fault-suite.js'
 
-const deploy = async (version: string, inputs: Readonly<Record<string, string>> = {}): Promise<AtWork> => {
-  const cluster = await clusterAtWork(3, version, inputs)
+const deploy = async (
+  version: string,
+  inputs: Readonly<Record<string, string>> = {},
+): Promise<RunningCluster> => {
+  const cluster = await runningCluster(3, version, inputs)
   onTestFinished(cluster.leave)
   return cluster
 }
 
 /** Returns the findings about the past, from a check that has read the whole hour. */
-const remembered = async (cluster: AtWork): Promise<readonly string[]> => {
+const remembered = async (cluster: RunningCluster): Promise<readonly string[]> => {
   const result = await cluster.go('', { operation: 'health' })
   passed(result)
   const { findings = [], rules = [] } = reportOf(result).verdict!
@@ -25,7 +28,7 @@ const remembered = async (cluster: AtWork): Promise<readonly string[]> => {
     .map(({ cause, evidence }) => `${cause} (${evidence})`)
 }
 
-const waitUntilServing = ({ lab, hosts }: AtWork) =>
+const waitUntilServing = ({ lab, hosts }: RunningCluster) =>
   expect
     .poll(() => Promise.all(hosts.map((host) => lab.on(host, `${etcdctl(lab, host)} get key`))), SETTLE)
     .toHaveLength(hosts.length)

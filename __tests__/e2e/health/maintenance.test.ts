@@ -1,14 +1,14 @@
 /** Checks with root that meet another run, or a host that is rebooting. */
 import { beforeAll, expect, test } from 'vitest'
 import { type RunResult, start } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { LATEST, missingIn, VERSION } from '../support/lab.js'
 import { passed, succeeded } from '../support/shape.js'
 import type { Reported } from './modes.js'
 
-let cluster: AtWork
+let cluster: RunningCluster
 beforeAll(async () => {
-  cluster = await clusterAtWork(3, VERSION)
+  cluster = await runningCluster(3, VERSION)
   return cluster.leave
 })
 

@@ -2,7 +2,7 @@
 import { delimiter } from 'node:path'
 import { fetchBinaries } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
-import type { AtWork } from '../support/cluster-at-work.js'
+import type { RunningCluster } from '../support/running-cluster.js'
 import { endpointInputs } from '../support/endpoints.js'
 import { addHealthLogin } from '../support/example-settings.js'
 import { reportOf } from '../support/findings.js'
@@ -30,7 +30,7 @@ export interface Checked {
 export type Check = (mode: Mode, more?: Readonly<Record<string, string>>) => Promise<Checked>
 
 /** Creates the logins that the modes need. No check gets the CA's key or the inputs of the deploy. */
-export const prepareChecks = async (cluster: AtWork, version: string): Promise<Check> => {
+export const prepareChecks = async (cluster: RunningCluster, version: string): Promise<Check> => {
   const { lab, hosts, addresses } = cluster
   await addHealthLogin(lab, hosts)
   const ssh = { ...(await lab.inputs(hosts, '')), 'ca-cert': '', 'ca-key': '', 'download-base-url': '' }

@@ -1,6 +1,6 @@
 /** Follows the command that the CLI prints after a failed health check. */
 import { expect } from 'vitest'
-import type { AtWork } from '../support/cluster-at-work.js'
+import type { RunningCluster } from '../support/running-cluster.js'
 import { inShell } from '../support/in-shell.js'
 
 const CHECK = 'etcd-deploy health --fail-on warning --health-timeout 3s'
@@ -13,13 +13,13 @@ const BEFORE_REPAIR = ['diagnose', 'snapshots', 'backup']
 const RUN_MS = 600_000
 
 /** Returns the first command that a check with root prints as a next step, if there is one. */
-export const printedCommand = async (cluster: AtWork): Promise<string | undefined> => {
+export const printedCommand = async (cluster: RunningCluster): Promise<string | undefined> => {
   const { stdout, stderr } = await inShell(await cluster.inputs(''), CHECK, RUN_MS)
   return COMMAND_LINE.exec(stdout + stderr)?.[1]
 }
 
 /** Returns the command that has succeeded. A plan may refuse once, and print a plan with a further option. */
-const runCommand = async (cluster: AtWork, command: string, mayRefuse = false): Promise<string> => {
+const runCommand = async (cluster: RunningCluster, command: string, mayRefuse = false): Promise<string> => {
   if (process.env['E2E_SAY']) console.log(`$ ${command}`)
   const { code, stdout, stderr } = await inShell(await cluster.inputs(''), command, RUN_MS)
   const advised = COMMAND_LINE.exec(stdout + stderr)?.[1]
@@ -30,7 +30,7 @@ const runCommand = async (cluster: AtWork, command: string, mayRefuse = false): 
 
 /** Does the manual steps of the advice, and runs its command as printed. A plan is then applied. */
 export const followAdvice = async (
-  cluster: AtWork,
+  cluster: RunningCluster,
   command: string | undefined,
   manualSteps?: () => Promise<unknown>,
 ): Promise<void> => {

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { VERSION } from '../support/lab.js'
 import { findTool } from '../support/tools.js'
 import { SETTLE } from './fault-suite.js'
@@ -20,7 +20,7 @@ test('the Prometheus metrics that health writes in every mode fire and clear the
   const tool = findTool('prometheus')
   if ('missing' in tool) return skip(tool.missing)
   const { publish, alerts, countSeries } = await startMonitoring(tool.path)
-  const cluster = await clusterAtWork(3, VERSION)
+  const cluster = await runningCluster(3, VERSION)
   onTestFinished(cluster.leave)
   const check = await prepareChecks(cluster, VERSION)
   const publishEveryMode = async (): Promise<string> => {

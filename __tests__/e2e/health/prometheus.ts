@@ -49,9 +49,9 @@ const serve = async (binary: string, ...flags: readonly string[]): Promise<strin
 
 export const startMonitoring = async (prometheus: string): Promise<Monitoring> => {
   const tool = (name: string): string => join(dirname(prometheus), name)
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-prometheus-'))
-  onTestFinished(() => rm(folder, { recursive: true }))
-  const textfiles = join(folder, 'textfiles')
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-prometheus-'))
+  onTestFinished(() => rm(dir, { recursive: true }))
+  const textfiles = join(dir, 'textfiles')
   await mkdir(textfiles)
   const { blocks } = readPage(await readFile(pathOf('docs/prometheus.md'), 'utf8'))
   const [push, write, rules] = blocks.map(({ text }) => text) as [string, string, string]
@@ -71,12 +71,12 @@ export const startMonitoring = async (prometheus: string): Promise<Monitoring> =
       { job_name: 'node', static_configs: [{ targets: [exporter] }] },
     ],
   }
-  await writeFile(join(folder, 'rules.yml'), rules)
-  await writeFile(join(folder, 'prometheus.yml'), JSON.stringify(config))
+  await writeFile(join(dir, 'rules.yml'), rules)
+  await writeFile(join(dir, 'prometheus.yml'), JSON.stringify(config))
   const server = await serve(
     prometheus,
-    `--config.file=${folder}/prometheus.yml`,
-    `--storage.tsdb.path=${folder}/data`,
+    `--config.file=${dir}/prometheus.yml`,
+    `--storage.tsdb.path=${dir}/data`,
   )
   const ask = async <T>(path: string): Promise<T> =>
     ((await (await fetch(`http://${server}/api/v1/${path}`)).json()) as { data: T }).data

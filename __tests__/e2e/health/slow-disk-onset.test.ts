@@ -20,7 +20,7 @@ const buildFastHistory = async ({ onFollower, addresses, follower, client }: Tar
   const way = { url: `https://${addresses[follower - 1]}:2379`, secureContext: createSecureContext(client) }
   const member = connectionTo(() => [way])
   try {
-    for (let n = 0; n < FAST_WRITES; n++) await member.ask('KV/Put', { 1: 'history' }, SETTLE.timeout)
+    for (let n = 0; n < FAST_WRITES; n++) await member.call('KV/Put', { 1: 'history' }, SETTLE.timeout)
   } finally {
     member.close()
   }

@@ -8,7 +8,7 @@ import { disturbed, killing, recorded } from '../support/kill-at.js'
 import { e2eLab } from '../support/lab.js'
 import { type KillPoint, oneOfEachKind, oneOfEachTurn } from '../support/roll-kill-points.js'
 import { notReached, type Victims } from '../support/roll-kill.js'
-import { caInputs, fireRevertTimer, listedSchemes, overTls, plainAnswers } from '../support/to-tls.js'
+import { caInputs, fireRollbackTimer, listedSchemes, overTls, plainAnswers } from '../support/to-tls.js'
 import { tryAll, UNHURRIED } from './try-all.js'
 
 const HOSTS = [1, 2, 3]
@@ -18,7 +18,7 @@ const HOSTS = [1, 2, 3]
 const STATE = 'var/lib/etcd var/lib/etcd-deploy etc/etcd-deploy etc/systemd/system/etcd.service.d'
 const STOP = 'systemctl kill -s KILL etcd; systemctl stop etcd; cd /'
 const SAVE = `${STOP}; tar --ignore-failed-read --exclude='*.tmp' --sparse -cf /root/state.tar ${STATE}`
-const PUT_BACK = `systemctl stop 'etcd-deploy-*'; ${STOP}; rm -rf ${STATE}; tar -xf /root/state.tar; systemctl daemon-reload; systemctl reset-failed`
+const RESTORE_STATE = `systemctl stop 'etcd-deploy-*'; ${STOP}; rm -rf ${STATE}; tar -xf /root/state.tar; systemctl daemon-reload; systemctl reset-failed`
 const LEFT =
   "ls -A /var/lib/etcd-deploy/etcd 2>/dev/null | grep -vx outcome; systemctl list-units --all --no-legend 'etcd-deploy*'"
 
@@ -44,7 +44,7 @@ const tlsVictims = async (
   await onAll(SAVE)
   const gates = await openGates(lab, HOSTS)
   const reset = async (): Promise<void> => {
-    await onAll(PUT_BACK)
+    await onAll(RESTORE_STATE)
     await cluster.start()
   }
 
@@ -81,7 +81,7 @@ const tlsVictims = async (
           const began = performance.now()
           // The command during which the run was killed may still be running.
           await sleep(1000)
-          await Promise.all(HOSTS.map((host) => fireRevertTimer(lab, host)))
+          await Promise.all(HOSTS.map((host) => fireRollbackTimer(lab, host)))
           healedAfterS = (performance.now() - began) / 1000
         }
         return wrong()

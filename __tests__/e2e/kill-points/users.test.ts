@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { expect, onTestFinished, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import { run } from '../../../lab/runner.js'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { disturbed, killing, recorded } from '../support/kill-at.js'
 import { VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
@@ -14,7 +14,7 @@ import { tryAll, UNHURRIED } from './try-all.js'
 
 type Texts = Readonly<Record<string, string>>
 
-const wishFor = (prefix: string): Texts => ({
+const usersFor = (prefix: string): Texts => ({
   users: `app: { login: password, readwrite: ${prefix} }\napi: { read: ${prefix} }`,
   'user-passwords': `app=${newPassword()}`,
   authentication: 'true',
@@ -28,15 +28,15 @@ test(
   UNHURRIED,
   async () => {
     const login = { 'etcd-user': 'root', 'etcd-password': randomUUID() }
-    const cluster = await clusterAtWork(3, VERSION, { ...QUICK, ...login })
+    const cluster = await runningCluster(3, VERSION, { ...QUICK, ...login })
     const { lab } = cluster
     const gates = await openGates(lab, cluster.hosts)
     onTestFinished(() => gates.close().then(cluster.leave))
     const ctl = etcdctl(lab, 1)
     const isOn = () => authenticationIsOn(lab, ctl)
-    const [first, second] = [wishFor('/first/'), wishFor('/second/')]
-    const succeed = async (wish: Texts) => {
-      const result = await cluster.go(VERSION, wish)
+    const [first, second] = [usersFor('/first/'), usersFor('/second/')]
+    const succeed = async (requested: Texts) => {
+      const result = await cluster.go(VERSION, requested)
       passed(result)
       return result
     }
@@ -50,18 +50,18 @@ test(
     /** Runs `wish` after `prepare`, kills it, and then runs `next`. */
     const victims = (
       prepare: () => Promise<unknown>,
-      wish: Texts,
+      requested: Texts,
       next: Texts,
     ): Pick<Victims, 'record' | 'kill'> => ({
       record: async () => {
         await prepare()
-        return recorded(gates, () => cluster.go(VERSION, wish))
+        return recorded(gates, () => cluster.go(VERSION, requested))
       },
       kill: async (point: KillPoint) => {
         await prepare()
         const wasOn = await isOn()
         const options = { ...cluster.options, post: false }
-        const inputs = await cluster.inputs(VERSION, wish)
+        const inputs = await cluster.inputs(VERSION, requested)
         const ended = await disturbed(gates, inputs, { ...point, act: killing(point) }, options)
         gates.decide(() => 'run')
         const began = performance.now()

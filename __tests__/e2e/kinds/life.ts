@@ -166,12 +166,12 @@ const takesOverBinaries = async (): Promise<void> => {
 export const lifeOn = ({ name, marks, releases = ['3.5.16', VERSION], forms }: Kind): void => {
   const [from, to] = releases
   const step = story()
-  let folder: string
+  let dir: string
   beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-kind-'))
+    dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-kind-'))
     lab = await labOfKind(name, HOSTS.length)
   })
-  afterAll(() => Promise.all([lab.command('down'), rm(folder, { recursive: true, force: true })]))
+  afterAll(() => Promise.all([lab.command('down'), rm(dir, { recursive: true, force: true })]))
 
   step(`the hosts are of the kind ${name}`, async (context) => {
     for (const [line, printed] of Object.entries(marks))
@@ -180,7 +180,7 @@ export const lifeOn = ({ name, marks, releases = ['3.5.16', VERSION], forms }: K
   })
   step('init, plan and deploy create a cluster, and the next plan is empty', async () => {
     const given = { ...release(lab, from), 'ssh-user': lab.ssh.user, 'certificate-key': 'ecdsa-p256' }
-    cluster = await initCluster(lab, folder, given)
+    cluster = await initCluster(lab, dir, given)
     await deploys(from)
   })
   step('health passes', isHealthy)

@@ -23,17 +23,17 @@ const LARGE_VALUES_MIB = 13
 const oldBash = findTool('bash')
 
 let lab: Lab
-let folder: string
+let tempDir: string
 let cluster: OwnCluster
 let snapshot: string
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-mixed-'))
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-mixed-'))
   lab = await labOfKind('debian-12', HOSTS.length, MIXED_SYSTEMS)
   await Promise.all(HOSTS.map((host) => lab.command('sudoer', String(host), 'deployer')))
   if ('path' in oldBash) await makeShell(oldBash.path)
 })
-afterAll(() => Promise.all([lab.command('down'), rm(folder, { recursive: true, force: true })]))
+afterAll(() => Promise.all([lab.command('down'), rm(tempDir, { recursive: true, force: true })]))
 
 /** Replaces `sh` on the host that has bash. The program finds its libraries in ../lib. */
 const makeShell = async (bash: string): Promise<void> => {
@@ -78,7 +78,7 @@ step(
   'deploy creates a cluster on different systems, starting while two hosts are still booting',
   async () => {
     const given = { ...release(lab, FROM), 'ssh-user': 'deployer', 'certificate-key': 'ecdsa-p256' }
-    cluster = await initCluster(lab, folder, given)
+    cluster = await initCluster(lab, tempDir, given)
     // One host refuses connections. The other has sshd, but PAM admits only root so far.
     await Promise.all([
       bootUpTo(DEBIAN_13, 'ssh.service'),
@@ -120,7 +120,7 @@ step('a cluster of different systems is upgraded while clients write', async () 
 step('a cluster of different systems is backed up', async () => {
   await put('saved')
   await fill(cluster.addresses[0]!, cluster.client, LARGE_VALUES_MIB)
-  const asked = { 'snapshot-verify': 'restore', 'snapshot-download': join(folder, 'copies') }
+  const asked = { 'snapshot-verify': 'restore', 'snapshot-download': join(tempDir, 'copies') }
   snapshot = succeeded(await cluster.go('backup', asked)).outputs['snapshot-file']!
   await put('later')
 })

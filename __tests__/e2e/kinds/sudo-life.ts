@@ -29,7 +29,7 @@ printf 'auth %s\\n' 'requisite pam_faillock.so preauth' 'sufficient pam_unix.so'
   'required pam_faillock.so authfail' 'required pam_deny.so' >/etc/pam.d/common-auth`
 
 let lab: Lab
-let folder: string
+let tempDir: string
 let cluster: OwnCluster
 
 /** Checks pam_faillock's tally too, because pam_unix logs only the first failure of each sudo at once. */
@@ -42,8 +42,8 @@ faillock --dir ${TALLIES} --user deployer | grep -c ' V$'; true`
 
 /** Runs the subcommand without flags, so the CLI must find the password file that `init` was given. */
 const etcdctl = (args: readonly string[], input = ''): string => {
-  const env = { PATH: process.env['PATH'], HOME: folder }
-  const options = { cwd: folder, env, input, encoding: 'utf8', timeout: 60_000 } as const
+  const env = { PATH: process.env['PATH'], HOME: tempDir }
+  const options = { cwd: tempDir, env, input, encoding: 'utf8', timeout: 60_000 } as const
   const { status, stdout, stderr } = spawnSync(process.execPath, [BUNDLE, 'etcdctl', '--', ...args], options)
   expect(status, stderr).toBe(0)
   cluster.published.push(stderr)
@@ -59,25 +59,25 @@ const clusterId = async (): Promise<string> =>
 export const lifeWithSudoPassword = (kind: string, sudo: RegExp): void => {
   const step = story()
   beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-sudo-'))
+    tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-sudo-'))
     lab = await labOfKind(kind, HOSTS.length)
     for (const host of HOSTS) await lab.command('sudoer', String(host), 'deployer')
     await onAll(lab, REQUIRE_PASSWORD)
   })
-  afterAll(() => Promise.all([lab.command('down'), rm(folder, { recursive: true, force: true })]))
+  afterAll(() => Promise.all([lab.command('down'), rm(tempDir, { recursive: true, force: true })]))
 
   step('init uses the password, and passes its secret in the workflow', async (context) => {
     expect(await lab.on(1, 'sudo --version 2>&1')).toMatch(sudo)
     context.skip(missingIn(lab, [FIRST_VERSION, VERSION]).length > 0, 'the etcd releases are not available')
-    await writeFile(join(folder, 'password'), `${PASSWORD}\n`, { mode: 0o600 })
+    await writeFile(join(tempDir, 'password'), `${PASSWORD}\n`, { mode: 0o600 })
     const login = { 'ssh-user': 'deployer', 'sudo-password': '@password' }
-    cluster = await initCluster(lab, folder, {
+    cluster = await initCluster(lab, tempDir, {
       ...release(lab, FIRST_VERSION),
       ...login,
       'certificate-key': 'ecdsa-p256',
     })
     cluster.edit({ 'sudo-password': PASSWORD })
-    expect(await readFile(join(folder, 'etcd.yml'), 'utf8')).toContain(
+    expect(await readFile(join(tempDir, 'etcd.yml'), 'utf8')).toContain(
       'sudo-password: ${{ secrets.SUDO_PASSWORD }}',
     )
   })
@@ -94,7 +94,7 @@ export const lifeWithSudoPassword = (kind: string, sudo: RegExp): void => {
   step('a snapshot is downloaded and restored, and etcdctl reads only its own input', async () => {
     etcdctl(['put', 'state'], 'saved')
     const { outputs } = succeeded(
-      await cluster.go('backup', { 'snapshot-download': join(folder, 'snapshots') }),
+      await cluster.go('backup', { 'snapshot-download': join(tempDir, 'snapshots') }),
     )
     etcdctl(['put', 'state', 'later'])
     succeeded(
@@ -119,7 +119,7 @@ export const lifeWithSudoPassword = (kind: string, sudo: RegExp): void => {
     await expectOneFailedAttempt()
     const search = `journalctl -a | grep ${NEEDLE}; grep -rlsD skip ${NEEDLE} /etc /home /tmp /var/log /var/lib/etcd*; true`
     expect(await onAll(lab, search)).toEqual(thrice(''))
-    expect(spawnSync('grep', ['-rl', NEEDLE], { cwd: folder }).stdout.toString()).toBe('password\n')
+    expect(spawnSync('grep', ['-rl', NEEDLE], { cwd: tempDir }).stdout.toString()).toBe('password\n')
     expect(cluster.published.join('\n').replace(/^::add-mask::.*/gm, '')).not.toContain(NEEDLE)
   })
   step('the error advises sudo-password if it is not set', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { type RunResult, start } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
@@ -9,18 +9,18 @@ import { passed } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 
 describe('a run with different inputs after an interrupted run', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   const [OLD, NEW] = ['/var/lib/etcd', '/var/lib/etcd-b']
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION, { snapshot: 'never', 'allow-even-members': 'true' })
+    cluster = await runningCluster(3, VERSION, { snapshot: 'never', 'allow-even-members': 'true' })
     await putKeys(cluster, 'old/', 20)
     return () => cluster.leave()
   })
 
   const into = (dataDir: string) => ({ 'data-dir': dataDir, 'move-data': 'true' })
   const memberList = (): Promise<string> => cluster.lab.on(1, `${etcdctl(cluster.lab, 1)} member list`)
-  const folders = () => cluster.onAll('ls -d /var/lib/etcd*/member; systemctl is-active etcd; true')
+  const dirs = () => cluster.onAll('ls -d /var/lib/etcd*/member; systemctl is-active etcd; true')
 
   /**
    * Interrupts a move to NEW with a signal after the first member's data was renamed. Returns that member's
@@ -33,7 +33,7 @@ describe('a run with different inputs after an interrupted run', () => {
     // A killed run's canary key would stay until its lease expires.
     const inputs = await cluster.inputs(VERSION, { ...into(NEW), canary: 'false' })
     const run = await start(inputs, { ...cluster.options, post: false })
-    const mover = async () => (await folders()).findIndex((said) => said.includes(NEW)) + 1
+    const mover = async () => (await dirs()).findIndex((said) => said.includes(NEW)) + 1
     await expect.poll(mover, { timeout: 90_000, interval: 500 }).toBeGreaterThan(0)
     run.signal(signal)
     await run.done
@@ -42,7 +42,7 @@ describe('a run with different inputs after an interrupted run', () => {
 
   const endsIn = async (dataDir: string, result: RunResult, members: string): Promise<void> => {
     passed(result)
-    expect(await folders()).toEqual(cluster.hosts.map(() => `${dataDir}/member\nactive`))
+    expect(await dirs()).toEqual(cluster.hosts.map(() => `${dataDir}/member\nactive`))
     expect(await memberList()).toBe(members)
     expect(await keysOn(cluster, 'old/')).toEqual([20, 20, 20])
     await cluster.expectClean()
@@ -68,7 +68,7 @@ describe('a run with different inputs after an interrupted run', () => {
     await cluster.onAll('rm /usr/local/bin/mv')
     const outcome = () => cluster.lab.on(host, 'head -n 1 /var/lib/etcd-deploy/etcd/outcome; true')
     await expect.poll(outcome, { timeout: 60_000, interval: 500 }).toBe('confirmed\n')
-    expect((await folders())[host - 1]).toBe(`${NEW}/member\nactive`)
+    expect((await dirs())[host - 1]).toBe(`${NEW}/member\nactive`)
     await endsIn(OLD, await cluster.go(VERSION, into(OLD)), members)
   })
 
@@ -92,9 +92,7 @@ describe('a run with different inputs after an interrupted run', () => {
     await cluster.lab.command('kill', String(host))
     await cluster.lab.command('boot', String(host))
     await cluster.onAll('rm /usr/local/bin/mv')
-    await expect
-      .poll(async () => (await folders())[host - 1], { timeout: 60_000 })
-      .toBe(`${OLD}/member\nactive`)
+    await expect.poll(async () => (await dirs())[host - 1], { timeout: 60_000 }).toBe(`${OLD}/member\nactive`)
     await endsIn(OLD, await cluster.go(VERSION), members)
   })
 
@@ -124,10 +122,10 @@ describe('a run with different inputs after an interrupted run', () => {
 })
 
 describe('a cluster whose systemd service was renamed on only some members', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION, { snapshot: 'never', 'allow-even-members': 'true' })
+    cluster = await runningCluster(3, VERSION, { snapshot: 'never', 'allow-even-members': 'true' })
     return () => cluster.leave()
   })
 

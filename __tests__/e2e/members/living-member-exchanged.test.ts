@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { putKeys } from '../support/lost-disks.js'
@@ -10,10 +10,10 @@ import { readBack } from '../support/writers.js'
 
 /** The member's host is no longer in `hosts`, so only etcd's API can provide information about it. */
 describe('replacing a running member by editing hosts and setting prune', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
 
   beforeEach(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     await putKeys(cluster, 'old/', 20)
   })
   afterEach(() => cluster?.leave())

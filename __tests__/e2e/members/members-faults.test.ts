@@ -2,14 +2,14 @@
 import { describe, expect, test } from 'vitest'
 import { type Fate, openGates } from '../../../lab/gate.js'
 import { run, type RunResult, start } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { labCommand, VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 
-let cluster: AtWork
+let cluster: RunningCluster
 const address = (host: number): string => cluster.lab.hosts[host - 1]!.address
 const WITH = (): string => [1, 2, 3, 4].map(address).join('\n')
 const WITHOUT = (): string => `${WITH()} leave`
@@ -46,7 +46,7 @@ const blackhole = (): string =>
 
 describe('a deploy that meets a fault while adding or removing a member', () => {
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     return () => cluster.leave()
   })
 

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type Fate, type Gates, openGates } from '../../../lab/gate.js'
 import { run, start } from '../../../lab/runner.js'
 import { brokenSafety } from '../../invariants/outside.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { attend } from '../support/roll-watch.js'
@@ -17,11 +17,11 @@ const MOMENTS: readonly (readonly [command: string, fate: Fate])[] = [
 ]
 
 describe('runs that are killed while they add one member and remove another', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   let gates: Gates
 
   beforeAll(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     gates = await openGates(cluster.lab, [1, 2, 3, 4])
   })
   afterAll(async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { resetHosts, VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
@@ -11,12 +11,12 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 
 describe('changing the addresses of members', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   /** Each host has its new address in addition to the old one. */
   let moved: readonly string[]
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     moved = cluster.addresses.map(secondAddress)
     for (const host of cluster.hosts)
       await cluster.lab.on(host, `ip addr replace ${moved[host - 1]}/24 dev eth0`)
@@ -77,11 +77,11 @@ describe('changing the addresses of members', () => {
 })
 
 describe('moving the WAL to a separate disk', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   const LOG = '/mnt/fast/etcd'
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     await putKeys(cluster, 'old/', 20)
     await cluster.lab.command('tmpfs', '2', '/mnt/fast', '400m')
     return () => cluster.leave()
@@ -132,7 +132,7 @@ describe('moving the WAL to a separate disk', () => {
 })
 
 test("changes the address of one member, and updates the other members' certificates for it", async () => {
-  const cluster = await clusterAtWork(3, VERSION)
+  const cluster = await runningCluster(3, VERSION)
   onTestFinished(cluster.leave)
   const [first, ...others] = cluster.addresses
   await cluster.lab.on(1, `ip addr replace ${first}0/24 dev eth0`)
@@ -143,7 +143,7 @@ test("changes the address of one member, and updates the other members' certific
 })
 
 test('finishes an interrupted address change before it allows a data move', async () => {
-  const cluster = await clusterAtWork(3, VERSION)
+  const cluster = await runningCluster(3, VERSION)
   onTestFinished(cluster.leave)
   const { lab, addresses, name } = cluster
   const [first, ...others] = addresses
@@ -162,7 +162,7 @@ ${etcdctl(lab, 1)} member update $id --peer-urls=https://${first}0:2380`,
 })
 
 test('removes a member at any stage of an interrupted address change', async () => {
-  const cluster = await clusterAtWork(5, VERSION, { 'allow-even-members': 'true' })
+  const cluster = await runningCluster(5, VERSION, { 'allow-even-members': 'true' })
   onTestFinished(cluster.leave)
   const { lab, addresses, name } = cluster
   const memberList = () => lab.on(1, `${etcdctl(lab, 1)} member list | cut -d, -f3`)
@@ -196,7 +196,7 @@ ${etcdctl(lab, 1)} member update $id --peer-urls=https://${address}:2380`,
 })
 
 test('a member that lost its data gets a new address under the same name with the advised prune', async () => {
-  const cluster = await clusterAtWork(3, VERSION)
+  const cluster = await runningCluster(3, VERSION)
   onTestFinished(cluster.leave)
   const [first, ...others] = cluster.addresses
   await cluster.lab.on(

@@ -2,16 +2,16 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
 import { brokenSafety } from '../../invariants/outside.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { e2eLab, VERSION } from '../support/lab.js'
 import { attend } from '../support/roll-watch.js'
 import { passed, shownLog } from '../support/shape.js'
 
-let cluster: AtWork
+let cluster: RunningCluster
 
 beforeAll(async () => {
   await e2eLab(7)
-  cluster = await clusterAtWork(1, VERSION)
+  cluster = await runningCluster(1, VERSION)
 })
 afterAll(() => cluster?.leave())
 

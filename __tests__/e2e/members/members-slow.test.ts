@@ -1,6 +1,6 @@
 /** @module-tag long */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { fill } from '../support/fill.js'
 import { labCommand, VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
@@ -14,10 +14,10 @@ const DATABASE_MIB = 1024
  */
 const LINK = '16mbit'
 
-let cluster: AtWork
+let cluster: RunningCluster
 
 beforeAll(async () => {
-  cluster = await clusterAtWork(3, VERSION)
+  cluster = await runningCluster(3, VERSION)
   await fill(cluster.addresses[0]!, cluster.client, DATABASE_MIB)
 }, 1_200_000)
 afterAll(() => cluster?.leave())

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { brokenSafety } from '../../invariants/outside.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { processes, putKeys } from '../support/lost-disks.js'
@@ -16,7 +16,7 @@ import { fewestVoters } from './voters.js'
 /** On a busy machine, a slow answer does not mean that a member is down. */
 const PATIENCE = { answerMs: 2000 }
 
-let cluster: AtWork
+let cluster: RunningCluster
 const addressOf = (host: number): string => cluster.lab.hosts[host - 1]!.address
 const nameOf = (host: number): string => `etcd-${addressOf(host)}`
 /** Changes one letter in the log, of the first key under `damaged/`. */
@@ -70,7 +70,7 @@ const beginWith = async (hosts: readonly number[]): Promise<void> => {
   if (voters.join() === hosts.map(addressOf).sort().join()) return
   if (voters.length !== 1) {
     await cluster.leave()
-    cluster = await clusterAtWork(1, VERSION)
+    cluster = await runningCluster(1, VERSION)
   }
   if (hosts.length > 1) passed(await go(lines(hosts)))
 }
@@ -78,7 +78,7 @@ const beginWith = async (hosts: readonly number[]): Promise<void> => {
 // Each test starts with the members that the previous one left, so that all share one cluster.
 describe('membership changes', () => {
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(1, VERSION)
+    cluster = await runningCluster(1, VERSION)
     return () => cluster.leave()
   })
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { type Fate, type Gates, openGates } from '../../../lab/gate.js'
 import { run, type RunResult, start } from '../../../lab/runner.js'
 import { longUnless } from '../../long.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { putKeys } from '../support/lost-disks.js'
@@ -13,12 +13,12 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 const KEYS = 20
 
 /** Where the first member can be: at its host's own or second address, and on which peer port. */
-const PLACES = {
+const LOCATIONS = {
   home: { isSecond: false, port: '2380' },
   'another port': { isSecond: false, port: '2390' },
   'another address': { isSecond: true, port: '2380' },
 } as const
-type Place = keyof typeof PLACES
+type PeerLocation = keyof typeof LOCATIONS
 
 const DOWNTIME = { 'allow-downtime': 'true' }
 
@@ -32,27 +32,27 @@ const MOMENTS: readonly (readonly [command: string, fate: Fate])[] = [
   ['set the rollback timer', 'orphan'],
 ]
 
-let cluster: AtWork
+let cluster: RunningCluster
 let gates: Gates
 /** Where the first member is now. */
-let current: Place
+let current: PeerLocation
 
-const addressAt = (place: Place): string => {
+const addressAt = (place: PeerLocation): string => {
   const own = cluster.addresses[0]!
-  return PLACES[place].isSecond ? secondAddress(own) : own
+  return LOCATIONS[place].isSecond ? secondAddress(own) : own
 }
 
 /** Returns the inputs with the first member at `place`, or at `address` with the port of that place. */
-const inputsFor = (place: Place, address = addressAt(place)): Promise<Record<string, string>> => {
+const inputsFor = (place: PeerLocation, address = addressAt(place)): Promise<Record<string, string>> => {
   const [own, ...others] = cluster.addresses
   return cluster.inputs(VERSION, {
     hosts: [`${address} name=${cluster.name(1)} ssh=${own}`, ...others].join('\n'),
     'certificate-sans': `${own}\n${addressAt('another address')}`,
-    'peer-port': PLACES[place].port,
+    'peer-port': LOCATIONS[place].port,
   })
 }
 
-const go = async (to: Place, more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
+const go = async (to: PeerLocation, more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
   run({ ...(await inputsFor(to)), ...more }, cluster.options)
 
 const ask = (address: string): string => etcdctl({ url: `https://${address}:2379` })
@@ -61,7 +61,7 @@ const addSecondAddress = (): Promise<string> =>
   cluster.lab.on(1, `ip addr replace ${addressAt('another address')}/24 dev eth0`)
 
 /** Moves the first member to `place`, unless it is there. */
-const beginAt = async (place: Place): Promise<void> => {
+const beginAt = async (place: PeerLocation): Promise<void> => {
   if (current !== place) passed(await go(place, DOWNTIME))
   current = place
 }
@@ -70,7 +70,7 @@ const beginAt = async (place: Place): Promise<void> => {
  * Checks that the run passed, the next one changes nothing, and all members serve the old keys at their
  * listed addresses.
  */
-const expectAt = async (place: Place, result: RunResult): Promise<void> => {
+const expectAt = async (place: PeerLocation, result: RunResult): Promise<void> => {
   passed(result)
   current = place
   expect((await go(place)).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
@@ -81,7 +81,7 @@ const expectAt = async (place: Place, result: RunResult): Promise<void> => {
       .map((address, index) => [
         'started',
         cluster.name(index + 1),
-        `https://${address}:${PLACES[place].port}`,
+        `https://${address}:${LOCATIONS[place].port}`,
         `https://${address}:2379`,
         'false',
       ])
@@ -98,7 +98,7 @@ const expectAt = async (place: Place, result: RunResult): Promise<void> => {
 for (const size of [1, 2]) {
   describe(`moving a member to another address in a cluster of ${size}`, longUnless(size === 2), () => {
     shareUntilFailure(async () => {
-      cluster = await clusterAtWork(size, VERSION, { 'allow-even-members': 'true' })
+      cluster = await runningCluster(size, VERSION, { 'allow-even-members': 'true' })
       current = 'home'
       await addSecondAddress()
       await putKeys(cluster, 'old/', KEYS)
@@ -133,7 +133,7 @@ for (const size of [1, 2]) {
       test(title, longUnless(to === 'another address'), async () => {
         await beginAt(from)
         const at = ask(addressAt(from))
-        const url = `https://${addressAt(to)}:${PLACES[to].port}`
+        const url = `https://${addressAt(to)}:${LOCATIONS[to].port}`
         const id = `$(${at} member list | grep ' ${cluster.name(1)},' | cut -d, -f1)`
         await cluster.lab.on(1, `${at} member update ${id} --peer-urls=${url} && systemctl stop etcd`)
         await expectAt(to, await go(to, DOWNTIME))

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { kindsOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
@@ -11,12 +11,12 @@ import { readBack, startWriter } from '../support/writers.js'
 const QUICK = { 'certificate-key': 'ecdsa-p256', snapshot: 'never' }
 
 describe('members with listen= and peer= in hosts', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   /** The hosts' IPv6 addresses, which form a separate network. */
   let second: readonly string[]
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION, QUICK)
+    cluster = await runningCluster(3, VERSION, QUICK)
     second = cluster.lab.hosts.slice(0, 3).map(({ address6 }) => address6)
     return () => cluster.leave()
   })
@@ -65,7 +65,7 @@ describe('members with listen= and peer= in hosts', () => {
 
 test('a cluster moves to a host with an IPv6 address, even if that host is already a learner', async () => {
   const always = { ...QUICK, 'allow-even-members': 'true', 'allow-downtime': 'true' }
-  const cluster = await clusterAtWork(1, VERSION, always)
+  const cluster = await runningCluster(1, VERSION, always)
   onTestFinished(cluster.leave)
   const { lab } = cluster
   const [old, next] = [lab.hosts[0]!, lab.hosts[1]!]
@@ -85,7 +85,7 @@ test('a cluster moves to a host with an IPv6 address, even if that host is alrea
 })
 
 test('a member that lost its disk rejoins on a new peer network, and the others move there too', async () => {
-  const cluster = await clusterAtWork(3, VERSION, QUICK)
+  const cluster = await runningCluster(3, VERSION, QUICK)
   onTestFinished(cluster.leave)
   const hosts = cluster.lab.hosts.slice(0, 3)
   await cluster.lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')
@@ -133,7 +133,7 @@ test('an adopted cluster with a peer network grows, and keeps that network with 
     return `${address} peer=${address6}`
   }
   const always = { ...QUICK, 'allow-even-members': 'true', 'allow-downtime': 'true' }
-  const cluster = await clusterAtWork(1, VERSION, { ...always, hosts: lineOf(1) })
+  const cluster = await runningCluster(1, VERSION, { ...always, hosts: lineOf(1) })
   onTestFinished(cluster.leave)
   // Without these lines the unit looks hand-written.
   await lab.on(1, "sed -i '/^#/d; /^Assert/d' /etc/systemd/system/etcd.service; systemctl daemon-reload")

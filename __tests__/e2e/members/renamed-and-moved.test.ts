@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { passed } from '../support/shape.js'
 
 test('actionable advice: changing service-name and a port at once is refused, and succeeds in the two advised runs', async () => {
-  const cluster = await clusterAtWork(1, VERSION, { 'allow-downtime': 'true' })
+  const cluster = await runningCluster(1, VERSION, { 'allow-downtime': 'true' })
   onTestFinished(() => cluster.leave())
   passed(await cluster.go(VERSION, { 'peer-port': '2480' }))
   const both = { 'service-name': 'other', 'client-port': '2379', 'peer-port': '2580' }
@@ -19,7 +19,7 @@ test('actionable advice: changing service-name and a port at once is refused, an
 }, 300_000)
 
 test('actionable advice: changing bin-dir and a port of a renamed service at once is refused, and succeeds in the two advised runs', async () => {
-  const cluster = await clusterAtWork(1, VERSION, { 'allow-downtime': 'true' })
+  const cluster = await runningCluster(1, VERSION, { 'allow-downtime': 'true' })
   onTestFinished(() => cluster.leave())
   passed(await cluster.go(VERSION, { 'service-name': 'other' }))
   const both = { 'service-name': 'other', 'bin-dir': '/opt/other/bin', 'client-port': '2479' }
@@ -35,7 +35,7 @@ const RENAMED = { 'service-name': 'other', 'peer-port': '2480' }
 
 /** Returns a cluster that got a new service name and peer port after the second of its two hosts had left. */
 const renamedAfterLeave = async () => {
-  const cluster = await clusterAtWork(2, VERSION, { 'allow-downtime': 'true', 'allow-even-members': 'true' })
+  const cluster = await runningCluster(2, VERSION, { 'allow-downtime': 'true', 'allow-even-members': 'true' })
   onTestFinished(() => cluster.leave())
   const [first = '', second = ''] = cluster.lab.hosts.map(({ address }) => address)
   passed(await cluster.go(VERSION, { hosts: `${first}\n${second} leave` }))

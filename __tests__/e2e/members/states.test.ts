@@ -1,7 +1,7 @@
 import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { expiredPair } from '../support/openssl.js'
@@ -15,10 +15,10 @@ const SSL = '/etc/kubernetes/ssl'
  * each.
  */
 describe('a deploy that repairs one member of three', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     return () => cluster.leave()
   })
 

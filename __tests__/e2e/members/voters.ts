@@ -15,13 +15,13 @@ export const fewestVoters = async <T>(
   const { ask, close } = memberGateway(address, tls, { timeoutMs: 20_000 })
   const seen: number[] = []
   let on = true
-  const look = async (): Promise<void> => {
+  const observe = async (): Promise<void> => {
     const { members } = (await ask('/v3/cluster/member/list', {})) as { members: { isLearner?: boolean }[] }
     seen.push(members.filter(({ isLearner }) => isLearner !== true).length)
   }
   const looking = (async () => {
     while (on) {
-      await look()
+      await observe()
       await sleep(EVERY_MS)
     }
   })()

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { longUnless } from '../../long.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import {
   bringBack,
@@ -29,7 +29,7 @@ const every = <T>(value: T): readonly T[] => [value, value, value]
 /** The origins of a cluster. Each gets units that assert that the WAL exists, without a restart. */
 const CLUSTERS: readonly [
   name: string,
-  make: (cluster: AtWork) => Promise<unknown>,
+  make: (cluster: RunningCluster) => Promise<unknown>,
   states: readonly string[],
 ][] = [
   ['created by a deploy', () => Promise.resolve(), ['new', 'new', 'new']],
@@ -40,10 +40,10 @@ const CLUSTERS: readonly [
 
 for (const [history, make, states] of CLUSTERS) {
   describe(`a cluster ${history}`, longUnless(history === 'grown by hand from one member'), () => {
-    let cluster: AtWork
+    let cluster: RunningCluster
 
     shareUntilFailure(async () => {
-      cluster = await clusterAtWork(3, VERSION)
+      cluster = await runningCluster(3, VERSION)
       await make(cluster)
       return () => cluster.leave()
     })

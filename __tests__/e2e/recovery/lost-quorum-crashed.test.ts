@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { loseDisks, putKeys } from '../support/lost-disks.js'
 import { passed } from '../support/shape.js'
 import { readBack } from '../support/writers.js'
@@ -11,7 +11,7 @@ import { readBack } from '../support/writers.js'
 const RELEASE = '3.5.16'
 
 test('force-new-cluster from a crashed member keeps its last write on all members', async () => {
-  const cluster = await clusterAtWork(3, RELEASE)
+  const cluster = await runningCluster(3, RELEASE)
   onTestFinished(() => cluster.leave())
   const confirm = (await cluster.go(RELEASE)).outputs['cluster-id'] ?? ''
   await putKeys(cluster, 'kept/', 5)

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { findingsOf, kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
@@ -8,7 +8,7 @@ import { passed } from '../support/shape.js'
 const DATA = '/var/lib/etcd/member'
 
 test('force-new-cluster is refused if the database is ahead of the log, and the advice keeps all keys', async () => {
-  const cluster = await clusterAtWork(3, VERSION)
+  const cluster = await runningCluster(3, VERSION)
   onTestFinished(() => cluster.leave())
   const { lab } = cluster
   const confirm = (await cluster.go(VERSION)).outputs['cluster-id']!

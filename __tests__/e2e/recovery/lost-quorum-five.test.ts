@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { type Gates, openGates } from '../../../lab/gate.js'
 import { run, start } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { putKeys } from '../support/lost-disks.js'
@@ -15,12 +15,12 @@ import { readBack } from '../support/writers.js'
  * Host 4 is given up as well.
  */
 describe('force-new-cluster with two survivors of five', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   let gates: Gates
   let inputs: Record<string, string>
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(5, VERSION)
+    cluster = await runningCluster(5, VERSION)
     const { lab, onAll } = cluster
     const id = (await cluster.go(VERSION)).outputs['cluster-id'] ?? ''
     await putKeys(cluster, 'kept/', 20)

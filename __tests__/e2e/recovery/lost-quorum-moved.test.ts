@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { loseDisks, putKeys } from '../support/lost-disks.js'
 import { passed } from '../support/shape.js'
 
@@ -7,7 +7,7 @@ import { passed } from '../support/shape.js'
 const RELEASE = '3.5.16'
 
 test('force-new-cluster finds the host of each member, also of members that joined later and then changed their peer port', async () => {
-  const cluster = await clusterAtWork(3, RELEASE, { 'etcd-args': '--snapshot-count=10' }, 1)
+  const cluster = await runningCluster(3, RELEASE, { 'etcd-args': '--snapshot-count=10' }, 1)
   onTestFinished(() => cluster.leave())
   const moved = await cluster.go(RELEASE, { 'peer-port': '2480' })
   passed(moved)

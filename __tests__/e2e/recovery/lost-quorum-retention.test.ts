@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { moveLeaderTo } from '../support/leader.js'
@@ -9,7 +9,7 @@ import { passed, succeeded } from '../support/shape.js'
 const INCOMPLETE_COPY = '/var/lib/etcd/member.kept-1-20260101T000000Z.part'
 
 test('force-new-cluster lists in its plan, and deletes, the snapshots beyond snapshot-keep', async () => {
-  const cluster = await clusterAtWork(3, VERSION, { 'snapshot-keep': '1' })
+  const cluster = await runningCluster(3, VERSION, { 'snapshot-keep': '1' })
   onTestFinished(() => cluster.leave())
   const storedOnFirst = async () => (await cluster.lab.on(1, 'ls /var/backups/etcd/*.db')).trim().split('\n')
 

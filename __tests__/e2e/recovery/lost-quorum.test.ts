@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { health, loseDisks, putKeys, refusedAlike, settledDown } from '../support/lost-disks.js'
@@ -10,11 +10,11 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 
 /** Returns the host that has a file. */
-const holderOf = async ({ onAll }: AtWork, path: string): Promise<number> =>
+const holderOf = async ({ onAll }: RunningCluster, path: string): Promise<number> =>
   (await onAll(`test ! -e '${path}' || echo here`)).indexOf('here') + 1
 
 describe('permanent quorum loss', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   let id = ''
   let before: ReadonlyMap<string, unknown>
   const keysOf = (host: number): Promise<ReadonlyMap<string, unknown>> =>
@@ -23,7 +23,7 @@ describe('permanent quorum loss', () => {
     cluster.go(VERSION, { 'force-new-cluster': cluster.name(host), confirm })
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     await putKeys(cluster, 'kept/', 60)
     before = await keysOf(1)
     id = (await cluster.go(VERSION)).outputs['cluster-id'] ?? ''

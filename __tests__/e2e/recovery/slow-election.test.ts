@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { VERSION } from '../support/lab.js'
 
 test('a run that starts during a long election does not report quorum loss', async () => {
-  const cluster = await clusterAtWork(3, VERSION, {
+  const cluster = await runningCluster(3, VERSION, {
     'etcd-args': '--election-timeout=8000\n--heartbeat-interval=250',
   })
   onTestFinished(() => cluster.leave())

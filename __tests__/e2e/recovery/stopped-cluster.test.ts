@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { longUnless } from '../../long.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
@@ -17,7 +17,7 @@ const KEYS = 'kept/'
 const STOP = 'systemctl stop etcd'
 const LOSE_DISK = `${STOP}; rm -r /var/lib/etcd/member`
 
-let cluster: AtWork
+let cluster: RunningCluster
 
 /** Stops all members with `line`. */
 const stopAll = (line = STOP): Promise<readonly string[]> => cluster.onAll(line)
@@ -34,7 +34,7 @@ describe('a stopped cluster of three', () => {
   let id = ''
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     await putKeys(cluster, KEYS, 20)
     id = (await cluster.go(VERSION)).outputs['cluster-id'] ?? ''
     return () => cluster.leave()
@@ -153,7 +153,7 @@ describe('a stopped cluster of three', () => {
 for (const size of [1, 2, 5]) {
   describe(`a cluster of ${size}`, longUnless(size !== 2), () => {
     shareUntilFailure(async () => {
-      cluster = await clusterAtWork(size, VERSION, { 'allow-even-members': String(size === 2) })
+      cluster = await runningCluster(size, VERSION, { 'allow-even-members': String(size === 2) })
       await putKeys(cluster, KEYS, 20)
       return () => cluster.leave()
     })

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import type { FindingDocument } from '../../../src/report/json.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { advisedInputs, finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { keysOn, loseDisks, putKeys, settledDown } from '../support/lost-disks.js'
@@ -21,7 +21,7 @@ const RUNNING = 'timeout 60 sh -c "until systemctl is-active -q etcd; do sleep 0
 
 /** Returns the findings of a run that must be refused without touching a host. */
 const refusal = async (
-  cluster: AtWork,
+  cluster: RunningCluster,
   version: string,
   more: Readonly<Record<string, string>>,
 ): Promise<readonly FindingDocument[]> => {
@@ -32,11 +32,11 @@ const refusal = async (
 }
 
 describe('a stopped cluster that added members on an early 3.5 release', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   let force: Readonly<Record<string, string>>
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, OLD_ROWS, {}, 1)
+    cluster = await runningCluster(3, OLD_ROWS, {}, 1)
     const grown = await cluster.go(OLD_ROWS)
     passed(grown)
     await putKeys(cluster, 'kept/', 20)
@@ -77,25 +77,25 @@ describe('a stopped cluster that added members on an early 3.5 release', () => {
       finding('option-force-new-cluster', cluster.name(1), `force-new-cluster: ${cluster.name(1)}`),
     )
 
-    const folder = '/etc/systemd/system/etcd.service.d'
+    const dir = '/etc/systemd/system/etcd.service.d'
     await cluster.lab.on(
       1,
-      `mkdir ${folder}; printf '[Service]\\nEnvironment=ETCD_MAX_WALS=many\\n' >${folder}/wrong.conf; systemctl daemon-reload`,
+      `mkdir ${dir}; printf '[Service]\\nEnvironment=ETCD_MAX_WALS=many\\n' >${dir}/wrong.conf; systemctl daemon-reload`,
     )
     const { failure } = failed(await cluster.go(OLD_ROWS, force))
     expect(failure).toContain('did not start as')
     expect(failure).toContain('many')
-    await cluster.lab.on(1, `rm -r ${folder}; systemctl daemon-reload`)
+    await cluster.lab.on(1, `rm -r ${dir}; systemctl daemon-reload`)
     passed(await cluster.go(OLD_ROWS, force))
     expect(await keysOn(cluster, 'kept/')).toEqual([20, 20, 20])
   })
 })
 
 describe('a cluster that was restored by hand on all hosts', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     const { lab, hosts, addresses, name, onAll } = cluster
     await putKeys(cluster, 'kept/', 20)
     await lab.on(1, `${etcdctl(lab, 1)} snapshot save /root/snapshot.db`)
@@ -153,7 +153,7 @@ describe('a cluster that was restored by hand on all hosts', () => {
 })
 
 describe('a cluster whose hosts all changed their addresses', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   let moved: readonly string[]
   let inputs: Readonly<Record<string, string>>
   const address = (what: 'add' | 'del', of: readonly string[]): Promise<unknown> =>
@@ -162,7 +162,7 @@ describe('a cluster whose hosts all changed their addresses', () => {
     )
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     const { addresses, name } = cluster
     moved = addresses.map(secondAddress)
     await putKeys(cluster, 'kept/', 20)

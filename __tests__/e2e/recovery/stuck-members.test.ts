@@ -1,7 +1,7 @@
 /** Members that are frozen, or that serve but could not start again. Each test follows the advice. */
 import { describe, expect, test } from 'vitest'
 import { membersIn } from '../../../src/plan/stage.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
@@ -20,7 +20,7 @@ const FREEZE =
 const EXHAUST_DESCRIPTORS = `runuser -u etcd -- prlimit --pid ${PID} --nofile=3:3`
 const DOWNTIME = { 'allow-downtime': 'true' }
 
-let cluster: AtWork
+let cluster: RunningCluster
 
 const operate = (operation: string, more: Readonly<Record<string, string>> = {}) =>
   cluster.go(VERSION, { operation, ...more })
@@ -30,7 +30,7 @@ const firstFollower = async (): Promise<number> => ((await cluster.leaderNow()) 
 const shareCluster = (size: number): void =>
   shareUntilFailure(async () => {
     // Without a raft snapshot, etcd would rebuild its database from the WAL.
-    cluster = await clusterAtWork(size, VERSION, { 'etcd-args': '--snapshot-count=10' })
+    cluster = await runningCluster(size, VERSION, { 'etcd-args': '--snapshot-count=10' })
     await putKeys(cluster, KEYS, 20)
     return () => cluster.leave()
   })

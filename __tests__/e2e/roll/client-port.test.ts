@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'v
 import { openGates } from '../../../lab/gate.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { SSHD_ANEW } from '../access/sshd.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { kindsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
@@ -14,7 +14,7 @@ type Texts = Readonly<Record<string, string>>
 
 const SHORT = { 'health-timeout': '8s' }
 
-let cluster: AtWork
+let cluster: RunningCluster
 
 const firewall = (host: number, ...how: readonly string[]) =>
   cluster.lab.command('firewall', String(host), ...how)
@@ -47,7 +47,7 @@ const portFindings = ({ outputs }: RunResult) =>
   (JSON.parse(outputs['findings']!) as { kind: string }[]).filter(({ kind }) => kind === 'client-port')
 
 beforeAll(async () => {
-  cluster = await clusterAtWork(3, VERSION)
+  cluster = await runningCluster(3, VERSION)
 })
 beforeEach(openAll)
 afterAll(async () => {

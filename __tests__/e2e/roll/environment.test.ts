@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { longUnless } from '../../long.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import {
   cutOneWay,
   DROP_IN,
   dropIn,
   giveAll,
   linksUp,
-  mendOneWay,
+  restoreOneWay,
   removeDropIns,
   takeFromAll,
 } from './environment.js'
@@ -22,7 +22,7 @@ const ALL_UP = 6
 /** Nothing listens at this address. */
 const PROXY = 'http://proxy-user:proxy-password@10.255.255.1:3128'
 
-let cluster: AtWork
+let cluster: RunningCluster
 let roll = 0
 /** The inputs that the members currently run with. */
 let current: Readonly<Record<string, string>> = {}
@@ -32,7 +32,7 @@ const rolling = () => ({ 'etcd-args': `--snapshot-count=${10_000 + 100 * roll++}
 const expectAllUp = (): Promise<void> => expect.poll(() => linksUp(cluster), { timeout: 30_000 }).toBe(ALL_UP)
 
 shareUntilFailure(async () => {
-  cluster = await clusterAtWork(3, VERSION)
+  cluster = await runningCluster(3, VERSION)
   current = {}
   return () => cluster.leave()
 })
@@ -185,7 +185,7 @@ describe('a member that cannot open connections to another one', () => {
       expect(findingsOf(next)).toContainEqual(finding('peer-link-missing', undefined, cluster.name(second)))
       expect(await cluster.starts()).toEqual(after)
     } finally {
-      await mendOneWay(cluster, first, second)
+      await restoreOneWay(cluster, first, second)
     }
     await expectAllUp()
     passed(await cluster.go(VERSION, rolling()))

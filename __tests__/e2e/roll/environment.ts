@@ -1,4 +1,4 @@
-import type { AtWork } from '../support/cluster-at-work.js'
+import type { RunningCluster } from '../support/running-cluster.js'
 
 /** Makes systemd reread its own settings, and waits until it accepts requests again. */
 const REEXEC =
@@ -7,26 +7,26 @@ const REEXEC =
 const METRICS = "exec 3<>/dev/tcp/127.0.0.1/2381; printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3; cat <&3"
 
 /** Counts the peer links that etcd reports as up, in each direction: six for three connected members. */
-export const linksUp = async ({ onAll }: AtWork): Promise<number> => {
+export const linksUp = async ({ onAll }: RunningCluster): Promise<number> => {
   const told = await onAll(`bash -c "${METRICS}" | grep -c '^etcd_network_active_peers{.*} 1$' || true`)
   return told.reduce((sum, count) => sum + Number(count), 0)
 }
 
 /** Sets variables for every service on these hosts, as an administrator does for a host-wide proxy. */
 export const giveAll = async (
-  cluster: AtWork,
+  cluster: RunningCluster,
   hosts: readonly number[],
   variables: string,
 ): Promise<void> => {
-  const folder = '/etc/systemd/system.conf.d'
+  const dir = '/etc/systemd/system.conf.d'
   const lines = `[Manager]\\nDefaultEnvironment=${variables}\\n`
   for (const host of hosts) {
-    await cluster.lab.on(host, `mkdir -p ${folder}; printf '${lines}' >${folder}/test.conf; ${REEXEC}`)
+    await cluster.lab.on(host, `mkdir -p ${dir}; printf '${lines}' >${dir}/test.conf; ${REEXEC}`)
   }
 }
 
 /** Removes the variables that `giveAll` set. */
-export const takeFromAll = async (cluster: AtWork): Promise<void> => {
+export const takeFromAll = async (cluster: RunningCluster): Promise<void> => {
   await cluster.onAll(`rm -f /etc/systemd/system.conf.d/test.conf; ${REEXEC}`)
 }
 
@@ -34,7 +34,7 @@ export const DROP_IN = '/etc/systemd/system/etcd.service.d/50-test.conf'
 
 /** Writes a drop-in for etcd's service and reloads systemd. `lines` is a printf format. */
 export const dropIn = async (
-  cluster: AtWork,
+  cluster: RunningCluster,
   host: number,
   lines: string,
   path: string = DROP_IN,
@@ -46,21 +46,21 @@ export const dropIn = async (
 }
 
 /** Removes the tests' drop-ins and reloads systemd. */
-export const removeDropIns = async (cluster: AtWork, ...paths: readonly string[]): Promise<void> => {
+export const removeDropIns = async (cluster: RunningCluster, ...paths: readonly string[]): Promise<void> => {
   await cluster.onAll(`rm -f ${[DROP_IN, ...paths].join(' ')}; systemctl daemon-reload`)
 }
 
 /**
  * Blocks new connections from `from` to the peer port of `to`. Open ones and the other direction still work.
  */
-export const cutOneWay = async (cluster: AtWork, from: number, to: number): Promise<void> => {
+export const cutOneWay = async (cluster: RunningCluster, from: number, to: number): Promise<void> => {
   await cluster.lab.on(from, `ip rule add ${ruleTo(cluster, to)}`)
 }
 
-export const mendOneWay = async (cluster: AtWork, from: number, to: number): Promise<void> => {
+export const restoreOneWay = async (cluster: RunningCluster, from: number, to: number): Promise<void> => {
   await cluster.lab.on(from, `ip rule del ${ruleTo(cluster, to)}`)
 }
 
 /** Protocol 6 is TCP. The hosts have no /etc/protocols. */
-const ruleTo = ({ addresses }: AtWork, to: number): string =>
+const ruleTo = ({ addresses }: RunningCluster, to: number): string =>
   `to ${addresses[to - 1]} ipproto 6 dport 2380 blackhole`

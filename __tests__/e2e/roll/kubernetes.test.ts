@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { type ApiServer, startApiServer, type Storage } from '../support/kube-apiserver.js'
 import { listObjects, startLoad, startWatch, type Target } from '../support/kubernetes-client.js'
 import { newestIn, VERSION } from '../support/lab.js'
@@ -17,10 +17,10 @@ const TITLE = 'a running Kubernetes API server'
 const tool = findTool('kube-apiserver')
 const missing = 'missing' in tool ? tool.missing : undefined
 
-let cluster: AtWork
+let cluster: RunningCluster
 let api: ApiServer
 let storage: Storage
-let folder: string
+let tempDir: string
 let version: string
 /** The hosts of the current members, and the inputs that all later runs get. */
 let members: readonly number[]
@@ -60,16 +60,16 @@ const unnoticed = async (what: string, work: () => Promise<RunResult>): Promise<
 
 describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () => {
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     members = cluster.hosts
     always = {}
     version = newestIn(cluster.lab)
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-client-'))
+    tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-client-'))
     storage = { addresses: cluster.addresses, tls: cluster.client }
     api = await startApiServer('path' in tool ? tool.path : '', storage)
     return async () => {
       await api.stop()
-      await rm(folder, { recursive: true, force: true })
+      await rm(tempDir, { recursive: true, force: true })
       await cluster.leave()
     }
   })
@@ -99,8 +99,8 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
       const { ca } = cluster.lab
       const [cert, key] = [await readFile(ca.ecdsaCertFile, 'utf8'), await readFile(ca.ecdsaKeyFile, 'utf8')]
       always = { ...always, 'ca-cert': cert, 'ca-key': key }
-      passed(await go({ 'client-certificates': `kube-apiserver=${folder}` }))
-      const read = (name: string): Promise<string> => readFile(join(folder, name), 'utf8')
+      passed(await go({ 'client-certificates': `kube-apiserver=${tempDir}` }))
+      const read = (name: string): Promise<string> => readFile(join(tempDir, name), 'utf8')
       const tls = { ca: await read('ca.crt'), cert: await read('client.crt'), key: await read('client.key') }
       await exchangeApiServer({ tls })
       return go({ 'ca-rotation': 'finish' })

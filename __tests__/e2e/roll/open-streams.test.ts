@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { prepareClients, withClients } from '../../../bench/clients.js'
 import { sh } from '../../../src/host/scripts.js'
 import { longUnless } from '../../long.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { e2eLab, LATEST, missingIn, OLD, VERSION } from '../support/lab.js'
 import { base64, memberGateway } from '../support/member-gateway.js'
 import { passed } from '../support/shape.js'
@@ -40,7 +40,7 @@ const watchOn = async (session: ClientHttp2Session): Promise<void> => {
 }
 
 /** Opens a session whose TCP connection the test can stop reading, like a link that is too slow. */
-const openSession = async ({ client }: AtWork, host: string, window: number) => {
+const openSession = async ({ client }: RunningCluster, host: string, window: number) => {
   const tcp = connectTcp(2379, host).on('error', () => {})
   onTestFinished(() => void tcp.destroy())
   // After a reset, the session still gets the data that had arrived.
@@ -61,7 +61,7 @@ const openSession = async ({ client }: AtWork, host: string, window: number) => 
 }
 
 /** Restarts a member as a run does. Returns a second after etcd has begun to stop; `done` follows its start. */
-const beginRestart = async ({ lab, addresses }: AtWork, host: number) => {
+const beginRestart = async ({ lab, addresses }: RunningCluster, host: number) => {
   const args = ['etcd', '/var/lib/etcd-deploy/etcd', '', '127.0.0.1', '2381']
   const done = lab.command('exec', String(host), '--', 'sh', '-c', sh['restart-service'], 'sh', ...args)
   await expect.poll(() => lab.on(host, `ss -Hltn src ${addresses[host - 1]}:2379`), PATIENTLY).toBe('')
@@ -70,7 +70,7 @@ const beginRestart = async ({ lab, addresses }: AtWork, host: number) => {
 }
 
 /** Opens a watch. `ending` is `reset` if its connection is reset, and `ended` if etcd closes it. */
-const openWatch = async ({ client }: AtWork, address: string) => {
+const openWatch = async ({ client }: RunningCluster, address: string) => {
   const socket = connectTls({ ...client, host: address, port: 2379, ALPNProtocols: ['h2'] })
   const ending = new Promise<string>((resolve) => {
     socket.on('error', ({ code }: NodeJS.ErrnoException) =>
@@ -88,9 +88,9 @@ for (const version of RELEASES.filter((one) => !missing.includes(one)))
   describe(`a restart of etcd ${version} with open watches`, longUnless(version === VERSION), () => {
     // 3.4.23 closes all connections as soon as it is stopped, so there is no wait to shorten.
     const waitsForRequests = version !== OLD
-    let cluster: AtWork
+    let cluster: RunningCluster
     beforeAll(async () => {
-      cluster = await clusterAtWork(3, version)
+      cluster = await runningCluster(3, version)
       return cluster.leave
     })
 

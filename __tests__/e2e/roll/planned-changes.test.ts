@@ -6,7 +6,7 @@ import type { ReportedStage } from '../../../src/plan/stage.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 
 /** Commands that change nothing, apart from lines in the journal. */
-const LOOKS =
+const READ_ONLY_COMMANDS =
   /^(look |inspect |list |read |lock |check |have etcd |write a line into the journal|run etcdctl (member list|endpoint)|run etcdutl snapshot status)/
 
 /** The stages that each command may belong to. A command in neither list is an unexpected write. */
@@ -76,7 +76,7 @@ describe('planned changes only: every change that a deploy makes on a host is li
       readonly stages: readonly { kind: ReportedStage['kind'] }[]
     }
     const shown = stages.map(({ kind }) => kind)
-    const writes = [...ran].filter((name) => !LOOKS.test(name))
+    const writes = [...ran].filter((name) => !READ_ONLY_COMMANDS.test(name))
     const outside = writes.filter((name) => !WRITES[name]?.some((kind) => shown.includes(kind)))
     return { shown, outside, writes: writes.length }
   }

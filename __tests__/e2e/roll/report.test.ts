@@ -25,10 +25,10 @@ describe('log and summary', () => {
     [...log.matchAll(/^::notice(?: [^:]*)?::(.*)$/gm)].map(([, text = '']) => text)
 
   const replayed = async (report: unknown): Promise<ElsewhereResult> => {
-    const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-replay-'))
-    const path = join(folder, 'report.json')
+    const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-replay-'))
+    const path = join(dir, 'report.json')
     await writeFile(path, JSON.stringify(report))
-    return startElsewhere({ words: ['replay', path] }).finally(() => rm(folder, { recursive: true }))
+    return startElsewhere({ words: ['replay', path] }).finally(() => rm(dir, { recursive: true }))
   }
 
   beforeAll(async () => {

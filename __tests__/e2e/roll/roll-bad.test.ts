@@ -4,7 +4,7 @@ import { run } from '../../../lab/runner.js'
 import { FAILS_AT_START, START_FAILURE } from '../../../lab/start-failure.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
-import { changedSince, saidOf } from './roll-said.js'
+import { changedSince, reportedFailure } from './reported-failure.js'
 import {
   atTurn,
   converges,
@@ -33,7 +33,7 @@ describe('a rolling change stops at the first failure, and leaves the remaining 
   test("rolls back the first member if etcd rejects a flag's value", async () => {
     const before = await mainPids(lab)
     const result = failed(await run({ ...base, ...FAILS_AT_START }))
-    const { member, what, why, state, rolled, reverted, untouched } = saidOf(cluster, result)
+    const { member, what, why, state, rolled, reverted, untouched } = reportedFailure(cluster, result)
     expect(what).toContain('did not become healthy')
     expect(why).toContain('status 1')
     expect(why).toMatch(START_FAILURE)
@@ -62,7 +62,7 @@ describe('a rolling change stops at the first failure, and leaves the remaining 
       ),
     }
     const result = failed(await run(inputs))
-    const { member, why, state, rolled, reverted, untouched } = saidOf(cluster, result)
+    const { member, why, state, rolled, reverted, untouched } = reportedFailure(cluster, result)
     expect(why).toMatch(/release \S+ .*has changed since/)
     expect(reverted).toBe(member)
     expect(state).toContain(`is healthy with ${FROM}`)
@@ -89,7 +89,7 @@ describe('a rolling change stops at the first failure, and leaves the remaining 
           `${command} exec ${host} -- timeout 30 sh -c 'until ${add(host)} 2>/dev/null; do sleep 0.3; done'`,
       ),
     }
-    const { what, why, rolled, untouched } = saidOf(cluster, failed(await run(inputs)))
+    const { what, why, rolled, untouched } = reportedFailure(cluster, failed(await run(inputs)))
     expect(what).toContain('was not touched')
     expect(why).toMatch(/is a learner|has never started/)
     expect(rolled).toHaveLength(1)

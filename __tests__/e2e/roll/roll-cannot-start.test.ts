@@ -5,11 +5,11 @@ import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { type ClientTls, memberGateway } from '../support/member-gateway.js'
 import { OLD, VERSION } from '../support/lab.js'
-import { outsideClient } from '../support/cluster-at-work.js'
+import { outsideClient } from '../support/running-cluster.js'
 import { failed } from '../support/refusal.js'
-import { CAUSES, DIES_ONCE_READY, giveSmallDisks, type Cause, type Place } from './roll-causes.js'
+import { CAUSES, DIES_ONCE_READY, giveSmallDisks, type Cause, type Position } from './roll-causes.js'
 import { atTurn, goesOn, HOSTS, mainPids, type Rollable, rollable, servesOn } from '../support/roll-faults.js'
-import { changedSince, saidOf } from './roll-said.js'
+import { changedSince, reportedFailure } from './reported-failure.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import { passed, shownLog } from '../support/shape.js'
 import { readBack, startWriter, type Acknowledged } from '../support/writers.js'
@@ -75,10 +75,10 @@ const nothingIsLost = async (): Promise<void> => {
 }
 
 /** The turn of the run at which the member fails. Each run continues where the previous one stopped. */
-const TURNS: Readonly<Record<Place, number>> = { first: 1, middle: 2, last: 2 }
+const TURNS: Readonly<Record<Position, number>> = { first: 1, middle: 2, last: 2 }
 
 /** Makes the rolling change fail at one member, and then removes the cause. */
-const failsAt = async (cause: Cause, place: Place): Promise<void> => {
+const failsAt = async (cause: Cause, place: Position): Promise<void> => {
   const before = await mainPids(lab)
   const inputs = {
     ...base,
@@ -91,7 +91,7 @@ const failsAt = async (cause: Cause, place: Place): Promise<void> => {
   }
   const rolls = (): Promise<RunResult> => underWrites(() => run(inputs))
   const result = failed(await (cause.stays ? underLoad(rolls) : rolls()))
-  const { member, what, why, state, rolled, untouched } = saidOf(cluster, result)
+  const { member, what, why, state, rolled, untouched } = reportedFailure(cluster, result)
   expect(what).toContain('did not become healthy')
   expect(why).toMatch(cause.says[place])
   expect([rolled.length, untouched.length]).toEqual([
@@ -136,7 +136,7 @@ const diesPastReturn = async (cause: Cause): Promise<void> => {
       }),
     ),
   )
-  const { member, what, why, state, reverted } = saidOf(cluster, result)
+  const { member, what, why, state, reverted } = reportedFailure(cluster, result)
   expect(what).toContain('did not stay healthy')
   expect(why).toContain('SIGKILL')
   expect(reverted).toBeUndefined()

@@ -4,7 +4,7 @@ import { foreignCertificate } from '../support/openssl.js'
 import { HOSTS } from '../support/roll-faults.js'
 
 /** The position of the failing member in a rolling change. */
-export type Place = 'first' | 'middle' | 'last'
+export type Position = 'first' | 'middle' | 'last'
 
 /** A reason for a member to fail at its start, although the preflight checks passed. */
 export interface Cause {
@@ -12,13 +12,13 @@ export interface Cause {
   /** The inputs to change, starting from the cluster that the previous cause left. */
   readonly change: Readonly<Record<string, string>>
   /** What the failure message must match. */
-  readonly says: Readonly<Record<Place, RegExp>>
+  readonly says: Readonly<Record<Position, RegExp>>
   /** The problem persists after the rollback. */
   readonly stays?: true
   /** Runs on each host before the problem is introduced. */
   readonly prepare?: (lab: Lab, host: number) => Promise<unknown>
   /** Shell command that introduces the problem just before the member's turn. */
-  readonly breaks: (place: Place) => string
+  readonly breaks: (place: Position) => string
   /** Shell command that removes the problem. */
   readonly cure: string
 }
@@ -28,11 +28,11 @@ export interface Cause {
  * problem.
  */
 const atNextStart = (line: string): string => {
-  const folder = '/run/systemd/system/etcd.service.d'
-  const script = Buffer.from(`rm ${folder}/lab.conf\n${line}\n`).toString('base64')
+  const dir = '/run/systemd/system/etcd.service.d'
+  const script = Buffer.from(`rm ${dir}/lab.conf\n${line}\n`).toString('base64')
   return (
-    `echo ${script} | base64 -d >/run/at-start; mkdir -p ${folder}; ` +
-    `printf "[Service]\\nExecStartPre=+/bin/sh -e /run/at-start\\n" >${folder}/lab.conf`
+    `echo ${script} | base64 -d >/run/at-start; mkdir -p ${dir}; ` +
+    `printf "[Service]\\nExecStartPre=+/bin/sh -e /run/at-start\\n" >${dir}/lab.conf`
   )
 }
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { run, start } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
@@ -11,12 +11,12 @@ import { atTurn, etcdctl } from '../support/roll-faults.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed } from '../support/shape.js'
-import { saidOf } from './roll-said.js'
+import { reportedFailure } from './reported-failure.js'
 
 const FROM = '3.5.16'
 
-let cluster: AtWork
-let folder: string
+let cluster: RunningCluster
+let tempDir: string
 
 /** Returns the leader, and the followers in the order in which they are restarted. */
 const roles = async () => {
@@ -24,23 +24,23 @@ const roles = async () => {
   const [first, second] = cluster.hosts.filter((host) => host !== leader)
   return { leader, first: first!, second: second! }
 }
-const places = (...hosts: readonly number[]): readonly number[] => hosts.map((host) => host - 1)
+const hostIndexes = (...hosts: readonly number[]): readonly number[] => hosts.map((host) => host - 1)
 /** Returns the hosts whose etcd was restarted. */
 const restartedSince = async (before: readonly number[]): Promise<readonly number[]> =>
   (await cluster.starts()).flatMap((at, place) => (at === before[place] ? [] : [place + 1]))
 
 describe('a rolling change under outside interference', () => {
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, FROM)
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-disturbed-'))
+    cluster = await runningCluster(3, FROM)
+    tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-disturbed-'))
     return async () => {
       await cluster.leave()
-      await rm(folder, { recursive: true, force: true })
+      await rm(tempDir, { recursive: true, force: true })
     }
   })
 
   test('refuses a second run and reports the first, which continues undisturbed', async () => {
-    const goOn = join(folder, 'go-on')
+    const goOn = join(tempDir, 'go-on')
     const inputs = await cluster.inputs(FROM, {
       'etcd-args': '--snapshot-count=40000',
       'before-member': `echo in the middle; until [ -e ${goOn} ]; do sleep 0.1; done`,
@@ -81,7 +81,7 @@ describe('a rolling change under outside interference', () => {
         }),
       )
       expectUndisturbed('the leader moved by hand', watched)
-      expect(watched.restarted).toEqual(places(first, second, leader))
+      expect(watched.restarted).toEqual(hostIndexes(first, second, leader))
       expect(watched.result.log).toContain(
         `leadership transferred from ${cluster.name(second)} to ${cluster.name(first)}`,
       )
@@ -93,7 +93,7 @@ describe('a rolling change under outside interference', () => {
     await cluster.lab.on(second, 'systemctl stop etcd')
     const watched = await watch(cluster, () => cluster.go(FROM, { 'etcd-args': '--snapshot-count=20000' }))
     expectUndisturbed('a member down before', watched)
-    expect(watched.restarted).toEqual(places(second, first, leader))
+    expect(watched.restarted).toEqual(hostIndexes(second, first, leader))
     expect(reportOf(watched.result).roll?.rolled).toEqual(
       [second, first, leader].map((host) => cluster.name(host)),
     )
@@ -138,7 +138,7 @@ describe('a rolling change under outside interference', () => {
       const before = await cluster.starts()
       const inputs = { 'etcd-args': '--snapshot-count=10000', 'health-timeout': '10s' }
       const result = failed(await cluster.go(FROM, inputs))
-      const { member, what, why, state, rolled, untouched } = saidOf(cluster, result)
+      const { member, what, why, state, rolled, untouched } = reportedFailure(cluster, result)
       expect([member, rolled, untouched]).toEqual([
         second,
         [],
@@ -163,7 +163,7 @@ describe('a rolling change under outside interference', () => {
       const back = (_: number, lab: string): string =>
         `${lab} exec ${first} -- sh -c 'cd /opt/kube/bin && ln -sfn .etcd/v${FROM}-*/etcd etcd && systemctl restart etcd'`
       const result = failed(await cluster.go(VERSION, { 'before-member': atTurn(cluster.lab, 2, back) }))
-      const { member, what, why, rolled, untouched } = saidOf(cluster, result)
+      const { member, what, why, rolled, untouched } = reportedFailure(cluster, result)
       expect([member, rolled, untouched]).toEqual([first, [first], [second, leader].sort()])
       expect(what).toContain(`${cluster.name(second)} was not touched`)
       expect(why).toMatch(new RegExp(`${FROM}.*expected ${VERSION}`))
@@ -171,7 +171,7 @@ describe('a rolling change under outside interference', () => {
       expect(await restartedSince(before)).toEqual([first])
       const watched = await watch(cluster, () => cluster.go(VERSION))
       expectUndisturbed('after a change by hand', watched)
-      expect(watched.restarted).toEqual(places(first, second, leader))
+      expect(watched.restarted).toEqual(hostIndexes(first, second, leader))
       expect(await cluster.versions()).toEqual([VERSION, VERSION, VERSION])
       await cluster.expectClean()
     },

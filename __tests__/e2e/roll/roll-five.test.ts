@@ -1,7 +1,7 @@
 /** @module-tag long */
 import { readFile } from 'node:fs/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { OLD, VERSION } from '../support/lab.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { runningArgv } from '../support/shape.js'
@@ -11,7 +11,7 @@ const MIDDLE = '3.5.16'
 const PATIENCE = { answerMs: 4000 }
 const FLAGS = { 'etcd-args': '--snapshot-count=40000' }
 
-let cluster: AtWork
+let cluster: RunningCluster
 
 /** Applies a rolling change to all five members while clients write. */
 const rolled = async (what: string, version: string, more: Readonly<Record<string, string>> = {}) => {
@@ -25,7 +25,7 @@ const rolled = async (what: string, version: string, more: Readonly<Record<strin
 
 describe('five members under writes', () => {
   beforeAll(async () => {
-    cluster = await clusterAtWork(5, OLD)
+    cluster = await runningCluster(5, OLD)
   })
   afterAll(() => cluster?.leave())
 

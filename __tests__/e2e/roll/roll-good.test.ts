@@ -2,22 +2,22 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { reportOf } from '../support/findings.js'
 import { OLD, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed, runningArgv } from '../support/shape.js'
-import { worldOf } from '../support/world.js'
-import { saidOf } from './roll-said.js'
+import { hostState } from '../support/host-state.js'
+import { reportedFailure } from './reported-failure.js'
 
 const HOSTS = [1, 2, 3]
 const MIDDLE = '3.5.16'
 const RUN_URL = 'https://github.com/org/repo/actions/runs/42'
 
-let cluster: AtWork
-let folder: string
+let cluster: RunningCluster
+let tempDir: string
 
 /** Upgrades the cluster to the release that a test begins with, unless it is there already. */
 const beginAt = async (version: string): Promise<void> => {
@@ -27,25 +27,25 @@ const beginAt = async (version: string): Promise<void> => {
 /** The tests share one cluster of three members, which is upgraded step by step while clients write. */
 describe('a rolling change of three members under writes', () => {
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(HOSTS.length, OLD)
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-roll-'))
+    cluster = await runningCluster(HOSTS.length, OLD)
+    tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-roll-'))
     return async () => {
       await cluster.leave()
-      await rm(folder, { recursive: true, force: true })
+      await rm(tempDir, { recursive: true, force: true })
     }
   })
 
   test('applies a planned minor upgrade with the leader last, runs the hooks, and logs to the journals', async () => {
-    const before = await worldOf(cluster.lab, HOSTS)
+    const before = await hostState(cluster.lab, HOSTS)
     const planned = await cluster.go(MIDDLE, { operation: 'plan' })
     expect(planned.errors).toEqual([])
     expect(planned.outputs).toMatchObject({ changed: 'false', healthy: '', 'plan-kind': 'change' })
     expect(planned.outputs['cluster-id']).toMatch(/^[0-9a-f]{13,16}$/)
     expect(planned.outputs['plan-digest']).toMatch(/^[0-9a-f]{64}$/)
     expect(planned.log).toMatch(/3 voters, 1 down.*quorum 2/)
-    expect(await worldOf(cluster.lab, HOSTS)).toEqual(before)
+    expect(await hostState(cluster.lab, HOSTS)).toEqual(before)
 
-    const notes = join(folder, 'hooks')
+    const notes = join(tempDir, 'hooks')
     const hook = (when: string): string =>
       `echo "${when} $ETCD_DEPLOY_MEMBER $ETCD_DEPLOY_ENDPOINT $ETCD_DEPLOY_STEP $(env | grep -c INPUT_)" >>${notes}`
     const watched = await watch(cluster, () =>
@@ -108,11 +108,11 @@ describe('a rolling change of three members under writes', () => {
       2,
       `cp -p ${unit} /root/unit; sed -i s/snapshot-count=50000/snapshot-count=40000/ ${unit}; systemctl daemon-reload`,
     )
-    const before = await worldOf(cluster.lab, HOSTS)
+    const before = await hostState(cluster.lab, HOSTS)
     const stale = failed(await cluster.go(VERSION, { 'expect-plan': digest }))
     expect(reportOf(stale).failed?.why).toContain(`expect-plan is ${digest}`)
     expect(stale.outputs['changed']).toBe('false')
-    expect(await worldOf(cluster.lab, HOSTS)).toEqual(before)
+    expect(await hostState(cluster.lab, HOSTS)).toEqual(before)
 
     await cluster.lab.on(2, `mv /root/unit ${unit}; systemctl daemon-reload`)
     const watched = await watch(cluster, () => cluster.go(VERSION, { 'expect-plan': digest, soak: '1s' }))
@@ -154,7 +154,7 @@ describe('a rolling change of three members under writes', () => {
           'before-member': `[ "$ETCD_DEPLOY_MEMBER" != ${cluster.name(second!)} ]`,
         }),
       )
-      expect(saidOf(cluster, stopped)).toMatchObject({ member: second, rolled: [first] })
+      expect(reportedFailure(cluster, stopped)).toMatchObject({ member: second, rolled: [first] })
       expect(stopped.failure).toContain('before-member failed')
       expect(stopped.outputs['changed']).toBe('true')
       const after = await cluster.onAll('systemctl show -p MainPID --value etcd')
@@ -183,11 +183,11 @@ describe('a rolling change of three members under writes', () => {
     expect(await cluster.onAll('grep -c BEGIN /etc/kubernetes/ssl/ca.pem')).toEqual(['2', '2', '2'])
     await cluster.expectClean()
 
-    const before = await worldOf(cluster.lab, HOSTS)
+    const before = await hostState(cluster.lab, HOSTS)
     const again = await cluster.go(VERSION, more)
     passed(again)
     expect(again.outputs).toMatchObject({ changed: 'false', 'max-write-gap-ms': '', snapshot: '' })
     expect(JSON.parse(again.outputs['plan'] ?? '')).toMatchObject({ kind: 'none', stages: [] })
-    expect(await worldOf(cluster.lab, HOSTS)).toEqual(before)
+    expect(await hostState(cluster.lab, HOSTS)).toEqual(before)
   })
 })

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { sh } from '../../../src/host/scripts.js'
 import { longUnless } from '../../long.js'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { e2eLab, LATEST, missingIn, OLD, VERSION } from '../support/lab.js'
 import { readBack, startWriter } from '../support/writers.js'
 
@@ -28,7 +28,7 @@ for (const version of RELEASES)
     longUnless(version === VERSION),
     async ({ skip }) => {
       skip(missing.includes(version))
-      const cluster = await clusterAtWork(3, version)
+      const cluster = await runningCluster(3, version)
       onTestFinished(() => cluster.leave())
       const { lab, hosts, addresses, client: tls } = cluster
       const everywhere = (command: string, ...args: readonly string[]) =>

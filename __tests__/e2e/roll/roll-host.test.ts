@@ -17,11 +17,11 @@ const HOSTS = [1, 2, 3]
 let members: ThreeMembers
 let lab: Lab
 let sessions: HostSession[]
-let world: ClusterDriver
+let driver: ClusterDriver
 
 const use = (now: HostSession[]): void => {
   sessions = now
-  world = members.worldOver(now)
+  driver = members.worldOver(now)
 }
 const name = (host: number): string => members.desired.members[host - 1]!.name
 const session = (host: number): HostSession => sessions[host - 1]!
@@ -30,7 +30,7 @@ const stage = (host: number): Promise<void> =>
     release: { version: VERSION, sha256: members.sha256 },
   })
 const versions = async (): Promise<readonly (string | undefined)[]> =>
-  (await world.observe()).members.map(({ ready, status }) => (ready ? status?.version : undefined))
+  (await driver.observe()).members.map(({ ready, status }) => (ready ? status?.version : undefined))
 /** Polls until the members serve these versions. On a timeout it fails with the last observation. */
 const untilServing = async (wanted: readonly (string | undefined)[], withinMs: number): Promise<void> => {
   let seen = await versions()
@@ -71,7 +71,7 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
   })
 
   test('the state of every member is read', async () => {
-    const view = await world.observe()
+    const view = await driver.observe()
     expect(view.members.map((member) => member.name)).toEqual(HOSTS.map(name))
     for (const member of view.members) {
       expect(member).toMatchObject({
@@ -90,18 +90,20 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
   })
 
   test('all members return equal hashes, and leadership is transferred', async () => {
-    const view = await world.observe()
+    const view = await driver.observe()
     const members = view.members.map((member) => ({ name: member.name, status: member.status! }))
-    expect(await world.hashKv('0', 'one by one', members)).toEqual({ matching: HOSTS.map(name) })
+    expect(await driver.hashKv('0', 'one by one', members)).toEqual({ matching: HOSTS.map(name) })
 
     const leader = view.members.find(({ status }) => status?.leader === status?.memberId)!
     const other = view.members.find((member) => member !== leader)!
     const heir = ({ name, status }: typeof leader) => ({ name, id: status!.memberId })
-    await world.moveLeader(leader.name, heir(other))
-    await world.moveLeader(leader.name, heir(other))
-    const after = await world.observe()
+    await driver.moveLeader(leader.name, heir(other))
+    await driver.moveLeader(leader.name, heir(other))
+    const after = await driver.observe()
     expect(after.members.map(({ status }) => status?.leader)).toEqual(HOSTS.map(() => other.status?.memberId))
-    await expect(world.moveLeader(leader.name, heir(leader))).rejects.toThrow(/cannot transfer leadership to/)
+    await expect(driver.moveLeader(leader.name, heir(leader))).rejects.toThrow(
+      /cannot transfer leadership to/,
+    )
   })
 
   test('a host rolls back by itself after its run died, and only root could read the key meanwhile', async () => {
@@ -127,27 +129,27 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
     await lab.on(1, `pkill -KILL -f 'sshd: root@[n]otty'; true`)
     use(await members.connect(HOSTS))
     await untilServing([VERSION, OLD, OLD], 5000)
-    expect((await world.observe()).members[0]?.armed).toBe(true)
+    expect((await driver.observe()).members[0]?.armed).toBe(true)
     await sleep(2500)
     await untilServing([OLD, OLD, OLD], 10_000)
     expect(await watching).toBe('')
-    expect((await world.observe()).members[0]?.armed).toBe(false)
+    expect((await driver.observe()).members[0]?.armed).toBe(false)
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
     expect(await dataBefore(1)).toBe(wal)
     expect(await lab.on(1, 'journalctl -q -t etcd-deploy -o cat')).toContain('was not confirmed')
-    expect(await world.disarm(name(1))).toBe('reverted')
+    expect(await driver.disarm(name(1))).toBe('reverted')
   })
 
   test('a confirmed change stays, and the journal records who made it', async () => {
     await stage(1)
-    await world.audit(name(1), `${OLD} -> ${VERSION}: restarting`)
-    await world.arm(name(1), 5)
-    await world.swap(name(1))
-    await world.restart(name(1))
+    await driver.audit(name(1), `${OLD} -> ${VERSION}: restarting`)
+    await driver.arm(name(1), 5)
+    await driver.swap(name(1))
+    await driver.restart(name(1))
     await untilServing([VERSION, OLD, OLD], 4000)
-    expect(await world.disarm(name(1))).toBe('confirmed')
-    expect(await world.disarm(name(1))).toBe('confirmed')
-    await expect(world.rollBack(name(1))).rejects.toThrow(/it was already confirmed/)
+    expect(await driver.disarm(name(1))).toBe('confirmed')
+    expect(await driver.disarm(name(1))).toBe('confirmed')
+    await expect(driver.rollBack(name(1))).rejects.toThrow(/it was already confirmed/)
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
     expect(await lab.on(1, 'journalctl -q -t etcd-deploy -o cat')).toContain(
       `${name(1)}: ${OLD} -> ${VERSION}: restarting service=etcd run=https://ci.test/run/7 actor=octocat`,
@@ -186,10 +188,10 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
     try {
       const before = await reloads()
       await stage(1)
-      await world.arm(name(1), 60)
-      await world.swap(name(1))
+      await driver.arm(name(1), 60)
+      await driver.swap(name(1))
       expect(await lab.on(1, 'systemctl show -p Description etcd')).not.toContain('stale')
-      await world.disarm(name(1))
+      await driver.disarm(name(1))
       await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
       expect(await reloads()).toBe(before + times)
     } finally {
@@ -199,34 +201,34 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
 
   test('no rollback unit stays loaded if someone else reloaded systemd meanwhile', async () => {
     await stage(1)
-    await world.arm(name(1), 60)
+    await driver.arm(name(1), 60)
     await lab.on(1, 'systemctl daemon-reload')
-    await world.disarm(name(1))
+    await driver.disarm(name(1))
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
   })
 
   test('a host rolls back on request, and only once if it is asked twice or its rollback timer fires at the same time', async () => {
     const [first] = await versions()
     await stage(2)
-    await world.arm(name(2), 60)
-    await world.swap(name(2))
-    await world.restart(name(2))
+    await driver.arm(name(2), 60)
+    await driver.swap(name(2))
+    await driver.restart(name(2))
     await untilServing([first, VERSION, OLD], 10_000)
-    await world.rollBack(name(2))
-    const after = (await world.observe()).members[1]
+    await driver.rollBack(name(2))
+    const after = (await driver.observe()).members[1]
     expect(['activating', 'active']).toContain(after?.activeState)
     expect([undefined, OLD]).toContain(after?.status?.version)
     await untilServing([first, OLD, OLD], 10_000)
-    const { mainPid } = (await world.observe()).members[1]!
-    await world.rollBack(name(2))
-    expect((await world.observe()).members[1]?.mainPid).toBe(mainPid)
+    const { mainPid } = (await driver.observe()).members[1]!
+    await driver.rollBack(name(2))
+    expect((await driver.observe()).members[1]?.mainPid).toBe(mainPid)
 
     await stage(2)
-    await world.arm(name(2), 2)
-    await world.swap(name(2))
-    await world.restart(name(2))
+    await driver.arm(name(2), 2)
+    await driver.swap(name(2))
+    await driver.restart(name(2))
     await sleep(900)
-    await Promise.all([world.rollBack(name(2)), world.rollBack(name(2))])
+    await Promise.all([driver.rollBack(name(2)), driver.rollBack(name(2))])
     await untilServing([first, OLD, OLD], 10_000)
     await expect.poll(() => traces(2), { timeout: 5000 }).toBe('outcome\n')
     expect(await lab.on(2, `journalctl -q -t etcd-deploy -o cat | grep -c 'was not confirmed'`)).toBe('2\n')
@@ -234,23 +236,23 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
 
   test('a host rolls back without a restart if etcd never ran with the change', async () => {
     await stage(3)
-    const { mainPid } = (await world.observe()).members[2]!
-    await world.arm(name(3), 60)
-    await world.swap(name(3))
-    await world.rollBack(name(3))
-    expect((await world.observe()).members[2]?.mainPid).toBe(mainPid)
+    const { mainPid } = (await driver.observe()).members[2]!
+    await driver.arm(name(3), 60)
+    await driver.swap(name(3))
+    await driver.rollBack(name(3))
+    expect((await driver.observe()).members[2]?.mainPid).toBe(mainPid)
     expect(await lab.on(3, 'readlink /opt/kube/bin/etcd')).toContain(OLD)
   })
 
   test('a host that lost power rolls back an unconfirmed change before etcd starts', async () => {
     const [first] = await versions()
     await stage(3)
-    await world.arm(name(3), 300)
-    await world.swap(name(3))
+    await driver.arm(name(3), 300)
+    await driver.swap(name(3))
     await lab.command('kill', '3')
     const down = [first, OLD, undefined]
     await untilServing(down, 10_000)
-    expect((await world.observe()).listed).toHaveLength(3)
+    expect((await driver.observe()).listed).toHaveLength(3)
     await lab.command('boot', '3')
     use([session(1), session(2), ...(await members.connect([3]))])
     await untilServing([first, OLD, OLD], 15_000)

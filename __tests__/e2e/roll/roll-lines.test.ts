@@ -1,11 +1,11 @@
 /** @module-tag long */
 import { beforeEach, describe, expect, test } from 'vitest'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { e2eLab, LATEST, missingIn } from '../support/lab.js'
 import { upgradeManually } from '../support/manual-upgrade.js'
 import { failed } from '../support/refusal.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
-import { saidOf } from './roll-said.js'
+import { reportedFailure } from './reported-failure.js'
 
 const [V35, V36, V37] = LATEST
 
@@ -13,9 +13,9 @@ const missing = missingIn(await e2eLab(), LATEST)
 const why = missing.length > 0 ? ` (skipped: this machine cannot have etcd ${missing.join(', ')})` : ''
 
 describe.skipIf(missing.length > 0)(`three members on the current etcd minor versions${why}`, () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   beforeEach(async () => {
-    cluster = await clusterAtWork(3, V35)
+    cluster = await runningCluster(3, V35)
     return cluster.leave
   })
 
@@ -47,7 +47,7 @@ describe.skipIf(missing.length > 0)(`three members on the current etcd minor ver
     const result = failed(await cluster.go(V37))
     expect(result.log).toMatch(/not start on 3\.7.*low --snapshot-count/)
     expect(result.failure).toContain('unmarshal should never fail')
-    const { member, state, rolled: confirmed, reverted } = saidOf(cluster, result)
+    const { member, state, rolled: confirmed, reverted } = reportedFailure(cluster, result)
     expect([reverted, confirmed]).toEqual([member, []])
     expect(state).toContain(`is healthy with ${V36}`)
     const after = await cluster.starts()

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { cancel, start } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { reportOf } from '../support/findings.js'
 import { OLD } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
@@ -14,22 +14,22 @@ const NEXT_MINOR = '3.5.16'
 
 type Texts = Readonly<Record<string, string>>
 
-let cluster: AtWork
-let folder: string
+let cluster: RunningCluster
+let tempDir: string
 /** The members in the order of their turns. */
 let order: readonly string[]
 
 /** Returns hooks that log their calls. `before` and `after` are shell lines that follow. */
 const hooks = ({ before = '', after = '' } = {}): Texts => {
   const log = (when: string): string =>
-    `echo ${when} $ETCD_DEPLOY_MEMBER $ETCD_DEPLOY_STEP $ETCD_DEPLOY_VERSION >>${folder}/calls`
+    `echo ${when} $ETCD_DEPLOY_MEMBER $ETCD_DEPLOY_STEP $ETCD_DEPLOY_VERSION >>${tempDir}/calls`
   return { 'before-member': `${log('before')}\n${before}`, 'after-member': `${log('after')}\n${after}` }
 }
 
 /** Returns the calls of hooks since the last time. */
 const takeCalls = async (): Promise<readonly string[]> => {
-  const text = await readFile(join(folder, 'calls'), 'utf8')
-  await writeFile(join(folder, 'calls'), '')
+  const text = await readFile(join(tempDir, 'calls'), 'utf8')
+  await writeFile(join(tempDir, 'calls'), '')
   return text.split('\n').filter(Boolean)
 }
 
@@ -43,18 +43,18 @@ const markerFiles = async (): Promise<readonly string[]> =>
 
 describe('a member whose update an earlier run left unfinished', () => {
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, OLD)
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-turns-'))
+    cluster = await runningCluster(3, OLD)
+    tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-turns-'))
     return async () => {
       await cluster.leave()
-      await rm(folder, { recursive: true, force: true })
+      await rm(tempDir, { recursive: true, force: true })
     }
   })
 
   beforeEach(async () => {
     const leader = await cluster.leaderNow()
     order = [...cluster.hosts.filter((host) => host !== leader), leader].map((host) => cluster.name(host))
-    await writeFile(join(folder, 'calls'), '')
+    await writeFile(join(tempDir, 'calls'), '')
   })
 
   test('blocks the other members until its after-member hook succeeds, even if the approved plan was made without hooks', async () => {

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { delayed } from '../../../bench/ssh-routes.js'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { reportOf } from '../support/findings.js'
 import { OLD, RELEASES_THERE, VERSION } from '../support/lab.js'
 import { passed } from '../support/shape.js'
@@ -9,7 +9,7 @@ import { passed } from '../support/shape.js'
 const BYTES_PER_MS = 500
 
 test("an upload that fills the runner's slow link causes neither a write gap nor a failed write", async () => {
-  const cluster = await clusterAtWork(3, OLD)
+  const cluster = await runningCluster(3, OLD)
   onTestFinished(cluster.leave)
   // The hosts keep the releases of earlier tests, and would then need no upload.
   await cluster.onAll(`rm -rf ${RELEASES_THERE}/v${VERSION}-*`)

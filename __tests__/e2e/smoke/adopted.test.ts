@@ -42,7 +42,8 @@ const succeed = async (operation: string, more: Texts = {}): Promise<RunResult> 
   published.push(publishedBy(result))
   return result
 }
-const look = (operation: string, more: Texts = {}) => changingNothing(lab, () => succeed(operation, more))
+const runReadOnly = (operation: string, more: Texts = {}) =>
+  changingNothing(lab, () => succeed(operation, more))
 
 /** Deploys while a client writes. The cluster must stay the same one, and the second cluster untouched. */
 const change = async (more: Texts): Promise<void> => {
@@ -67,8 +68,8 @@ const step = story()
 const longStep = inLongRuns(step)
 
 step('the first plan is empty, and health finds the cluster', async () => {
-  expect((await look('plan', KEYLESS)).outputs['plan-kind']).toBe('none')
-  expect((await look('health', KEYLESS)).outputs).toMatchObject({
+  expect((await runReadOnly('plan', KEYLESS)).outputs['plan-kind']).toBe('none')
+  expect((await runReadOnly('health', KEYLESS)).outputs).toMatchObject({
     healthy: 'true',
     version: LAYOUT_VERSION,
     'cluster-id': cluster.clusterId,
@@ -111,13 +112,13 @@ longStep(
     const members = () => cluster.etcdctl('member', 'list', '--command-timeout=60s')
     const before = await members()
     const own = { layout: 'own' }
-    await change({ ...own, ...approving(await look('plan', own)) })
+    await change({ ...own, ...approving(await runReadOnly('plan', own)) })
     for (const line of await onAll(lab, 'ps -ww -o user=,args= -p $(systemctl show -P MainPID etcd)')) {
       expect(line).toMatch(/^etcd +\/opt\/kube\/bin\/etcd /)
       expect(line).toContain('--election-timeout=5000')
     }
     expect(await members()).toBe(before)
-    expect((await look('plan')).outputs['plan-kind']).toBe('none')
+    expect((await runReadOnly('plan')).outputs['plan-kind']).toBe('none')
     await expectNoSecretIn(lab, published)
   },
 )

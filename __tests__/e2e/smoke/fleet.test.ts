@@ -11,9 +11,9 @@ import { reportOf } from '../support/findings.js'
 import { shownLog } from '../support/shape.js'
 
 test('the clusters operation lists the waves of a cluster file, and overview fails until each cluster has a report', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-fleet-'))
-  onTestFinished(() => rm(folder, { recursive: true }))
-  const [config, reports] = [join(folder, 'clusters.yml'), join(folder, 'reports')]
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-fleet-'))
+  onTestFinished(() => rm(dir, { recursive: true }))
+  const [config, reports] = [join(dir, 'clusters.yml'), join(dir, 'reports')]
   await writeFile(config, 'clusters:\n  b: { wave: 2, hosts: 127.0.0.2 }\n  a: { hosts: 127.0.0.1 }\n')
 
   const listed = await run({ operation: 'clusters', config })

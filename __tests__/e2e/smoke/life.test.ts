@@ -24,17 +24,17 @@ import { inLongRuns, story } from './story.js'
 const MIB = 1 << 20
 
 let lab: Lab
-let folder: string
+let tempDir: string
 let cluster: OwnCluster
 /** The snapshot from which keys and later the whole cluster are restored. */
 let backup: { readonly name: string; readonly revision: string }
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-life-'))
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-life-'))
   lab = await e2eLab(HOSTS.length)
   await blankHosts(lab, HOSTS)
 })
-afterAll(() => rm(folder, { recursive: true, force: true }))
+afterAll(() => rm(tempDir, { recursive: true, force: true }))
 
 const hex = (decimal: string): string => BigInt(decimal).toString(16)
 const clusterId = async (): Promise<string> => hex((await cluster.statuses())[0]!.header.cluster_id)
@@ -49,7 +49,7 @@ const longStep = inLongRuns(step)
 
 step('init writes a workflow and a CA for blank hosts', async () => {
   const given = { ...release(lab, FROM), ...BASE_INPUTS }
-  cluster = await changingNothing(lab, () => initCluster(lab, folder, given))
+  cluster = await changingNothing(lab, () => initCluster(lab, tempDir, given))
   lab = cluster.lab
   expect(cluster.inputs()).toMatchObject(given)
 })
@@ -88,7 +88,7 @@ step('health reports the name, ID and health of each member', async () => {
 
 step('backup takes a snapshot and verifies it, and snapshots lists it', async () => {
   for (const key of ['deleted', 'edited']) await put(`shop/${key}`, `${key} later`)
-  const asked = { 'snapshot-verify': 'restore', 'snapshot-download': join(folder, 'copies') }
+  const asked = { 'snapshot-verify': 'restore', 'snapshot-download': join(tempDir, 'copies') }
   const { outputs } = await cluster.underWrites(async () => {
     await cluster.look('plan-backup', asked)
     return succeeded(await cluster.go('backup', asked))

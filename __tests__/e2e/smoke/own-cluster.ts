@@ -8,7 +8,7 @@ import { BUNDLE, run, type RunResult } from '../../../lab/runner.js'
 import type { OperationName } from '../../../src/cluster/operations.js'
 import { brokenSafety } from '../../invariants/outside.js'
 import { describedInputs } from '../../workflows/described.js'
-import { outsideClient } from '../support/cluster-at-work.js'
+import { outsideClient } from '../support/running-cluster.js'
 import { reportOf } from '../support/findings.js'
 import { type ClientTls, askOnce } from '../support/member-gateway.js'
 import { expectReadableLog } from '../support/readable-log.js'
@@ -40,7 +40,7 @@ export const release = ({ mirror }: Lab, version: string): Texts => ({
 })
 
 /** Runs `init` without a terminal. Returns its log, and the inputs that it wrote together with the keys. */
-const init = async (lab: Lab, folder: string, given: Texts) => {
+const init = async (lab: Lab, dir: string, given: Texts) => {
   const flags = {
     ...given,
     'ssh-private-key': `@${lab.ssh.keyFile}`,
@@ -51,13 +51,13 @@ const init = async (lab: Lab, folder: string, given: Texts) => {
   const { stdout, stderr } = await promisify(execFile)(
     process.env['E2E_NODE'] ?? process.execPath,
     [BUNDLE, 'init', ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`)],
-    { cwd: folder, env: { PATH: process.env['PATH'], HOME: folder } },
+    { cwd: dir, env: { PATH: process.env['PATH'], HOME: dir } },
   )
   const inputs = {
-    ...describedInputs(join(folder, 'etcd-clusters.yml')),
+    ...describedInputs(join(dir, 'etcd-clusters.yml')),
     // The hosts still trust only the lab's key.
     'ssh-private-key': await readFile(lab.ssh.keyFile, 'utf8'),
-    'ca-key': await readFile(join(folder, 'keys/ca-key.pem'), 'utf8'),
+    'ca-key': await readFile(join(dir, 'keys/ca-key.pem'), 'utf8'),
   }
   return { log: stdout + stderr, inputs }
 }
@@ -65,21 +65,21 @@ const init = async (lab: Lab, folder: string, given: Texts) => {
 export type OwnCluster = Awaited<ReturnType<typeof initCluster>>
 
 /** Lets `init` describe a cluster on blank hosts, with its files in `folder`. Nothing is deployed yet. */
-export const initCluster = async (blank: Lab, folder: string, given: Texts) => {
+export const initCluster = async (blank: Lab, dir: string, given: Texts) => {
   const addresses = HOSTS.map((host) => blank.hosts[host - 1]!.address)
-  const made = await init(blank, folder, { ...given, hosts: addresses.join(',') })
-  const ca = { ...blank.ca, certFile: join(folder, 'keys/ca.pem'), keyFile: join(folder, 'keys/ca-key.pem') }
+  const made = await init(blank, dir, { ...given, hosts: addresses.join(',') })
+  const ca = { ...blank.ca, certFile: join(dir, 'keys/ca.pem'), keyFile: join(dir, 'keys/ca-key.pem') }
   const lab = { ...blank, ca }
-  const cluster = describedCluster(lab, folder, made.inputs, await outsideClient(lab))
+  const cluster = describedCluster(lab, dir, made.inputs, await outsideClient(lab))
   cluster.published.push(made.log)
   cluster.operations.add('init')
   return cluster
 }
 
 /** Runs the action with `inputs` on three hosts, and checks the cluster from outside as `client`. */
-export const describedCluster = (lab: Lab, folder: string, inputs: Texts, client: ClientTls) => {
+export const describedCluster = (lab: Lab, dir: string, inputs: Texts, client: ClientTls) => {
   const addresses = HOSTS.map((host) => lab.hosts[host - 1]!.address)
-  const options = { env: { RUNNER_TOOL_CACHE: join(folder, 'tool-cache') } }
+  const options = { env: { RUNNER_TOOL_CACHE: join(dir, 'tool-cache') } }
   const published: string[] = []
   const operations = new Set<string>()
   let workflow: Texts = { ...inputs, soak: '0s' }

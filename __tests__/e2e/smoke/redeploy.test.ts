@@ -25,18 +25,18 @@ import { servedCertificates } from './served.js'
 import { story } from './story.js'
 
 let lab: Lab
-let folder: string
+let tempDir: string
 let cluster: OwnCluster
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-redeploy-'))
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-redeploy-'))
   const blank = await e2eLab(HOSTS.length)
   await blankHosts(blank, HOSTS)
-  cluster = await initCluster(blank, folder, { ...release(blank, VERSION), ...BASE_INPUTS })
+  cluster = await initCluster(blank, tempDir, { ...release(blank, VERSION), ...BASE_INPUTS })
   lab = cluster.lab
   passed(await cluster.go('deploy'))
 })
-afterAll(() => rm(folder, { recursive: true, force: true }))
+afterAll(() => rm(tempDir, { recursive: true, force: true }))
 
 const step = story()
 
@@ -60,7 +60,7 @@ step("a deploy refuses other work than the plan that a pull request's reviewer a
   const inputs = { ...cluster.inputs(), 'github-token': TOKEN, 'certificate-sans': 'other.example.com' }
   github.pulls.push({ number: PULL, author: 'ada', head: HEAD, commit: MERGE })
   github.permissions = { bob: 'write' }
-  const config = join(folder, 'etcd-clusters.yml')
+  const config = join(tempDir, 'etcd-clusters.yml')
   github.addComment(PULL, BOT, releasedComment(HEAD, outputs['plan-digest']!).replace('production', 'main'))
   github.addReview('bob', 'APPROVED', HEAD)
   const options = { env: { ...cluster.options.env, ...env } }

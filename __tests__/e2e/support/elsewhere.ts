@@ -42,22 +42,22 @@ export const startElsewhere = async ({
   answer,
   onText,
 }: Start): Promise<ElsewhereResult> => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-elsewhere-'))
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-elsewhere-'))
   const program = process.env['E2E_NODE'] ?? process.execPath
   const [command = '', ...rest] = terminal
     ? ['script', '-qec', `stty cols 60; ${program} ${bundle} ${words.join(' ')}`, '/dev/null']
     : [program, bundle, ...words]
   try {
     for (const [path, text] of Object.entries(before)) {
-      await mkdir(dirname(join(folder, path)), { recursive: true })
-      await writeFile(join(folder, path), text)
+      await mkdir(dirname(join(dir, path)), { recursive: true })
+      await writeFile(join(dir, path), text)
     }
     const child = spawn(command, rest, {
-      cwd: folder,
+      cwd: dir,
       env: {
         PATH: process.env['PATH'] ?? '',
-        HOME: folder,
-        XDG_CACHE_HOME: join(folder, 'cache'),
+        HOME: dir,
+        XDG_CACHE_HOME: join(dir, 'cache'),
         TERM: 'xterm',
         CI: 'true',
         ...env,
@@ -76,15 +76,15 @@ export const startElsewhere = async ({
       })
     }
     const exitCode = await new Promise<number | null>((done) => child.on('close', done))
-    return { exitCode, log, ...said, files: await filesIn(folder) }
+    return { exitCode, log, ...said, files: await filesIn(dir) }
   } finally {
-    await rm(folder, { recursive: true, force: true })
+    await rm(dir, { recursive: true, force: true })
   }
 }
 
-const filesIn = async (folder: string): Promise<Record<string, string>> => {
-  const names = (await readdir(folder)).filter((name) => name.startsWith('etcd-deploy'))
-  const texts = await Promise.all(names.map((name) => readFile(join(folder, name), 'utf8')))
+const filesIn = async (dir: string): Promise<Record<string, string>> => {
+  const names = (await readdir(dir)).filter((name) => name.startsWith('etcd-deploy'))
+  const texts = await Promise.all(names.map((name) => readFile(join(dir, name), 'utf8')))
   return Object.fromEntries(
     names.map((name, index) => [
       name.replace(/^etcd-deploy-report-\d+\.json$/, 'report'),

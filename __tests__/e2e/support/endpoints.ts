@@ -1,11 +1,14 @@
-import type { AtWork } from './cluster-at-work.js'
+import type { RunningCluster } from './running-cluster.js'
 import { clientCertificate } from './openssl.js'
 
 /**
  * Returns the inputs for a cluster's endpoints, with a certificate for `monitor` and the binaries of
  * `version`.
  */
-export const endpointInputs = async (at: AtWork, version: string): Promise<Record<string, string>> => {
+export const endpointInputs = async (
+  at: RunningCluster,
+  version: string,
+): Promise<Record<string, string>> => {
   const ofHosts = await at.inputs(version)
   const shared = ['ca-cert', 'version', 'download-base-url', 'archive-sha256']
   return {

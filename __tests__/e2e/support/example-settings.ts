@@ -59,10 +59,10 @@ export const runDescribed = async (
   inputs: Readonly<Record<string, string>>,
   options?: Parameters<typeof run>[1],
 ): Promise<RunResult> => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-example-'))
-  const config = join(folder, 'etcd-clusters.yml')
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-example-'))
+  const config = join(dir, 'etcd-clusters.yml')
   await writeFile(config, clustersText(settings, inputs['cluster']))
-  return run({ ...inputs, config }, options).finally(() => rm(folder, { recursive: true }))
+  return run({ ...inputs, config }, options).finally(() => rm(dir, { recursive: true }))
 }
 
 /** Creates the user etcd-health with the commands in docs/least-privilege.md, for the lab's key. */

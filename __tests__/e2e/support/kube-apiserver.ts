@@ -34,13 +34,13 @@ export interface ApiServer {
  * it does not become ready.
  */
 export const startApiServer = async (program: string, { addresses, tls }: Storage): Promise<ApiServer> => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-kubernetes-'))
-  const certificates = join(folder, 'certificates')
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-kubernetes-'))
+  const certificates = join(dir, 'certificates')
   await mkdir(certificates)
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
   const write = async (name: string, text: string): Promise<string> => {
-    await writeFile(join(folder, name), text, { mode: 0o600 })
-    return join(folder, name)
+    await writeFile(join(dir, name), text, { mode: 0o600 })
+    return join(dir, name)
   }
   const accounts = await write('accounts.pem', privateKey.export({ type: 'pkcs8', format: 'pem' }).toString())
   const port = await freePort()
@@ -67,7 +67,7 @@ export const startApiServer = async (program: string, { addresses, tls }: Storag
   const server = spawn(
     program,
     Object.entries(flags).map(([name, value]) => `--${name}=${value}`),
-    { cwd: folder, env: {}, stdio: ['ignore', 'ignore', 'pipe'] },
+    { cwd: dir, env: {}, stdio: ['ignore', 'ignore', 'pipe'] },
   )
   let log = ''
   server.stderr.setEncoding('utf8').on('data', (text: string) => (log = (log + text).slice(-20_000)))
@@ -75,7 +75,7 @@ export const startApiServer = async (program: string, { addresses, tls }: Storag
   const stop = async (): Promise<void> => {
     if (server.exitCode === null && server.signalCode === null) server.kill()
     await over
-    await rm(folder, { recursive: true, force: true })
+    await rm(dir, { recursive: true, force: true })
   }
   const said = (): string => log.trim().split('\n').slice(-15).join('\n')
 

@@ -29,8 +29,8 @@ export const SMOKE_SYSTEMS = 'bash debian-12 debian-12'
 
 /** Returns the lab's command for use in hooks, which do not inherit the tests' environment. */
 export const labCommand = ({ lab }: Lab): string => {
-  const folder = process.env['ETCD_DEPLOY_LAB_DIR']
-  const as = folder === undefined ? '' : `env 'ETCD_DEPLOY_LAB_DIR=${folder}' `
+  const dir = process.env['ETCD_DEPLOY_LAB_DIR']
+  const as = dir === undefined ? '' : `env 'ETCD_DEPLOY_LAB_DIR=${dir}' `
   return `${as}${resolve(import.meta.dirname, '../../../lab/lab')} --lab ${lab}`
 }
 

@@ -1,9 +1,9 @@
 import { vi } from 'vitest'
-import type { AtWork } from './cluster-at-work.js'
+import type { RunningCluster } from './running-cluster.js'
 import { etcdctl } from './roll-faults.js'
 
 /** Transfers the leadership to the member on this host. Retries, because etcd refuses during an election. */
-export const moveLeaderTo = ({ lab, name, leaderNow }: AtWork, host: number): Promise<void> =>
+export const moveLeaderTo = ({ lab, name, leaderNow }: RunningCluster, host: number): Promise<void> =>
   vi.waitFor(
     async () => {
       const leader = await leaderNow()

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
-import type { AtWork } from './cluster-at-work.js'
+import type { RunningCluster } from './running-cluster.js'
 import { base64, memberGateway } from './member-gateway.js'
 import { refused, tracesOf } from './refusal.js'
 import { etcdctl } from './roll-faults.js'
@@ -10,17 +10,22 @@ import { readBack } from './writers.js'
 export const UNGUARDED =
   'sed -i /^AssertPathExists=/d /etc/systemd/system/etcd.service && systemctl daemon-reload'
 
-export const guardOf = (cluster: AtWork): Promise<readonly string[]> =>
+export const guardOf = (cluster: RunningCluster): Promise<readonly string[]> =>
   cluster.onAll('grep ^AssertPathExists= /etc/systemd/system/etcd.service || true')
 
 export const GUARD = 'AssertPathExists=/var/lib/etcd/member/wal'
 
 /** Returns the PID and start time of each member, to detect restarts. */
-export const processes = (cluster: AtWork): Promise<readonly string[]> =>
+export const processes = (cluster: RunningCluster): Promise<readonly string[]> =>
   cluster.onAll('systemctl show -p MainPID,ExecMainStartTimestampMonotonic etcd')
 
 /** Writes keys `prefix`1 to `prefix`N through host 1. */
-export const putKeys = async (cluster: AtWork, prefix: string, count: number, host = 1): Promise<void> => {
+export const putKeys = async (
+  cluster: RunningCluster,
+  prefix: string,
+  count: number,
+  host = 1,
+): Promise<void> => {
   const { ask, close } = memberGateway(cluster.addresses[host - 1]!, cluster.client, { timeoutMs: 20_000 })
   for (let number = 1; number <= count; number++) {
     await ask('/v3/kv/put', { key: base64(`${prefix}${number}`), value: base64('kept') })
@@ -29,7 +34,7 @@ export const putKeys = async (cluster: AtWork, prefix: string, count: number, ho
 }
 
 /** Returns how many keys under `prefix` each member has locally. */
-export const keysOn = (cluster: AtWork, prefix: string): Promise<readonly number[]> =>
+export const keysOn = (cluster: RunningCluster, prefix: string): Promise<readonly number[]> =>
   Promise.all(
     cluster.addresses.map(async (address) => (await readBack(address, cluster.client, prefix)).size),
   )
@@ -38,7 +43,7 @@ export const keysOn = (cluster: AtWork, prefix: string): Promise<readonly number
  * Stops all members, replaces the disks of the `lost` hosts with empty ones, and reboots those while the
  * others are still stopped, so that they cannot learn about the old cluster. Then starts the others.
  */
-export const loseDisks = async ({ lab, onAll }: AtWork, lost: readonly number[]): Promise<void> => {
+export const loseDisks = async ({ lab, onAll }: RunningCluster, lost: readonly number[]): Promise<void> => {
   await onAll('systemctl stop etcd')
   for (const host of lost) await lab.on(host, 'mkdir -p /root/disk && mv /var/lib/etcd/member /root/disk/')
   await lab.command('reboot', ...lost.map(String))
@@ -46,7 +51,7 @@ export const loseDisks = async ({ lab, onAll }: AtWork, lost: readonly number[])
 }
 
 /** Puts the removed disks back, and starts the services as the refusal advises. */
-export const bringBack = async ({ lab, onAll }: AtWork, lost: readonly number[]): Promise<void> => {
+export const bringBack = async ({ lab, onAll }: RunningCluster, lost: readonly number[]): Promise<void> => {
   for (const host of lost)
     await lab.on(host, 'rm -rf /var/lib/etcd/member && mv /root/disk/member /var/lib/etcd/')
   await onAll('systemctl start --no-block etcd')
@@ -58,7 +63,7 @@ export const bringBack = async ({ lab, onAll }: AtWork, lost: readonly number[])
  * assertion on the `lost` ones.
  */
 export const settledDown = async (
-  { lab }: AtWork,
+  { lab }: RunningCluster,
   waiting: readonly number[],
   lost: readonly number[],
 ): Promise<void> => {
@@ -69,14 +74,14 @@ export const settledDown = async (
 }
 
 /** Returns systemd's state of a service that it refuses to start, and the content of the data directory. */
-export const refusedStart = (cluster: AtWork, host: number): Promise<string> =>
+export const refusedStart = (cluster: RunningCluster, host: number): Promise<string> =>
   cluster.lab.on(
     host,
     'for of in ActiveState AssertResult MainPID; do systemctl show -P $of etcd; done | tr "\\n" " "; ls /var/lib/etcd',
   )
 
 /** Runs a deploy that must be refused and touch nothing. A plan must be refused with the same message. */
-export const refusedAlike = async (cluster: AtWork, version: string): Promise<RunResult> => {
+export const refusedAlike = async (cluster: RunningCluster, version: string): Promise<RunResult> => {
   const inputs = await cluster.inputs(version)
   const before = await tracesOf(cluster.lab, cluster.hosts)
   const plan = await run({ ...inputs, operation: 'plan' }, cluster.options)
@@ -86,14 +91,14 @@ export const refusedAlike = async (cluster: AtWork, version: string): Promise<Ru
   return deployed
 }
 
-export const health = async (cluster: AtWork, version: string): Promise<RunResult> =>
+export const health = async (cluster: RunningCluster, version: string): Promise<RunResult> =>
   run(await cluster.inputs(version, { operation: 'health', 'health-timeout': '10s' }), cluster.options)
 
 /**
  * Recreates the cluster by growing it from one member with `etcdctl member add`. Afterwards, all units list
  * the full cluster, as after a bootstrap, but lack the WAL assertion.
  */
-export const growByHand = async (cluster: AtWork): Promise<void> => {
+export const growByHand = async (cluster: RunningCluster): Promise<void> => {
   const { lab, hosts, addresses, onAll, name } = cluster
   const unit = '/etc/systemd/system/etcd.service'
   await onAll(`systemctl stop etcd; rm -rf /var/lib/etcd/member; cp ${unit} /root/full.service; ${UNGUARDED}`)

@@ -2,7 +2,7 @@ import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
 import { brokenSafety } from '../../invariants/outside.js'
-import { outsideClient } from './cluster-at-work.js'
+import { outsideClient } from './running-cluster.js'
 import { disturbed, killing, recorded } from './kill-at.js'
 import { resetHosts, VERSION } from './lab.js'
 import { etcdctl } from './roll-faults.js'
@@ -20,7 +20,7 @@ interface Asked {
   readonly more?: Readonly<Record<string, string>>
 }
 
-interface Place {
+interface LabHosts {
   readonly lab: Lab
   readonly address: (host: number) => string
 }
@@ -87,7 +87,7 @@ const CHANGES = {
       return Promise.resolve({ lines: members.map(address), members, others: members, more })
     }
   },
-} as const satisfies Readonly<Record<string, (place: Place) => () => Promise<Asked>>>
+} as const satisfies Readonly<Record<string, (place: LabHosts) => () => Promise<Asked>>>
 
 export type MemberChange = keyof typeof CHANGES
 export const MEMBER_CHANGES = Object.keys(CHANGES) as readonly MemberChange[]

@@ -6,11 +6,11 @@ export const peakMemoryOf = async (
   started: StartedRun,
 ): Promise<{ readonly result: RunResult; readonly peakMib: number }> => {
   let peakMib = 0
-  const look = async (): Promise<void> => {
+  const observe = async (): Promise<void> => {
     const status = await readFile(`/proc/${started.pid}/status`, 'utf8').catch(() => '')
     peakMib = Number(/^VmHWM:\s*(\d+) kB$/m.exec(status)?.[1] ?? peakMib * 1024) / 1024
   }
-  const looking = setInterval(() => void look(), 20)
+  const looking = setInterval(() => void observe(), 20)
   const result = await started.done
   clearInterval(looking)
   return { result, peakMib }

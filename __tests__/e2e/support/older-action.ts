@@ -49,14 +49,14 @@ export const olderAction = async (
     throw new Error(
       `this checkout lacks the commit ${commitOf(revision)}: fetch the history (git fetch --unshallow)`,
     )
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-older-'))
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-older-'))
   const archive = execFileSync('git', git('archive', commitOf(revision), 'action.yml', 'dist', 'templates'), {
     maxBuffer: 64 << 20,
   })
-  execFileSync('tar', ['-x', '-C', folder], { input: archive })
+  execFileSync('tar', ['-x', '-C', dir], { input: archive })
   return {
-    folder,
-    options: { action: join(folder, 'action.yml'), dist: join(folder, 'dist') },
-    remove: () => rm(folder, { recursive: true, force: true }),
+    folder: dir,
+    options: { action: join(dir, 'action.yml'), dist: join(dir, 'dist') },
+    remove: () => rm(dir, { recursive: true, force: true }),
   }
 }

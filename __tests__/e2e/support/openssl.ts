@@ -7,19 +7,19 @@ import type { Lab } from '../../../lab/lab.js'
 
 const call = promisify(execFile)
 
-const inFolder = async <T>(work: (folder: string) => Promise<T>): Promise<T> => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-openssl-'))
+const withTempDir = async <T>(work: (dir: string) => Promise<T>): Promise<T> => {
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-openssl-'))
   try {
-    return await work(folder)
+    return await work(dir)
   } finally {
-    await rm(folder, { recursive: true, force: true })
+    await rm(dir, { recursive: true, force: true })
   }
 }
 
 /** Returns openssl's text form of a certificate. Throws if the CA in `caFile` did not issue it. */
 export const certificateText = (certificate: string, caFile: string): Promise<string> =>
-  inFolder(async (folder) => {
-    const file = join(folder, 'certificate.pem')
+  withTempDir(async (dir) => {
+    const file = join(dir, 'certificate.pem')
     await writeFile(file, certificate)
     await call('openssl', ['verify', '-CAfile', caFile, file])
     return (await call('openssl', ['x509', '-in', file, '-noout', '-text'])).stdout
@@ -65,9 +65,9 @@ export interface Pair {
 }
 
 const signedByLab = ({ ca }: Pick<Lab, 'ca'>, subject: string, usage: string, days = 100): Promise<Pair> =>
-  inFolder(async (folder) => {
+  withTempDir(async (dir) => {
     const [key, request, certificate, extensions] = ['key', 'csr', 'pem', 'ext'].map((name) =>
-      join(folder, name),
+      join(dir, name),
     ) as [string, string, string, string]
     await writeFile(extensions, usage)
     const curve = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes']
@@ -97,8 +97,8 @@ const signedByLab = ({ ca }: Pick<Lab, 'ca'>, subject: string, usage: string, da
 export const foreignCertificate = (
   address: string,
 ): Promise<{ readonly certificate: string; readonly key: string; readonly publicKey: string }> =>
-  inFolder(async (folder) => {
-    const [key, certificate] = [join(folder, 'key'), join(folder, 'pem')]
+  withTempDir(async (dir) => {
+    const [key, certificate] = [join(dir, 'key'), join(dir, 'pem')]
     await call('openssl', [
       'req',
       '-x509',

@@ -15,13 +15,13 @@ export type NodeName = (typeof NODES)[number]
 export const otherThan = (name: NodeName): NodeName => (name === 'p1' ? 'p2' : 'p1')
 
 /** The paths of the two programs. Their companion tools are in the same directories. */
-export interface Programs {
+export interface Binaries {
   readonly patroni: string
   readonly postgres: string
 }
 
 /** Returns the two programs, and why this machine lacks them; `missing` is empty if it has both. */
-export const findPatroni = (): Programs & { readonly missing: string } => {
+export const findPatroni = (): Binaries & { readonly missing: string } => {
   const tools = [findTool('patroni'), findTool('postgresql')]
   const [patroni = '', postgres = ''] = tools.map((tool) => ('path' in tool ? tool.path : ''))
   return {
@@ -70,17 +70,17 @@ export type Patroni = Awaited<ReturnType<typeof startPatroni>>
  * `tls`, they use plain HTTP.
  */
 export const startPatroni = async (
-  programs: Programs,
+  programs: Binaries,
   { addresses, tls }: Pick<Storage, 'addresses'> & Partial<Storage>,
 ) => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-patroni-'))
-  await chown(folder, NOBODY, NOBODY)
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-patroni-'))
+  await chown(dir, NOBODY, NOBODY)
   const bin = dirname(programs.postgres)
-  const env = { PATH: '/usr/bin:/bin', HOME: folder, LD_LIBRARY_PATH: join(bin, '../libraries') }
-  const options = { cwd: folder, env }
+  const env = { PATH: '/usr/bin:/bin', HOME: dir, LD_LIBRARY_PATH: join(bin, '../libraries') }
+  const options = { cwd: dir, env }
   const write = async (name: string, text: string): Promise<string> => {
-    await writeFile(join(folder, name), text)
-    return join(folder, name)
+    await writeFile(join(dir, name), text)
+    return join(dir, name)
   }
   const etcd3 = {
     hosts: addresses.map((address) => `${address}:2379`),
@@ -109,7 +109,7 @@ export const startPatroni = async (
         listen: sql,
         connect_address: sql,
         bin_dir: bin,
-        data_dir: join(folder, name),
+        data_dir: join(dir, name),
         authentication: { superuser: { username: 'postgres' }, replication: { username: 'replicator' } },
         pg_hba: ['host all all 127.0.0.1/32 trust', 'host replication all 127.0.0.1/32 trust'],
         parameters: { unix_socket_directories: '', shared_buffers: '16MB', jit: 'off' },
@@ -132,7 +132,7 @@ export const startPatroni = async (
   /** Replaces the section `etcd3` in the files of both nodes. */
   const setEtcd = async (section: object): Promise<void> => {
     for (const name of NODES) {
-      const settings = JSON.parse(await readFile(join(folder, `${name}.yml`), 'utf8')) as object
+      const settings = JSON.parse(await readFile(join(dir, `${name}.yml`), 'utf8')) as object
       await write(`${name}.yml`, JSON.stringify({ ...settings, etcd3: section }))
     }
   }
@@ -194,11 +194,11 @@ export const startPatroni = async (
   const remove = async (): Promise<void> => {
     await Promise.all([...writers.map(end), ...NODES.map(stop)])
     for (const name of NODES) {
-      const isUp = await readFile(join(folder, name, 'postmaster.pid')).then(Boolean, () => false)
+      const isUp = await readFile(join(dir, name, 'postmaster.pid')).then(Boolean, () => false)
       if (isUp)
         await output('setpriv', [...AS_NOBODY, join(bin, 'pg_ctl'), 'stop', '-m', 'immediate', '-D', name])
     }
-    await rm(folder, { recursive: true, force: true })
+    await rm(dir, { recursive: true, force: true })
   }
 
   try {

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Lab } from '../../../lab/lab.js'
 import { type Ask, base64, type ClientTls, fromBase64, memberGateway } from './member-gateway.js'
 import { etcdctl } from './roll-faults.js'
-import { saidBy } from './sampler.js'
+import { queryStatus } from './sampler.js'
 
 /** For conditions that must come true by themselves, which can be slow on a busy machine. */
 const PATIENCE_MS = 30_000
@@ -75,7 +75,7 @@ export const everyoneLeads = async (lab: Lab, hosts: readonly number[], tls: Cli
     ...memberGateway(addressOf(host), tls, { timeoutMs: ANSWER_MS }),
   }))
   const leads = async (ask: Ask): Promise<boolean> => {
-    const { id, leader } = await saidBy(ask)
+    const { id, leader } = await queryStatus(ask)
     return id === leader
   }
   const leaderNow = async (): Promise<number | undefined> => {
@@ -84,7 +84,7 @@ export const everyoneLeads = async (lab: Lab, hosts: readonly number[], tls: Cli
   }
   try {
     for (const { host, ask } of gateways) {
-      const id = BigInt((await saidBy(ask)).id).toString(16)
+      const id = BigInt((await queryStatus(ask)).id).toString(16)
       await until(`host ${host} to lead`, async () => {
         const leader = await leaderNow()
         if (leader === host) return true

@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { underWrites } from './adopted.js'
-import { clusterAtWork } from './cluster-at-work.js'
+import { runningCluster } from './running-cluster.js'
 import { VERSION } from './lab.js'
 import { expectReadableLog } from './readable-log.js'
 import { etcdctl } from './roll-faults.js'
@@ -30,7 +30,7 @@ export type Restarting = Awaited<ReturnType<typeof clusterWithAuthentication>>
 
 /** Deploys a cluster and enables its authentication. Its runs have only hosts and a login. */
 export const clusterWithAuthentication = async (size: number) => {
-  const cluster = await clusterAtWork(size, VERSION)
+  const cluster = await runningCluster(size, VERSION)
   const { lab, client, addresses } = cluster
   const ask = (...words: readonly string[]) => lab.on(1, `${etcdctl(lab, 1)} ${words.join(' ')}`)
   const certificates = [client.cert, await lab.on(1, 'cat /etc/kubernetes/ssl/etcd.pem')]

@@ -5,7 +5,7 @@ import { expect, onTestFinished } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import { type Lab, mirrorDigests } from '../../../lab/lab.js'
 import type { RunResult, StartOptions } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from './cluster-at-work.js'
+import { type RunningCluster, runningCluster } from './running-cluster.js'
 import { type Disturbance, disturbed, killing } from './kill-at.js'
 import { VERSION } from './lab.js'
 import { putKeys } from './lost-disks.js'
@@ -24,7 +24,7 @@ export type Restorable = Awaited<ReturnType<typeof restorable>>
 
 /** Deploys three members, writes keys below `kept/`, and takes a snapshot. */
 export const restorable = async (version = VERSION, always: Texts = {}) => {
-  const cluster: AtWork = await clusterAtWork(3, version, { 'snapshot-keep': '1000', ...always })
+  const cluster: RunningCluster = await runningCluster(3, version, { 'snapshot-keep': '1000', ...always })
   const { lab, client } = cluster
   const address = (host: number): string => lab.hosts[host - 1]!.address
   await putKeys(cluster, 'kept/', 20)

@@ -20,7 +20,7 @@ export interface KillPoint {
 }
 
 /** Read-only commands, which get one point each. All others, including new ones, count as changes. */
-const LOOKS =
+const READ_ONLY_COMMANDS =
   /^(look |inspect |check whether the initial |list |read |ask |run (etcdctl|etcdutl) (endpoint|member list|alarm|get|snapshot status))/
 
 /** etcd refuses these for some seconds after another change, so the number of retries depends on timing. */
@@ -30,7 +30,7 @@ const SENT_AGAIN = /^run etcdctl member (add|promote|remove)/
 const firstTries = (recorded: readonly Recorded[]): readonly Recorded[] => {
   let last = ''
   return recorded.filter(({ name }) => {
-    if (LOOKS.test(name)) return true
+    if (READ_ONLY_COMMANDS.test(name)) return true
     const isAgain = name === last && SENT_AGAIN.test(name)
     last = name
     return !isAgain
@@ -38,7 +38,7 @@ const firstTries = (recorded: readonly Recorded[]): readonly Recorded[] => {
 }
 
 /** Returns whether the point's command changes something. */
-export const changes = ({ command }: Pick<KillPoint, 'command'>): boolean => !LOOKS.test(command)
+export const changes = ({ command }: Pick<KillPoint, 'command'>): boolean => !READ_ONLY_COMMANDS.test(command)
 
 const RESTARTS = /^restart /
 export const restarts = ({ command }: KillPoint): boolean => RESTARTS.test(command)
@@ -65,7 +65,8 @@ export const killPoints = (all: readonly Recorded[]): readonly KillPoint[] => {
     const turn = (turns.get(name) ?? 0) + 1
     turns.set(name, turn)
     const point = { command: name, turn, turns: total(name) }
-    if (LOOKS.test(name)) return turn === 1 ? [{ ...point, fate: 'orphan', next: 'healed' } as const] : []
+    if (READ_ONLY_COMMANDS.test(name))
+      return turn === 1 ? [{ ...point, fate: 'orphan', next: 'healed' } as const] : []
     const before = armed
     if (ARMS.test(name)) armed = true
     if (CONFIRMS.test(name)) armed = false
@@ -82,7 +83,7 @@ export const killPoints = (all: readonly Recorded[]): readonly KillPoint[] => {
   })
 }
 
-const PLACES = {
+const FATE_LABELS = {
   drop: 'before',
   orphan: 'inside',
   starve: 'inside, before its input:',
@@ -91,7 +92,7 @@ const PLACES = {
 
 /** "inside: restart etcd (2 of 3), next run at once". */
 export const pointName = ({ command, turn, turns, fate, afterMs, next }: KillPoint): string =>
-  `${afterMs === undefined ? '' : `${afterMs} `}${PLACES[fate]} ${command}${turns > 1 ? ` (${turn} of ${turns})` : ''}${next === 'at once' ? ', next run at once' : ''}`
+  `${afterMs === undefined ? '' : `${afterMs} `}${FATE_LABELS[fate]} ${command}${turns > 1 ? ` (${turn} of ${turns})` : ''}${next === 'at once' ? ', next run at once' : ''}`
 
 /**
  * Selects one point during each kind of command, from the middle of the run, and one time during a restart.

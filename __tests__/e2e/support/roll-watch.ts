@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
 import { brokenInvariants, type Outside, type Seen } from '../../invariants/outside.js'
-import type { AtWork } from './cluster-at-work.js'
+import type { RunningCluster } from './running-cluster.js'
 import { startSampler } from './sampler.js'
 import { shownLog } from './shape.js'
 import { readBack, startWriter } from './writers.js'
@@ -25,7 +25,7 @@ export interface PollOptions {
 
 /** Writes through all members and samples their status while `work` runs. Then reads everything back. */
 export const attend = async <T>(
-  { addresses, client }: Pick<AtWork, 'addresses' | 'client'>,
+  { addresses, client }: Pick<RunningCluster, 'addresses' | 'client'>,
   work: () => Promise<T>,
   { answerMs, patienceMs, calm = 1 }: Partial<PollOptions> = {},
 ): Promise<Outside & { readonly result: T }> => {
@@ -63,7 +63,7 @@ export const attend = async <T>(
 
 /** Like `attend`, and also returns which members the run restarted, in order. */
 export const watch = async (
-  cluster: AtWork,
+  cluster: RunningCluster,
   work: () => Promise<RunResult>,
   patience?: Partial<PollOptions>,
 ): Promise<Watched> => {

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Ask, CLIENT_PORT, type ClientTls, memberGateway } from './member-gateway.js'
 
 /** A member's own status, which it reports without asking the others. */
-export interface Said {
+export interface MemberStatus {
   readonly id: string
   readonly cluster: string
   readonly leader: string
@@ -16,7 +16,7 @@ export interface Sample {
   /** The arrival time, in milliseconds of a monotonic clock. */
   readonly at: number
   /** undefined: the member did not answer. */
-  readonly said: Said | undefined
+  readonly said: MemberStatus | undefined
 }
 
 export interface Sampler {
@@ -54,7 +54,7 @@ export const startSampler = (
     const gateway = memberGateway(address, tls, { timeoutMs: answerMs, port })
     while (!stopping.signal.aborted) {
       const next = pause(everyMs)
-      const said = await saidBy(gateway.ask).catch(() => undefined)
+      const said = await queryStatus(gateway.ask).catch(() => undefined)
       samples[index]!.push({ at: performance.now(), said })
       // A restart can be shorter than the pause. A member that stops hangs up, and is then asked at once.
       await Promise.race([next, said ? gateway.hungUp() : pause(DOWN_EVERY_MS)])
@@ -71,7 +71,7 @@ export const startSampler = (
 }
 
 /** Status is answered by the member alone (etcd server/etcdserver/api/v3rpc/maintenance.go Status). */
-export const saidBy = async (ask: Ask): Promise<Said> => {
+export const queryStatus = async (ask: Ask): Promise<MemberStatus> => {
   const answer = (await ask('/v3/maintenance/status', {})) as {
     header: { cluster_id: string; member_id: string; revision: string }
     leader?: string

@@ -104,8 +104,8 @@ const processTexts = async (): Promise<readonly Seen[]> => {
 }
 
 /** Texts of the small files in a folder that were written since this process started. */
-const fileTexts = async (folder: string): Promise<readonly Seen[]> => {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch(() => [])
+const fileTexts = async (dir: string): Promise<readonly Seen[]> => {
+  const entries = await readdir(dir, { recursive: true, withFileTypes: true }).catch(() => [])
   const paths = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name))
   return Promise.all(
     paths.map(async (path): Promise<Seen> => {

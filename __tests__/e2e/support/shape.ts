@@ -5,17 +5,17 @@ import { expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult, type StartOptions } from '../../../lab/runner.js'
 import { resetHosts } from './lab.js'
-import { type Places, worldOf } from './world.js'
+import { type DeployPaths, hostState } from './host-state.js'
 
 /** Creates a tool cache directory, so that only the first run of a test file downloads an archive. */
 export const makeToolCache = async (): Promise<{
   readonly options: StartOptions
   readonly remove: () => Promise<void>
 }> => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-cache-'))
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-cache-'))
   return {
-    options: { env: { RUNNER_TOOL_CACHE: folder } },
-    remove: () => rm(folder, { recursive: true, force: true }),
+    options: { env: { RUNNER_TOOL_CACHE: dir } },
+    remove: () => rm(dir, { recursive: true, force: true }),
   }
 }
 
@@ -39,7 +39,7 @@ export interface Shape {
   readonly hosts: readonly number[]
   readonly inputs: Readonly<Record<string, string>>
   readonly options: StartOptions
-  readonly places?: Places
+  readonly places?: DeployPaths
   /** `false` if the test has already prepared the hosts. */
   readonly reset?: false
 }
@@ -51,7 +51,7 @@ export const deployTwice = async (shape: Shape): Promise<RunResult> => {
   const first = await run(inputs, options)
   passed(first)
   expect(first.outputs['changed']).toBe('true')
-  await settled(shape, await worldOf(lab, hosts, places))
+  await settled(shape, await hostState(lab, hosts, places))
   return first
 }
 
@@ -63,7 +63,7 @@ export const settled = async (
   const again = await run({ ...inputs, 'commit-probe': '0' }, options)
   passed(again)
   expect(again.outputs['changed']).toBe('false')
-  expect(await worldOf(lab, hosts, places)).toEqual(before)
+  expect(await hostState(lab, hosts, places)).toEqual(before)
 }
 
 export interface EtcdctlAt {

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createSecureContext } from 'node:tls'
 import { expect } from 'vitest'
 import { LEDGER, startClients } from '../../../campaign/clients.js'
-import { below, type Connection, connectionTo } from '../../../campaign/etcd.js'
+import { prefixRange, type Connection, connectionTo } from '../../../campaign/etcd.js'
 import type { ClientTls } from './member-gateway.js'
 
 const LEASE_TTL_S = 30
@@ -24,8 +24,8 @@ export const startStreamingClients = async (
   const secureContext = createSecureContext(tls)
   const ways = urls.map((url) => ({ url, secureContext }))
   const anyMember = connectionTo(() => ways)
-  const lease = (await anyMember.ask('Lease/LeaseGrant', { 1: BigInt(LEASE_TTL_S) })).number(2)
-  await anyMember.ask('KV/Put', { 1: LEASED_KEY, 2: 'held', 3: lease })
+  const lease = (await anyMember.call('Lease/LeaseGrant', { 1: BigInt(LEASE_TTL_S) })).number(2)
+  await anyMember.call('KV/Put', { 1: LEASED_KEY, 2: 'held', 3: lease })
   const ended = new AbortController()
   const renewing = renew(anyMember, lease, ended.signal)
   const clients = startClients(
@@ -35,10 +35,10 @@ export const startStreamingClients = async (
   let checked = 0
 
   const expectStoredOn = async (member: Connection, keys: readonly string[]): Promise<void> => {
-    const stored = (await member.ask('KV/Range', below(LEDGER), POLL.timeout)).messages(2)
+    const stored = (await member.call('KV/Range', prefixRange(LEDGER), POLL.timeout)).messages(2)
     const names = new Set(stored.map((pair) => pair.text(1)))
     expect(keys.filter((key) => !names.has(key))).toEqual([])
-    const leased = await member.ask('KV/Range', { 1: LEASED_KEY }, POLL.timeout)
+    const leased = await member.call('KV/Range', { 1: LEASED_KEY }, POLL.timeout)
     expect(leased.message(2).number(6)).toBe(lease)
   }
 
@@ -51,7 +51,7 @@ export const startStreamingClients = async (
       const acknowledged = new Set(keys)
       const events = () => clients.watched.map(({ key }) => key).filter((key) => acknowledged.has(key))
       await expect.poll(events, POLL).toEqual(keys)
-      expect([...clients.takeSeen().downTogether].filter((down) => down.includes(','))).toEqual([])
+      expect([...clients.takeActivity().downTogether].filter((down) => down.includes(','))).toEqual([])
       for (const way of ways) {
         const member = connectionTo(() => [way])
         await expectStoredOn(member, keys).finally(() => member.close())
@@ -68,5 +68,5 @@ export const startStreamingClients = async (
 /** A renewal fails while its member restarts, and the next one goes to another member. */
 const renew = async (member: Connection, lease: bigint, ended: AbortSignal): Promise<void> => {
   for (; !ended.aborted; await sleep(RENEW_EVERY_MS))
-    await member.ask('Lease/LeaseKeepAlive', { 1: lease }).catch(() => undefined)
+    await member.call('Lease/LeaseKeepAlive', { 1: lease }).catch(() => undefined)
 }

@@ -35,7 +35,7 @@ export const plainAnswers = async ({ clientUrls }: LaidOut): Promise<readonly st
 }
 
 /** Does now what the timer of an unconfirmed change would do later, and waits until etcd is back. */
-export const fireRevertTimer = (lab: Lab, host: number): Promise<string> =>
+export const fireRollbackTimer = (lab: Lab, host: number): Promise<string> =>
   lab.on(
     host,
     `unit=etcd-deploy-revert-etcd

@@ -15,15 +15,15 @@ import { passed, shownLog } from '../support/shape.js'
 type Texts = Readonly<Record<string, string>>
 
 let lab: Lab
-let folder: string
+let tempDir: string
 beforeAll(async () => {
   lab = await e2eLab()
-  folder = await mkdtemp(join(tmpdir(), 'clients-'))
-  return () => rm(folder, { recursive: true })
+  tempDir = await mkdtemp(join(tmpdir(), 'clients-'))
+  return () => rm(tempDir, { recursive: true })
 })
 
 const nameless = (name: string): Texts => ({
-  'client-certificates': `${name}=${folder}/${name} login=password`,
+  'client-certificates': `${name}=${tempDir}/${name} login=password`,
 })
 
 describe('a cluster whose members log in with their certificates', () => {
@@ -33,7 +33,7 @@ describe('a cluster whose members log in with their certificates', () => {
     passed(result)
     return result
   }
-  const fileOf = (client: string, file: string) => readFile(join(folder, client, file), 'utf8')
+  const fileOf = (client: string, file: string) => readFile(join(tempDir, client, file), 'utf8')
   const healthAtEndpoints = async (client: string): Promise<Texts> => ({
     ...Object.fromEntries(Object.entries(inputs).filter(([name]) => !/^(hosts|ssh-)/.test(name))),
     operation: 'health',
@@ -48,7 +48,7 @@ describe('a cluster whose members log in with their certificates', () => {
     await succeed({
       authentication: 'true',
       users: 'app: { read: [/app/, /secret/] }\nops: { root: true }',
-      'client-certificates': `app=${folder}/app\nops=${folder}/ops`,
+      'client-certificates': `app=${tempDir}/app\nops=${tempDir}/ops`,
     })
   })
 
@@ -58,7 +58,7 @@ describe('a cluster whose members log in with their certificates', () => {
       const base = operation === 'endpoints' ? await healthAtEndpoints('ops') : { ...inputs, operation }
       const result = await run({ ...base, ...nameless(operation) })
       expect(kindsOf(result), shownLog(result)).toEqual(['members-name-lent'])
-      expect(existsSync(join(folder, operation))).toBe(false)
+      expect(existsSync(join(tempDir, operation))).toBe(false)
     },
   )
 

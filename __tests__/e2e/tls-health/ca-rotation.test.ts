@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { type RunResult, start } from '../../../lab/runner.js'
 import { brokenSafety } from '../../invariants/outside.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { kindsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import type { ClientTls } from '../support/member-gateway.js'
@@ -21,8 +21,8 @@ const FINISH = { 'ca-rotation': 'finish' }
 /** Printed by a hook that runs only in rolling restarts, once the first member is confirmed. */
 const ONE_ROLLED = 'one member is rolled'
 
-let cluster: AtWork
-let folder: string
+let cluster: RunningCluster
+let tempDir: string
 /** PEM. */
 let old = ''
 let young = ''
@@ -50,14 +50,14 @@ const authorities = (): Promise<readonly string[]> =>
   )
 
 shareUntilFailure(async () => {
-  cluster = await clusterAtWork(3, VERSION)
-  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-clients-'))
+  cluster = await runningCluster(3, VERSION)
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-clients-'))
   const { ca } = cluster.lab
   old = await readFile(ca.certFile, 'utf8')
   young = await readFile(ca.ecdsaCertFile, 'utf8')
   asked = { 'ca-cert': young, 'ca-key': await readFile(ca.ecdsaKeyFile, 'utf8') }
   return async () => {
-    await rm(folder, { recursive: true, force: true })
+    await rm(tempDir, { recursive: true, force: true })
     await cluster.leave()
   }
 })
@@ -79,7 +79,7 @@ const trustBoth = async (): Promise<ClientTls> => {
     cluster,
     async () => {
       await killedAt(ONE_ROLLED)
-      return go({ 'client-certificates': `backup=${join(folder, 'backup')}` })
+      return go({ 'client-certificates': `backup=${join(tempDir, 'backup')}` })
     },
     PATIENCE,
   )
@@ -93,7 +93,7 @@ const trustBoth = async (): Promise<ClientTls> => {
 
   const [ca, cert, key] = await Promise.all(
     ['ca.crt', 'client.crt', 'client.key'].map(async (file) => {
-      const path = join(folder, 'backup', file)
+      const path = join(tempDir, 'backup', file)
       expect((await stat(path)).mode & 0o777).toBe(0o600)
       return readFile(path, 'utf8')
     }),

@@ -9,14 +9,14 @@ import { certificateText } from '../support/openssl.js'
 import { refused } from '../support/refusal.js'
 import { deployTwice, makeToolCache, passed, settled } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 
 const CERTIFICATE = 'cat /etc/kubernetes/ssl/etcd.pem'
 const PROCESS = 'systemctl show -p MainPID -p ExecMainStartTimestampMonotonic etcd'
 
 let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>
-let folder: string
+let tempDir: string
 /** For one member, without the key of the CA. */
 let inputs: Record<string, string>
 /** Uses openssl as the external signer. `more` adds arguments that deviate from the request. */
@@ -27,7 +27,7 @@ const signer = (more = ''): string =>
 beforeAll(async () => {
   lab = await e2eLab()
   cache = await makeToolCache()
-  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-signer-'))
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-signer-'))
   inputs = { ...(await lab.inputs([1], VERSION)), 'ca-key': '', 'certificate-days': '300' }
 })
 shareUntilFailure(async () => {
@@ -36,7 +36,7 @@ shareUntilFailure(async () => {
 })
 afterAll(async () => {
   await cache?.remove()
-  await rm(folder, { recursive: true, force: true })
+  await rm(tempDir, { recursive: true, force: true })
 })
 
 const FAULTY = [
@@ -55,7 +55,7 @@ test.each(FAULTY)(
 )
 
 test('plan never calls ca-sign-command, and deploy uses it to bootstrap and to renew', async () => {
-  const called = join(folder, 'called')
+  const called = join(tempDir, 'called')
   const given = { ...inputs, 'ca-sign-command': `touch ${called}; ${signer()}` }
   expect((await run({ ...given, operation: 'plan' }, cache.options)).outputs['plan-kind']).toBe('bootstrap')
   await expect(access(called)).rejects.toThrow()
@@ -72,5 +72,5 @@ test('plan never calls ca-sign-command, and deploy uses it to bootstrap and to r
     'DNS:etcd.example.com',
   )
   expect(await lab.on(1, PROCESS)).toBe(process)
-  await settled({ lab, hosts: [1], inputs: renewed, options: cache.options }, await worldOf(lab, [1]))
+  await settled({ lab, hosts: [1], inputs: renewed, options: cache.options }, await hostState(lab, [1]))
 })

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
-import { outsideClient } from '../support/cluster-at-work.js'
+import { outsideClient } from '../support/running-cluster.js'
 import { IS_LONG_RUN, longUnless } from '../../long.js'
 import { kindsOf, reportOf } from '../support/findings.js'
 import { e2eLab, missingIn, newestIn, OLD, resetHosts, VERSION } from '../support/lab.js'
@@ -9,7 +9,7 @@ import { base64, type ClientTls, memberGateway } from '../support/member-gateway
 import { clientCertificate } from '../support/openssl.js'
 import { failed } from '../support/refusal.js'
 import { etcdctl, makeToolCache, passed, shownLog } from '../support/shape.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 import { startWriter } from '../support/writers.js'
 
 const HOSTS = [1, 2, 3]
@@ -18,7 +18,7 @@ const PATIENCE_MS = 10_000
 /** The most rounds of twenty writes, until the recreated cluster has more log entries than the original. */
 const MAX_TURNS = 60
 /** The raft term of a cluster that has had exactly one election. */
-const FOUNDED = 2
+const FIRST_TERM = 2
 /** Attempts to get both clusters without a further election. */
 const MAX_TRIES = 5
 
@@ -111,7 +111,7 @@ const refound = async (): Promise<boolean> => {
     await write(first, `turn-${turn}/`, 20)
     has = await logOf(first)
   }
-  if (had.term !== FOUNDED || has.term !== FOUNDED) return false
+  if (had.term !== FIRST_TERM || has.term !== FIRST_TERM) return false
   await lab.on(survivor, 'systemctl start --no-block etcd')
   const joined = async (): Promise<boolean> =>
     (await lab.on(survivor, 'systemctl is-active etcd || true')).trim() === 'active'
@@ -151,7 +151,7 @@ for (const [name, release] of RELEASES) {
       cluster = await deployed(version)
     }
     const { inputs, overSsh, fromRunner } = cluster
-    const before = await worldOf(lab, HOSTS)
+    const before = await hostState(lab, HOSTS)
 
     const health = failed(await go(overSsh))
     expectDiverged(health, 'data')
@@ -167,7 +167,7 @@ for (const [name, release] of RELEASES) {
     expectDiverged(failed(await go(change)), 'data-diverged')
     expectDiverged(await go({ ...change, operation: 'plan' }), 'data-diverged')
 
-    expect(await worldOf(lab, HOSTS)).toEqual(before)
+    expect(await hostState(lab, HOSTS)).toEqual(before)
   })
 }
 

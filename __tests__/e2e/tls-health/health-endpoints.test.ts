@@ -109,10 +109,10 @@ test('health uses the etcdctl on PATH without downloading one', async () => {
 test('health does not run an etcdctl that was planted in the tool cache after an earlier job', async () => {
   // This is the earlier job.
   passed(await health([1]))
-  const folder = cache.options.env?.['RUNNER_TOOL_CACHE'] ?? ''
-  const names = (await readdir(folder, { recursive: true })).filter((name) => basename(name) === 'etcdctl')
+  const dir = cache.options.env?.['RUNNER_TOOL_CACHE'] ?? ''
+  const names = (await readdir(dir, { recursive: true })).filter((name) => basename(name) === 'etcdctl')
   expect(names).toHaveLength(1)
-  const [planted, ran] = [join(folder, names[0]!), join(folder, 'it-ran')]
+  const [planted, ran] = [join(dir, names[0]!), join(dir, 'it-ran')]
   await rm(planted)
   await writeFile(planted, `#!/bin/sh\ntouch ${ran}\nexec ${join(tools, 'etcdctl')} "$@"\n`, { mode: 0o755 })
   passed(await health(HOSTS))
@@ -138,15 +138,15 @@ test.each([
 })
 
 test('health skips an etcdctl on PATH that cannot run on this machine', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-path-'))
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-path-'))
   try {
-    await writeFile(join(folder, 'etcdctl'), '\x7fELF of another machine', { mode: 0o755 })
-    const result = await health([1], {}, `${folder}${delimiter}${path}`)
+    await writeFile(join(dir, 'etcdctl'), '\x7fELF of another machine', { mode: 0o755 })
+    const result = await health([1], {}, `${dir}${delimiter}${path}`)
     passed(result)
     expect(result.log).toMatch(/etcdctl cannot be used .*exit status [1-9]/)
     expect(result.log).toContain(`from etcd ${VERSION}`)
   } finally {
-    await rm(folder, { recursive: true, force: true })
+    await rm(dir, { recursive: true, force: true })
   }
 })
 

@@ -10,7 +10,7 @@ import { describedCluster, type OwnCluster, release } from '../smoke/own-cluster
 import { approving, HOSTS, onAll, thrice } from '../smoke/runs.js'
 import { servedCertificates } from '../smoke/served.js'
 import { inLongRuns, story } from '../smoke/story.js'
-import { outsideClient } from '../support/cluster-at-work.js'
+import { outsideClient } from '../support/running-cluster.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { FROM } from '../support/roll-faults.js'
 import { passed, succeeded } from '../support/shape.js'
@@ -19,22 +19,22 @@ const root = makeCa({ subject: '/CN=root' })
 const intermediate = makeCa({ subject: '/CN=one', issuer: root, days: 500 })
 
 let lab: Lab
-let folder: string
+let tempDir: string
 let cluster: OwnCluster
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-intermediate-'))
+  tempDir = await mkdtemp(join(tmpdir(), 'etcd-deploy-intermediate-'))
   const blank = await e2eLab(HOSTS.length)
   await blankHosts(blank, HOSTS)
   const { certPem, keyPem } = intermediate
   lab = { ...blank, ca: { ...blank.ca, certFile: fileWith(certPem), keyFile: fileWith(keyPem) } }
   const inputs = { ...(await lab.inputs(HOSTS, FROM)), 'ca-cert': certPem, 'ca-key': keyPem }
   const { cert, key } = await outsideClient(lab)
-  cluster = describedCluster(lab, folder, inputs, { ca: root.certPem, cert: cert + certPem, key })
+  cluster = describedCluster(lab, tempDir, inputs, { ca: root.certPem, cert: cert + certPem, key })
 })
 afterAll(async () => {
   removeFiles()
-  await rm(folder, { recursive: true, force: true })
+  await rm(tempDir, { recursive: true, force: true })
 })
 
 /** A failed TLS connection does not fail a write probe: it falls back to etcdctl. */
@@ -87,8 +87,8 @@ step('an approved upgrade loses no write', async () => {
 })
 
 step('an issued client certificate works for health and backup through endpoints', async () => {
-  passed(await cluster.go('health', { 'client-certificates': `monitor=${folder}/monitor` }))
-  const read = (name: string) => readFile(join(folder, 'monitor', name), 'utf8')
+  passed(await cluster.go('health', { 'client-certificates': `monitor=${tempDir}/monitor` }))
+  const read = (name: string) => readFile(join(tempDir, 'monitor', name), 'utf8')
   const inputs = {
     ...release(lab, VERSION),
     endpoints: cluster.addresses.map((address) => `https://${address}:2379`).join('\n'),
@@ -101,7 +101,7 @@ step('an issued client certificate works for health and backup through endpoints
   expect(health.outputs['certificate-days-left']).toBe('499')
   succeeded(
     await run(
-      { ...inputs, operation: 'backup', 'snapshot-download': join(folder, 'copies') },
+      { ...inputs, operation: 'backup', 'snapshot-download': join(tempDir, 'copies') },
       cluster.options,
     ),
   )

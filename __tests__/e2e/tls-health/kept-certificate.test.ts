@@ -22,7 +22,7 @@ const inputsFor = async (version: string) => ({
 })
 
 /** Signs the certificate of host 3 again, with two oddities that the old release and the CA accept. */
-const placeOddCertificate = async (): Promise<void> => {
+const installOddCertificate = async (): Promise<void> => {
   const extensions = [
     `subjectAltName=IP:${lab.hosts[2]!.address},IP:127.0.0.1,DNS:localhost,email:etcd@old.test`,
     // Go rejects a repeated policy from 1.24 on (crypto/x509/parser.go).
@@ -63,7 +63,7 @@ shareUntilFailure(async () => {
   await resetHosts(lab)
   inputs = await inputsFor(OLD)
   passed(await run(inputs))
-  await placeOddCertificate()
+  await installOddCertificate()
   return () => resetHosts(lab)
 })
 

@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { VERSION } from '../support/lab.js'
 import { moveLeaderTo } from '../support/leader.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed } from '../support/shape.js'
 
 test("health reports a missing peer connection, but not a working one that etcd's metrics show as inactive", async () => {
-  const cluster = await clusterAtWork(3, VERSION)
+  const cluster = await runningCluster(3, VERSION)
   onTestFinished(cluster.leave)
   const { lab, addresses, name } = cluster
   const ask = (words: string, host = 1) => lab.on(host, `${etcdctl(lab, host)} ${words}`)

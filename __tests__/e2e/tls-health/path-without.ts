@@ -9,14 +9,14 @@ import { delimiter, join } from 'node:path'
 export const pathWithout = async (
   ...names: readonly string[]
 ): Promise<{ readonly path: string; readonly remove: () => Promise<void> }> => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-without-'))
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-without-'))
   const linked = new Set(names)
   for (const from of (process.env['PATH'] ?? '').split(delimiter)) {
     for (const name of from === '' ? [] : await readdir(from).catch(() => [])) {
       if (linked.has(name)) continue
       linked.add(name)
-      await symlink(join(from, name), join(folder, name))
+      await symlink(join(from, name), join(dir, name))
     }
   }
-  return { path: folder, remove: () => rm(folder, { recursive: true, force: true }) }
+  return { path: dir, remove: () => rm(dir, { recursive: true, force: true }) }
 }

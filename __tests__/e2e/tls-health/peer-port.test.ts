@@ -1,7 +1,7 @@
 import { get } from 'node:https'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { kindsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { olderAction } from '../support/older-action.js'
@@ -11,10 +11,10 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack, startWriter } from '../support/writers.js'
 
 describe('the peer port', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION, { 'certificate-key': 'ecdsa-p256' })
+    cluster = await runningCluster(3, VERSION, { 'certificate-key': 'ecdsa-p256' })
     return () => cluster.leave()
   })
 

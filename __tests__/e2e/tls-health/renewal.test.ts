@@ -4,7 +4,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { start } from '../../../lab/runner.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { downtimes } from '../../invariants/outside.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { expiredPair } from '../support/openssl.js'
@@ -29,10 +29,10 @@ const WAITS_FOR_PEERS = until('ss -Hltn | grep -q ":2380 "')
 const HAS_ENDED = until('systemctl show -P SubState etcd | grep -Eqx "auto-restart|failed"')
 const PROCESS = 'systemctl show -p MainPID -p ExecMainStartTimestampMonotonic etcd'
 
-let cluster: AtWork
+let cluster: RunningCluster
 
 /** Replaces a member's certificate and key, keeping the files' owner. */
-const place = async (
+const installCertificate = async (
   host: number,
   pair: { readonly certificate: string; readonly key: string },
 ): Promise<void> => {
@@ -51,7 +51,7 @@ const expectBack = async (processes: readonly string[] | undefined): Promise<voi
 
 describe('certificates of three members', () => {
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(HOSTS.length, VERSION)
+    cluster = await runningCluster(HOSTS.length, VERSION)
     return () => cluster.leave()
   })
 
@@ -83,7 +83,8 @@ describe('certificates of three members', () => {
   })
 
   test('are renewed without a quorum if all have expired, and the members recover without a restart', async () => {
-    for (const host of HOSTS) await place(host, await expiredPair(cluster.lab, cluster.addresses[host - 1]!))
+    for (const host of HOSTS)
+      await installCertificate(host, await expiredPair(cluster.lab, cluster.addresses[host - 1]!))
     await cluster.onAll(`${RESTARTED}; ${WAITS_FOR_PEERS}`)
     const processes = await cluster.onAll(PROCESS)
     const planned = await cluster.go(VERSION, { operation: 'plan' })

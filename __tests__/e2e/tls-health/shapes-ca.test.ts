@@ -5,7 +5,7 @@ import { run } from '../../../lab/runner.js'
 import { e2eLab, VERSION } from '../support/lab.js'
 import { certificateText } from '../support/openssl.js'
 import { deployTwice, makeToolCache, passed, shownLog } from '../support/shape.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 
 let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>
@@ -54,11 +54,11 @@ test('deploys with a base64-encoded CA, a PKCS#1 key and additional SANs', async
   expect(text).toContain(`IP Address:${lab.hosts[0]?.address}`)
 
   // Another encoding of the same CA key is not a change.
-  const before = await worldOf(lab, [1])
+  const before = await hostState(lab, [1])
   for (const key of [pkcs1, inputs['ca-key'] ?? '']) {
     const again = await run({ ...inputs, ...sans, 'ca-key': key }, cache.options)
     passed(again)
     expect(again.outputs['changed']).toBe('false')
   }
-  expect(await worldOf(lab, [1])).toEqual(before)
+  expect(await hostState(lab, [1])).toEqual(before)
 })

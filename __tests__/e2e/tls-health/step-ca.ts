@@ -25,15 +25,15 @@ export interface StepCa {
 
 /** `tools`: paths of `step` and `step-ca`. */
 export const startStepCa = async (tools: readonly string[]): Promise<StepCa> => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-step-ca-'))
+  const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-step-ca-'))
   const PATH = [...tools.map(dirname), process.env['PATH']].join(':')
-  const [host, runner] = ['host', 'runner'].map((name) => ({ PATH, HOME: join(folder, name) }))
+  const [host, runner] = ['host', 'runner'].map((name) => ({ PATH, HOME: join(dir, name) }))
   for (const { HOME } of [host!, runner!]) await mkdir(HOME)
   const shell = async (line: string, env: Readonly<Record<string, string>>): Promise<string> =>
     (await promisify(execFile)('bash', ['-e', '-c', line], { env, cwd: env['HOME'] })).stdout
 
   const address = `127.0.0.1:${await freePort()}`
-  await writeFile(join(folder, 'password'), PASSWORD)
+  await writeFile(join(dir, 'password'), PASSWORD)
   await shell(
     `step ca init --deployment-type standalone --name Example --dns 127.0.0.1 --address ${address} \
     --provisioner ci --password-file ../password`,
@@ -41,7 +41,7 @@ export const startStepCa = async (tools: readonly string[]): Promise<StepCa> => 
   )
   const authority = join(host!.HOME, '.step/certs')
   const root = join(authority, 'root_ca.crt')
-  const caFile = join(folder, 'ca.pem')
+  const caFile = join(dir, 'ca.pem')
   await writeFile(
     caFile,
     (await readFile(join(authority, 'intermediate_ca.crt'), 'utf8')) + (await readFile(root, 'utf8')),
@@ -68,7 +68,7 @@ export const startStepCa = async (tools: readonly string[]): Promise<StepCa> => 
   }
   await restart()
   return {
-    folder,
+    folder: dir,
     caFile,
     restart,
     runner: runner!,
@@ -80,7 +80,7 @@ export const startStepCa = async (tools: readonly string[]): Promise<StepCa> => 
     },
     close: async () => {
       await stop()
-      await rm(folder, { recursive: true, force: true })
+      await rm(dir, { recursive: true, force: true })
     },
   }
 }

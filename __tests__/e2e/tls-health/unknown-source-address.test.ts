@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { processes } from '../support/lost-disks.js'
@@ -14,22 +14,22 @@ const connectingFrom = (source: string, others: readonly string[]): string =>
   ].join(' && ')
 
 /** Waits until the current etcd process has logged `what` this many times. */
-const untilSaid = (what: string, times: number): string =>
+const untilLogged = (what: string, times: number): string =>
   `timeout 120 sh -c 'until [ $(journalctl -q --output=cat _PID=$(systemctl show -P MainPID etcd) | grep -c "${what}") -ge ${times} ]; do sleep 0.3; done'`
 
 describe('a member that connects from an address which its certificate lacks', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   const sourceOf = (address: string, more: number): string =>
     address.replace(/\d+$/, (last) => String(Number(last) + more))
   let source: string
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     const [address = '', ...others] = cluster.addresses
     source = sourceOf(address, 100)
     await cluster.lab.on(1, `${connectingFrom(source, others)} && systemctl restart etcd`)
     // Connections that the others opened to it keep it active for a few seconds.
-    await cluster.lab.on(1, untilSaid('peer became inactive', others.length))
+    await cluster.lab.on(1, untilLogged('peer became inactive', others.length))
     return () => cluster.leave()
   })
 
@@ -64,7 +64,7 @@ describe('a member that connects from an address which its certificate lacks', (
     }
     await cluster.onAll('systemctl restart --no-block etcd')
     await cluster.onAll(
-      `timeout 120 sh -c 'until [ $(systemctl show -P ActiveState etcd) = activating ]; do sleep 0.3; done'; ${untilSaid('rejected connection', 2)}`,
+      `timeout 120 sh -c 'until [ $(systemctl show -P ActiveState etcd) = activating ]; do sleep 0.3; done'; ${untilLogged('rejected connection', 2)}`,
     )
     const refused = await cluster.go(VERSION, { 'certificate-sans': source })
     for (const host of hosts) {

@@ -10,7 +10,7 @@ import { run, type RunResult } from '../../../lab/runner.js'
 import { readPage } from '../../docs/markdown.js'
 import { textOf } from '../../docs/pages.js'
 import { adopt, type Adopted } from '../support/adopted.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { gatewayClient } from '../support/gateway-client.js'
 import { disturbed, killing } from '../support/kill-at.js'
@@ -22,8 +22,8 @@ import { authenticationIsOn, LEFT_OF_SWITCH, newPassword } from '../support/user
 
 type Texts = Readonly<Record<string, string>>
 
-const PROOF = 'test the logins'
-const KILLED_IN_PROOF = { command: PROOF, turn: 1, act: killing({ fate: 'drop' }) }
+const LOGIN_CHECK = 'test the logins'
+const KILLED_IN_LOGIN_CHECK = { command: LOGIN_CHECK, turn: 1, act: killing({ fate: 'drop' }) }
 
 let lab: Lab
 beforeAll(async () => {
@@ -36,13 +36,13 @@ describe('users and authentication in a cluster that the action created', () => 
   const [password, nextPassword] = [newPassword(), newPassword()]
   const users = (prefixes: string) =>
     `app: { login: password, readwrite: [/app/], read: ${prefixes} }\nsystem:api: { write: /registry/, read: '*' }`
-  const wish = { users: users('/shared/'), 'user-passwords': `app=${password}`, authentication: 'true' }
-  const changed = { ...wish, users: users('[/other/, /é/]'), 'user-passwords': `app=${nextPassword}` }
+  const requested = { users: users('/shared/'), 'user-passwords': `app=${password}`, authentication: 'true' }
+  const changed = { ...requested, users: users('[/other/, /é/]'), 'user-passwords': `app=${nextPassword}` }
   const login = { 'etcd-user': 'root', 'etcd-password': randomUUID() }
   const noLogin = { 'etcd-user': '', 'etcd-password': '' }
   const asRoot = () => `${etcdctl(lab, 1)} --dial-timeout=10s --user=root:${login['etcd-password']}`
-  let cluster: AtWork
-  let folder: string
+  let cluster: RunningCluster
+  let dir: string
 
   const succeed = async (more: Texts): Promise<RunResult> => {
     const result = await cluster.go(newestIn(lab), more)
@@ -55,27 +55,27 @@ describe('users and authentication in a cluster that the action created', () => 
   const isOn = () => authenticationIsOn(lab, etcdctl(lab, 1))
   const appWith = async (word: string) => {
     const [ca, cert, key] = await Promise.all(
-      ['ca.crt', 'client.crt', 'client.key'].map((file) => readFile(join(folder, file))),
+      ['ca.crt', 'client.crt', 'client.key'].map((file) => readFile(join(dir, file))),
     )
     const urls = cluster.addresses.map((address) => `https://${address}:2379`)
     return gatewayClient({ name: 'app', password: word, urls, tls: { ca, cert, key } })
   }
 
   beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'clients-'))
+    dir = await mkdtemp(join(tmpdir(), 'clients-'))
     const first = {
-      users: wish.users,
+      users: requested.users,
       'user-passwords': 'app=not-yet',
-      'client-certificates': `app=${folder}`,
+      'client-certificates': `app=${dir}`,
     }
-    cluster = await clusterAtWork(3, newestIn(lab), login)
+    cluster = await runningCluster(3, newestIn(lab), login)
     await succeed(first)
-    return () => Promise.all([rm(folder, { recursive: true }), cluster.leave()])
+    return () => Promise.all([rm(dir, { recursive: true }), cluster.leave()])
   })
 
   test('one approved run restarts the members and enables authentication without failing a request, and the next changes nothing', async () => {
-    const both = { ...wish, 'etcd-args': '--max-txn-ops=256' }
-    const refused = await cluster.go(newestIn(lab), { ...wish, ...noLogin, operation: 'plan' })
+    const both = { ...requested, 'etcd-args': '--max-txn-ops=256' }
+    const refused = await cluster.go(newestIn(lab), { ...requested, ...noLogin, operation: 'plan' })
     expect(kindsOf(refused), shownLog(refused)).toEqual(['members-name-lent'])
     const { 'plan-digest': digest = '' } = await planBlind(both)
     const app = await appWith(password)
@@ -92,7 +92,7 @@ describe('users and authentication in a cluster that the action created', () => 
   })
 
   test('a plan made without the passwords can approve a deploy that changes a password and permissions', async () => {
-    await succeed({ ...wish, 'etcd-args': '--max-txn-ops=256' })
+    await succeed({ ...requested, 'etcd-args': '--max-txn-ops=256' })
     const asked = { ...changed, 'etcd-args': '--max-txn-ops=256' }
     const { 'plan-digest': digest = '' } = await planBlind(asked)
     await succeed({ ...asked, 'expect-plan': digest })
@@ -110,13 +110,13 @@ describe('users and authentication in a cluster that the action created', () => 
 
   test("a deploy warns if the members' CN has become an etcd user, whose permissions JSON gateway clients get", async () => {
     await lab.on(1, `${asRoot()} user add etcd --no-password && ${asRoot()} user grant-role etcd root`)
-    const { log } = await succeed({ ...wish, 'etcd-args': '--max-txn-ops=256' })
+    const { log } = await succeed({ ...requested, 'etcd-args': '--max-txn-ops=256' })
     expect(log).toMatch(/lends it that name[^]*can be bypassed at the JSON gateway/)
     await lab.on(1, `${asRoot()} user delete etcd`)
   })
 
   test('a deploy disables authentication on request, and turns it off again if the login test fails after enabling it', async () => {
-    const asked = { ...wish, 'etcd-args': '--max-txn-ops=256' }
+    const asked = { ...requested, 'etcd-args': '--max-txn-ops=256' }
     await succeed({ ...asked, authentication: 'false' })
     expect(await isOn()).toBe(false)
     const gates = await openGates(lab, [1, 2, 3])
@@ -124,7 +124,7 @@ describe('users and authentication in a cluster that the action created', () => 
     let widening: Promise<unknown> | undefined
     gates.decide(async ({ name }) => {
       const words = 'role grant-permission --prefix etcd-deploy:app readwrite /shared/'
-      if (name === PROOF) await (widening ??= lab.on(1, `${asRoot()} ${words}`))
+      if (name === LOGIN_CHECK) await (widening ??= lab.on(1, `${asRoot()} ${words}`))
       return 'run' as const
     })
     const result = await cluster.go(newestIn(lab), asked)
@@ -146,7 +146,7 @@ describe('users and authentication in a cluster that the action created', () => 
 
 describe('enabling password authentication in an adopted plain HTTP cluster', () => {
   const [own, password] = [newPassword(), newPassword()]
-  const wish = {
+  const requested = {
     users: 'app: { login: password, readwrite: /app/ }',
     'user-passwords': `app=${password}`,
     authentication: 'true',
@@ -157,8 +157,8 @@ describe('enabling password authentication in an adopted plain HTTP cluster', ()
   const isOn = () => authenticationIsOn(lab, `$(command -v etcdctl) --endpoints=${cluster.clientUrls[0]}`)
   const killInProof = async (more: Texts): Promise<RunResult> => {
     const gates = await openGates(lab, [1])
-    const inputs = { ...cluster.inputs, ...wish, ...more }
-    const result = await disturbed(gates, inputs, KILLED_IN_PROOF, {
+    const inputs = { ...cluster.inputs, ...requested, ...more }
+    const result = await disturbed(gates, inputs, KILLED_IN_LOGIN_CHECK, {
       post: false,
       env: { RUNNER_DEBUG: '1' },
     })
@@ -211,19 +211,21 @@ describe('enabling password authentication in an adopted plain HTTP cluster', ()
     await killInProof({ 'health-timeout': '1h' })
     await lab.on(1, 'systemctl stop "etcd-deploy-authentication-*"')
     const app = gatewayClient({ name: 'app', password, urls: cluster.clientUrls, tls: {} })
-    const { log, report, summary } = await cluster.succeed('deploy', wish)
+    const { log, report, summary } = await cluster.succeed('deploy', requested)
     expect(log).toMatch(/authentication is off again[^]*logins and permissions are as declared/)
     expect(log).not.toContain('not tested')
     expect(JSON.stringify([report, summary])).not.toContain(password.slice(0, 16))
-    expect((await app.underWrites(() => cluster.succeed('deploy', wish))).outputs['changed']).toBe('false')
+    expect((await app.underWrites(() => cluster.succeed('deploy', requested))).outputs['changed']).toBe(
+      'false',
+    )
     await expectNothingLeft()
-    await cluster.succeed('deploy', { ...wish, authentication: 'false' })
+    await cluster.succeed('deploy', { ...requested, authentication: 'false' })
   })
 })
 
 test('a cluster with plain HTTP gets TLS, users and authentication in one approved run', async () => {
   const cluster = await adopt(lab, 'plain-http', [1])
-  const wish = {
+  const requested = {
     'ca-cert': cluster.ca.certificate,
     'ca-key': cluster.ca.key,
     'certificate-key': 'ecdsa-p256',
@@ -232,10 +234,10 @@ test('a cluster with plain HTTP gets TLS, users and authentication in one approv
     users: 'api: { readwrite: /registry/ }',
     authentication: 'true',
   }
-  const { outputs } = await cluster.succeed('plan', { ...wish, 'ca-key': '' })
-  const { log } = await cluster.succeed('deploy', { ...wish, 'expect-plan': outputs['plan-digest']! })
+  const { outputs } = await cluster.succeed('plan', { ...requested, 'ca-key': '' })
+  const { log } = await cluster.succeed('deploy', { ...requested, 'expect-plan': outputs['plan-digest']! })
   expect(log).toContain('logins and permissions are as declared')
-  expect((await cluster.succeed('plan', wish)).outputs['plan-kind']).toBe('none')
+  expect((await cluster.succeed('plan', requested)).outputs['plan-kind']).toBe('none')
 })
 
 describe('a new cluster gets the users of docs/authentication.md in its first run', () => {
@@ -243,13 +245,13 @@ describe('a new cluster gets the users of docs/authentication.md in its first ru
     await resetHosts(lab, [1])
     const [example] = readPage(textOf('docs/authentication.md')).blocks
     const { users, authentication } = parse(example!.text) as { users: object; authentication: boolean }
-    const wish = {
+    const requested = {
       users: stringify(users),
       authentication: String(authentication),
       'user-passwords': `patroni=${newPassword()}`,
     }
     const login = { 'etcd-user': 'root', 'etcd-password': newPassword() }
-    const inputs = { ...(await lab.inputs([1], version)), ...wish, ...login }
+    const inputs = { ...(await lab.inputs([1], version)), ...requested, ...login }
     const { outputs } = await run({ ...inputs, operation: 'plan', 'ca-key': '' })
     const result = await run({ ...inputs, 'expect-plan': outputs['plan-digest']! })
     passed(result)
@@ -264,10 +266,12 @@ describe('a new cluster gets the users of docs/authentication.md in its first ru
 describe('authentication in adopted TLS clusters', { tags: ['long'] }, () => {
   test('is enabled for kubespray, where each member has its own CN', async () => {
     const cluster = await adopt(lab, 'kubespray')
-    const wish = { users: 'api: { readwrite: /registry/ }', authentication: 'true' }
-    expect((await cluster.refusal('deploy', { ...wish, 'ca-key': '' })).failure).toContain('ca-key is empty')
-    await cluster.succeed('deploy', wish)
-    expect((await cluster.succeed('plan', wish)).outputs['plan-kind']).toBe('none')
+    const requested = { users: 'api: { readwrite: /registry/ }', authentication: 'true' }
+    expect((await cluster.refusal('deploy', { ...requested, 'ca-key': '' })).failure).toContain(
+      'ca-key is empty',
+    )
+    await cluster.succeed('deploy', requested)
+    expect((await cluster.succeed('plan', requested)).outputs['plan-kind']).toBe('none')
     await cluster.expectFilesUnchanged()
   })
 
@@ -282,14 +286,14 @@ describe('authentication in adopted TLS clusters', { tags: ['long'] }, () => {
       'role grant-permission pg --prefix readwrite /pg/',
     ]
     for (const line of [...byHand, 'user grant-role pg pg']) await cluster.etcdctl(...line.split(' '))
-    const wish = {
+    const requested = {
       users: 'pg: { login: password, readwrite: /pg/ }',
       'user-passwords': `pg=${newPassword()}`,
       authentication: 'true',
     }
-    expect(kindsOf(await cluster.refusal('plan', wish))).toEqual(['no-login-of-action'])
+    expect(kindsOf(await cluster.refusal('plan', requested))).toEqual(['no-login-of-action'])
     const login = { 'etcd-user': 'admin', 'etcd-password': newPassword() }
-    expect((await cluster.succeed('deploy', { ...wish, ...login })).log).not.toContain('not tested')
+    expect((await cluster.succeed('deploy', { ...requested, ...login })).log).not.toContain('not tested')
     expect(await cluster.etcdctl(`--user=admin:${login['etcd-password']}`, 'role', 'list')).toBe('pg\n')
   })
 })

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { advisedInputs, kindsOf } from '../support/findings.js'
 import { labCommand, LATEST } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
@@ -9,7 +9,7 @@ const [OLD, NEW] = LATEST
 const CRASHED = 'crashed-since-change'
 
 test("a member's crash during a minor upgrade blocks the rest until the restart operation has run, and a reboot does not clear that", async () => {
-  const cluster = await clusterAtWork(3, OLD)
+  const cluster = await runningCluster(3, OLD)
   onTestFinished(cluster.leave)
   const { lab } = cluster
   const leader = await cluster.leaderNow()
@@ -70,7 +70,7 @@ test("a member's crash during a minor upgrade blocks the rest until the restart 
 
 test('a crash with staged settings blocks further members, but not their rollback or later settings', async () => {
   const setting = (value: number) => ({ 'etcd-args': `--max-txn-ops=${value}` })
-  const cluster = await clusterAtWork(3, NEW, setting(128))
+  const cluster = await runningCluster(3, NEW, setting(128))
   onTestFinished(cluster.leave)
   const crash = () => cluster.lab.on(1, 'systemctl kill -s KILL etcd; sleep 1; systemctl restart etcd')
 

@@ -5,7 +5,7 @@ import { openGates } from '../../../lab/gate.js'
 import { mirrorDigests } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { adopt, underWrites } from '../support/adopted.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { kindsOf, reportOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, labCommand, LATEST, missingIn } from '../support/lab.js'
@@ -29,7 +29,7 @@ interface Status {
   readonly downgradeInfo?: { readonly enabled?: boolean }
 }
 
-let cluster: AtWork
+let cluster: RunningCluster
 
 const on = (host: number, line: string): Promise<string> => lab.on(host, `${etcdctl(lab, host)} ${line}`)
 /** etcdctl 3.5 omits the storage version, so this uses the newest etcdctl on the host. */
@@ -121,7 +121,7 @@ describe.skipIf(missing.length > 0)('downgrading three members with authenticati
   }
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, V37, { ...DIGESTS, 'etcd-args': ARGS })
+    cluster = await runningCluster(3, V37, { ...DIGESTS, 'etcd-args': ARGS })
     const writer = /CN=(.*)/.exec(new X509Certificate(cluster.client.cert).subject)![1]!
     for (const user of new Set(['root', 'etcd', writer]))
       await lab.on(
@@ -234,7 +234,7 @@ describe.skipIf(missing.length > 0)('downgrading three members with authenticati
 
 describe.skipIf(missing.length > 0)('downgrading a single member', { tags: ['long'] }, () => {
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(1, V36, { ...DIGESTS, 'allow-downtime': 'true' })
+    cluster = await runningCluster(1, V36, { ...DIGESTS, 'allow-downtime': 'true' })
     await on(1, 'put kept before')
     return cluster.leave
   })
@@ -287,7 +287,7 @@ describe.skipIf(missing.length > 0)('a single member downgraded from 3.7', { tag
   afterAll(() => cluster.leave())
 
   test('restores keys from a 3.7 snapshot, which 3.6 cannot open', async () => {
-    cluster = await clusterAtWork(1, V37, { ...DIGESTS, 'allow-downtime': 'true' })
+    cluster = await runningCluster(1, V37, { ...DIGESTS, 'allow-downtime': 'true' })
     await on(1, 'put kept before')
     passed(await cluster.go(V36, ALLOWED))
     await on(1, 'del kept')

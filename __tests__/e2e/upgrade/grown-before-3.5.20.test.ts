@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { mirrorDigests } from '../../../lab/lab.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { LATEST, missingIn, VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
 import { upgradeManually } from '../support/manual-upgrade.js'
@@ -12,7 +12,7 @@ const OLD = '3.5.16'
 const [SOUND, NEWEST] = LATEST
 
 /** Returns the member list as each member reports it, without the IDs. */
-const lists = ({ lab, hosts }: AtWork): Promise<readonly string[]> =>
+const lists = ({ lab, hosts }: RunningCluster): Promise<readonly string[]> =>
   Promise.all(
     hosts.map(async (host) =>
       (await lab.on(host, `${etcdctl(lab, host)} member list | cut -d' ' -f2- | sort`)).trim(),
@@ -20,7 +20,7 @@ const lists = ({ lab, hosts }: AtWork): Promise<readonly string[]> =>
   )
 
 /** Returns the expected lists: each member with its name and client URL, and no learner. */
-const complete = ({ hosts, addresses, name }: AtWork): readonly string[] => {
+const complete = ({ hosts, addresses, name }: RunningCluster): readonly string[] => {
   const rows = addresses.map(
     (address, index) =>
       `started, ${name(index + 1)}, https://${address}:2380, https://${address}:2379, false`,
@@ -29,13 +29,13 @@ const complete = ({ hosts, addresses, name }: AtWork): readonly string[] => {
 }
 
 describe('a cluster that added members before etcd 3.5.20', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   let missing: readonly string[]
   const go = (version: string, more: Readonly<Record<string, string>> = {}) =>
     cluster.go(version, { 'archive-sha256': mirrorDigests(cluster.lab), ...more })
 
   const grow = async (): Promise<void> => {
-    cluster = await clusterAtWork(3, OLD, {}, 1)
+    cluster = await runningCluster(3, OLD, {}, 1)
     missing = missingIn(cluster.lab, [SOUND, NEWEST])
     await putKeys(cluster, 'kept/', 20)
   }

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { brokenSafety, type Outside } from '../../invariants/outside.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { e2eLab, newestIn, VERSION } from '../support/lab.js'
 import { base64, memberGateway } from '../support/member-gateway.js'
 import { everyoneLeads, withOldMembers } from '../support/raft-members.js'
@@ -18,7 +18,7 @@ const PATIENCE = { answerMs: 4000 }
  */
 const BIG_WRITES = { count: 34, bytes: 50_000 }
 
-let cluster: AtWork
+let cluster: RunningCluster
 let newest: string
 /** The hosts of the current members. */
 let members: readonly number[]
@@ -77,7 +77,7 @@ describe("after an upgrade to 3.6, each member's raft configuration matches the 
   beforeEach(async ({ skip }) => {
     newest = newestIn(await e2eLab())
     skip(newest === VERSION, 'there is no etcd 3.6 on this machine')
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     members = cluster.hosts
     written = []
     return cluster.leave

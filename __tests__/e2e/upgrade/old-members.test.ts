@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { kindsOf, reportOf } from '../support/findings.js'
 import { e2eLab, LATEST, missingIn } from '../support/lab.js'
 import { moveLeaderTo } from '../support/leader.js'
@@ -12,9 +12,9 @@ const [, VERSION] = LATEST
 const missing = missingIn(await e2eLab(), [VERSION])
 
 describe.skipIf(missing.length > 0)('an etcd 3.6 member that restarted with an outdated member list', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   beforeEach(async () => {
-    cluster = await clusterAtWork(3, VERSION)
+    cluster = await runningCluster(3, VERSION)
     await bringBackOldMembers(cluster)
   })
   afterEach(() => cluster?.leave())

@@ -1,4 +1,4 @@
-import type { AtWork } from '../support/cluster-at-work.js'
+import type { RunningCluster } from '../support/running-cluster.js'
 import { UNGUARDED } from '../support/lost-disks.js'
 import { etcdctl } from '../support/roll-faults.js'
 
@@ -11,7 +11,7 @@ const until = (line: string): string => `timeout 60 sh -c 'until ${line}; do sle
  * Makes the member on host 1 of three use an outdated member list, as etcd 3.6 can after restarts. That takes
  * an initial member that started late, more than 1 MB of writes, a replaced member, and two restarts.
  */
-export const bringBackOldMembers = async (cluster: AtWork): Promise<void> => {
+export const bringBackOldMembers = async (cluster: RunningCluster): Promise<void> => {
   const { lab, onAll, name } = cluster
   await onAll(`systemctl stop etcd; rm -rf /var/lib/etcd/member; ${UNGUARDED}`)
   for (const host of [1, 2]) await lab.on(host, 'systemctl start --no-block etcd')
@@ -30,7 +30,7 @@ export const bringBackOldMembers = async (cluster: AtWork): Promise<void> => {
 }
 
 /** Follows etcd's manual: removes the member, and adds a new one on the same host. */
-const replaceByHand = async ({ lab, name, addresses }: AtWork, host: number): Promise<void> => {
+const replaceByHand = async ({ lab, name, addresses }: RunningCluster, host: number): Promise<void> => {
   const ctl = etcdctl(lab, 1)
   const url = `https://${addresses[host - 1]}:2380`
   const idOf = `$(${ctl} member list | grep ${url} | cut -d, -f1)`
@@ -45,13 +45,13 @@ const replaceByHand = async ({ lab, name, addresses }: AtWork, host: number): Pr
 }
 
 /** Returns the voters that each member's raft logged last since its start, as sorted decimal IDs. */
-export const votersByRaft = async ({ onAll }: AtWork): Promise<readonly string[]> =>
+export const votersByRaft = async ({ onAll }: RunningCluster): Promise<readonly string[]> =>
   onAll(
     `${SINCE_START} | grep -o 'switched to configuration voters=([0-9 ]*)' | tail -1 | grep -o '[0-9]*' | sort | xargs`,
   )
 
 /** Restarts all members, one after the other. */
-export const restartInTurn = async ({ lab, hosts }: AtWork): Promise<void> => {
+export const restartInTurn = async ({ lab, hosts }: RunningCluster): Promise<void> => {
   for (const host of hosts) {
     await lab.on(host, `systemctl restart etcd; ${until(`${etcdctl(lab, host)} endpoint health`)}`)
   }

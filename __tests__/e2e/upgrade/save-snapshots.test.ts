@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type Gates, openGates } from '../../../lab/gate.js'
 import type { RunResult } from '../../../lab/runner.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { reportOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { e2eLab, LATEST, missingIn } from '../support/lab.js'
@@ -18,7 +18,7 @@ const WAITING = { command: 'read its newest raft snapshot', turn: 1 }
 const missing = missingIn(await e2eLab(), [VERSION])
 
 describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentication', () => {
-  let cluster: AtWork
+  let cluster: RunningCluster
   let gates: Gates
 
   const on = (line: string): Promise<string> => cluster.lab.on(1, `${etcdctl(cluster.lab, 1)} ${line}`)
@@ -57,7 +57,7 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
   }
 
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(3, VERSION, EVEN)
+    cluster = await runningCluster(3, VERSION, EVEN)
     await on('user add root:pw')
     await on('user grant-role root root')
     await on('user add etcd:pw')

@@ -3,7 +3,7 @@ import type { Lab } from '../../../lab/lab.js'
 import type { FormName } from '../../../lab/layouts/lay-out.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { adopt } from '../support/adopted.js'
-import { clusterAtWork } from '../support/cluster-at-work.js'
+import { runningCluster } from '../support/running-cluster.js'
 import { kindsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, LATEST, missingIn, OLD as OLDEST } from '../support/lab.js'
 import type { ClientTls } from '../support/member-gateway.js'
@@ -28,7 +28,7 @@ interface Cluster {
 }
 
 const ownCluster = async (size: number, version: string = OLD): Promise<Cluster> => {
-  const cluster = await clusterAtWork(size, version)
+  const cluster = await runningCluster(size, version)
   const runTo =
     (exitCode: number): Cluster['succeed'] =>
     async (operation, inputs = {}) => {

@@ -4,7 +4,7 @@ import { type Asking, type Fate, type Gates, openGates } from '../../../lab/gate
 import { mirrorDigests } from '../../../lab/lab.js'
 import { start, type StartedRun } from '../../../lab/runner.js'
 import { brokenSafety } from '../../invariants/outside.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { LATEST, missingIn, OLD } from '../support/lab.js'
 import { attend } from '../support/roll-watch.js'
 import { passed, shownLog } from '../support/shape.js'
@@ -43,11 +43,11 @@ const nameOf = (moment: Moment): string =>
     ? `"${moment.printed}"`
     : `"${moment.command}" with ${moment.members[0]} of ${HOSTS} members at ${moment.members[1]}`
 
-let cluster: AtWork
+let cluster: RunningCluster
 let gates: Gates
 
 beforeAll(async () => {
-  cluster = await clusterAtWork(HOSTS, OLD)
+  cluster = await runningCluster(HOSTS, OLD)
   // An earlier test may have left this release on the hosts, and one kill point is its upload.
   await cluster.onAll(`rm -rf /opt/kube/bin/.etcd/v${BETWEEN}-*`)
   gates = await openGates(cluster.lab, cluster.hosts)

@@ -8,14 +8,14 @@ import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { makeToolCache, passed, runningArgv, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
-import { worldOf } from '../support/world.js'
+import { hostState } from '../support/host-state.js'
 import { newerAction } from './newer-action.js'
 
 const HOSTS = [1, 2, 3]
-const FOUNDED = '3.5.16'
+const INITIAL_VERSION = '3.5.16'
 /** Nothing listens here, so any download fails the run. */
 const NOWHERE = 'http://127.0.0.1:9'
-const STAYS = `keeping etcd ${FOUNDED}`
+const STAYS = `keeping etcd ${INITIAL_VERSION}`
 
 /**
  * The tables of a later release: another recommended version, other checksums, and another default for a
@@ -24,7 +24,7 @@ const STAYS = `keeping etcd ${FOUNDED}`
 const LATER = [
   { from: `RECOMMENDED = '${RECOMMENDED}'`, to: "RECOMMENDED = '3.7.1'" },
   { from: `'3.6': '${BEST_PATCH['3.6']}',\n`, to: "'3.6': '3.6.99',\n" },
-  { from: `"${FOUNDED}":{"amd64"`, to: '"3.5.99":{"amd64"' },
+  { from: `"${INITIAL_VERSION}":{"amd64"`, to: '"3.5.99":{"amd64"' },
   {
     from: "{ name: 'snapshot-count', value: '50000' }",
     to: "{ name: 'snapshot-count', value: '12345', before: ['50000'] }",
@@ -48,7 +48,7 @@ describe('a deploy without version', () => {
     lab = await e2eLab()
     cache = await makeToolCache()
     await resetHosts(lab)
-    given = { ...(await lab.inputs(HOSTS, FOUNDED)), soak: '0s' }
+    given = { ...(await lab.inputs(HOSTS, INITIAL_VERSION)), soak: '0s' }
     const founded = await run(given, cache.options)
     passed(founded)
     clusterId = founded.outputs['cluster-id'] ?? ''
@@ -61,7 +61,7 @@ describe('a deploy without version', () => {
   })
 
   const same = async (inputs: Record<string, string>, dist?: string): Promise<readonly RunResult[]> => {
-    const before = await worldOf(lab, HOSTS)
+    const before = await hostState(lab, HOSTS)
     const options = dist === undefined ? {} : { dist }
     const plan = await run({ ...inputs, operation: 'plan' }, options)
     expect(plan.exitCode, shownLog(plan)).toBe(0)
@@ -70,10 +70,10 @@ describe('a deploy without version', () => {
     passed(deployed)
     expect(deployed.outputs).toMatchObject({
       changed: 'false',
-      version: FOUNDED,
+      version: INITIAL_VERSION,
       'cluster-id': clusterId,
     })
-    expect(await worldOf(lab, HOSTS)).toEqual(before)
+    expect(await hostState(lab, HOSTS)).toEqual(before)
     return [plan, deployed]
   }
 
@@ -89,7 +89,7 @@ describe('a deploy without version', () => {
 
   test('still warns about the fixes that the running release lacks', async () => {
     const result = await run({ ...leftOut, operation: 'plan' })
-    expect(result.warnings).toContainEqual(expect.stringContaining(`etcd ${FOUNDED} lacks fixes`))
+    expect(result.warnings).toContainEqual(expect.stringContaining(`etcd ${INITIAL_VERSION} lacks fixes`))
   })
 
   test('does not reinstall a missing etcdutl', async () => {
@@ -104,7 +104,7 @@ describe('a deploy without version', () => {
     for (const { log } of await same(leftOut, newer.dist)) expect(log).toContain(STAYS)
     const health = await run({ ...leftOut, operation: 'health' }, { dist: newer.dist })
     passed(health)
-    expect(health.outputs).toMatchObject({ version: FOUNDED, 'cluster-id': clusterId })
+    expect(health.outputs).toMatchObject({ version: INITIAL_VERSION, 'cluster-id': clusterId })
   })
 
   test('keeps the release, token and old defaults when a newer action restarts the members for a requested change', async () => {
@@ -112,7 +112,11 @@ describe('a deploy without version', () => {
     const inputs = { ...leftOut, 'etcd-args': '--heartbeat-interval=200' }
     const result = await run(inputs, { dist: newer.dist })
     passed(result)
-    expect(result.outputs).toMatchObject({ changed: 'true', version: FOUNDED, 'cluster-id': clusterId })
+    expect(result.outputs).toMatchObject({
+      changed: 'true',
+      version: INITIAL_VERSION,
+      'cluster-id': clusterId,
+    })
     const after = await Promise.all(HOSTS.map((host) => runningArgv(lab, host)))
     // The flag for the peer port comes last, after those of etcd-args.
     expect(after).toEqual(argv.map((words) => words.toSpliced(-1, 0, '--heartbeat-interval=200')))
@@ -127,10 +131,10 @@ describe('a deploy without version', () => {
     expect(stopped.outputs['changed']).toBe('true')
     const versions = await Promise.all(HOSTS.map((host) => lab.on(host, '/proc/$(pidof etcd)/exe --version')))
     const ran = versions.map((text) => /etcd Version: (\S+)/.exec(text)?.[1])
-    expect(new Set(ran)).toEqual(new Set([FOUNDED, VERSION]))
+    expect(new Set(ran)).toEqual(new Set([INITIAL_VERSION, VERSION]))
     const kept = await run(leftOut)
     passed(kept)
-    expect(kept.outputs).toMatchObject({ changed: 'false', version: FOUNDED })
+    expect(kept.outputs).toMatchObject({ changed: 'false', version: INITIAL_VERSION })
     expect(kept.log).toContain('an upgrade is staged or unfinished')
     const finished = await run(upgrade, cache.options)
     passed(finished)
@@ -140,10 +144,14 @@ describe('a deploy without version', () => {
   test("is refused if a member's next start would run another version", async () => {
     await beUpgraded()
     const before = await lab.on(3, 'readlink /opt/kube/bin/etcd')
-    const older = (await lab.on(3, `ls -d /opt/kube/bin/.etcd/v${FOUNDED}-*/etcd`)).trim()
+    const older = (await lab.on(3, `ls -d /opt/kube/bin/.etcd/v${INITIAL_VERSION}-*/etcd`)).trim()
     await lab.on(3, `ln -sfn '${older}' /opt/kube/bin/etcd`)
     expect(findingsOf(await refused(lab, leftOut, HOSTS))).toEqual([
-      finding('version-ambiguous', `etcd-${lab.hosts[2]!.address}`, `/opt/kube/bin/etcd is ${FOUNDED}`),
+      finding(
+        'version-ambiguous',
+        `etcd-${lab.hosts[2]!.address}`,
+        `/opt/kube/bin/etcd is ${INITIAL_VERSION}`,
+      ),
     ])
     await lab.on(3, `ln -sfn '${before.trim()}' /opt/kube/bin/etcd`)
   })

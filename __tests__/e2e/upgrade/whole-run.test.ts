@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { mirrorDigests } from '../../../lab/lab.js'
 import { type RunResult, start } from '../../../lab/runner.js'
 import type { PlanDocument } from '../../../src/report/json.js'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
@@ -12,12 +12,12 @@ const BEFORE = '3.5.16'
 const THREE = [1, 2, 3]
 const OTHER_PORT = { 'peer-port': '2390' }
 
-let cluster: AtWork
+let cluster: RunningCluster
 
 type Inputs = Readonly<Record<string, string>>
 
 /** Three members with their data in `directory`. */
-const wishes = (directory: string, more: Inputs = {}): Inputs => ({
+const inputsWithDataIn = (directory: string, more: Inputs = {}): Inputs => ({
   hosts: cluster.lab.hosts
     .slice(0, 3)
     .map(({ address }) => address)
@@ -57,13 +57,13 @@ const running = (): Promise<readonly string[]> =>
  */
 const beThree = async (more?: Inputs): Promise<void> => {
   if ((await cluster.lab.on(3, 'pidof etcd || true')).trim() !== '') return
-  passed(await cluster.go(VERSION, wishes('/srv/a')))
-  if (more) passed(await cluster.go(VERSION, wishes('/srv/a', more)))
+  passed(await cluster.go(VERSION, inputsWithDataIn('/srv/a')))
+  if (more) passed(await cluster.go(VERSION, inputsWithDataIn('/srv/a', more)))
 }
 
 describe('one run that grows a single member to three, upgrades it and moves its data', () => {
   shareUntilFailure(async () => {
-    cluster = await clusterAtWork(1, BEFORE)
+    cluster = await runningCluster(1, BEFORE)
     return () => cluster.leave()
   })
 
@@ -73,7 +73,7 @@ describe('one run that grows a single member to three, upgrades it and moves its
       const before = await cluster.starts()
       const { exitCode, outputs } = await cluster.go(
         VERSION,
-        wishes('/srv/a', { operation, version: '3.5.31' }),
+        inputsWithDataIn('/srv/a', { operation, version: '3.5.31' }),
       )
       expect(exitCode).toBe(1)
       expect(outputs['failure']).toMatch(/3\.5\.31.*404/s)
@@ -85,23 +85,23 @@ describe('one run that grows a single member to three, upgrades it and moves its
   )
 
   test('is planned in full, approved by one digest, and applied in full', async () => {
-    const planned = await plan(wishes('/srv/a'))
+    const planned = await plan(inputsWithDataIn('/srv/a'))
     expect(stepsOf(planned)).toEqual(['relocate', 'join', 'roll'])
     expect(planned.log).toContain(`Restarts in all 3 steps: ${cluster.name(1)} (2 times), `)
     expect(planned.outputs['plan-markdown']).toContain('#### Step 3: upgrade')
-    const done = await cluster.go(VERSION, wishes('/srv/a', approval(planned)))
+    const done = await cluster.go(VERSION, inputsWithDataIn('/srv/a', approval(planned)))
     passed(done)
     expect(done.outputs).toMatchObject({ version: VERSION, plan: planned.outputs['plan'] })
     for (const process of await running()) {
       expect(process).toContain(`/v${VERSION}-`)
       expect(process).toContain('--data-dir=/srv/a ')
     }
-    expect((await plan(wishes('/srv/a'))).outputs['plan-kind']).toBe('none')
+    expect((await plan(inputsWithDataIn('/srv/a'))).outputs['plan-kind']).toBe('none')
   })
 
   test('is completed by the next run after a kill between two steps', async () => {
     await beThree()
-    const inputs = wishes('/srv/b', OTHER_PORT)
+    const inputs = inputsWithDataIn('/srv/b', OTHER_PORT)
     const planned = await plan(inputs)
     expect(stepsOf(planned)).toEqual(['relocate', 'roll'])
     const approved = await cluster.inputs(VERSION, { ...inputs, ...approval(planned) })
@@ -117,7 +117,7 @@ describe('one run that grows a single member to three, upgrades it and moves its
 
   test('stops before a step that is no longer the approved one, and shows the difference', async () => {
     await beThree(OTHER_PORT)
-    const inputs = wishes('/srv/c', { ...OTHER_PORT, version: BEFORE })
+    const inputs = inputsWithDataIn('/srv/c', { ...OTHER_PORT, version: BEFORE })
     const approved = await cluster.inputs(VERSION, { ...inputs, ...approval(await plan(inputs)) })
     const started = await start(approved, cluster.options)
     await started.sees('plan digest')
@@ -135,7 +135,7 @@ describe('one run that grows a single member to three, upgrades it and moves its
     await beThree(OTHER_PORT)
     const [stays, ...others] = cluster.lab.hosts.slice(0, 3).map(({ address }) => address)
     const hosts = [stays, ...others.map((address) => `${address} leave`)].join('\n')
-    const inputs = wishes('/srv/d', { ...OTHER_PORT, hosts })
+    const inputs = inputsWithDataIn('/srv/d', { ...OTHER_PORT, hosts })
     const done = await cluster.go(VERSION, { ...inputs, ...approval(await plan(inputs)) })
     passed(done)
     expect(stepsOf(done)).toEqual(['relocate', 'remove'])

@@ -22,7 +22,7 @@ import { makeRedactor, maskableLines, redactAll } from '../../../src/report/reda
 import { renderSummary } from '../../../src/report/summary.js'
 import { escapeForLog, visible, visibleLine } from '../../../src/text.js'
 import { wrapperFor } from '../../../src/wrap.js'
-import { reverted } from '../../report/outcomes.js'
+import { rolledBackUpgrade } from '../../report/outcomes.js'
 import { differs, type Parser } from '../parser.js'
 
 const FOREIGN = [
@@ -196,7 +196,7 @@ export const REPORT: readonly Parser[] = [
     name: 'renderJunit, renderSummary',
     read: (text) => {
       const outcome = {
-        ...reverted(),
+        ...rolledBackUpgrade(),
         failure: { what: text, why: text, next: text, each: [text] },
         runUrl: text,
         warnings: [text],

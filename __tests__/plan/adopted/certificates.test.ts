@@ -4,7 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { adoptedRenewal, withRenewedInPlace } from '../../../src/plan/adopted/certificates.js'
 import { makeCa } from '../../pki/openssl.js'
 import { expectWording } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const leaf = (usage: string, issuer = w.testCa, names = 'DNS:a,IP:10.0.0.1'): string =>
   makeCa({

@@ -4,8 +4,8 @@ import { withScheme } from '../../../src/cluster/member.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { findingsOf, readyOf } from '../acts.js'
-import * as w from '../world.js'
-import { options, situation } from './plain-world.js'
+import * as w from '../fixtures.js'
+import { options, situation } from './plain-cluster.js'
 
 const LOCAL = 'http://localhost:2380'
 

@@ -29,8 +29,8 @@ import {
   now,
   publicFile,
   runningHost,
-  world,
-} from '../world.js'
+  observedState,
+} from '../fixtures.js'
 
 const RUNS = '3.5.30'
 const LINE = '/usr/bin/etcd --data-dir /srv/kv'
@@ -114,7 +114,7 @@ const situation = (hosts: readonly HostObserved[], inputs: Partial<Desired> = {}
   const found = layouts[0] && { layout: layouts[0][1], layouts: Object.fromEntries(layouts) }
   return [
     { ...desired, ...giving(), ...release(''), ...found, ...inputs },
-    world(hosts, { cluster: { ...cluster, statuses } }),
+    observedState(hosts, { cluster: { ...cluster, statuses } }),
   ] as const
 }
 const three = (made: Service) => members.map((member) => adoptedHost(member, made))
@@ -365,7 +365,8 @@ describe('whether to search for an adopted cluster after the hosts are first ins
     ],
   ])('the hosts are searched for an existing cluster: %s', (_, hosts, inputs, isSearched) => {
     expect(
-      searchCriteria({ ...desired, ...giving(), ...inputs }, world(hostsOf(...hosts)), {}) !== undefined,
+      searchCriteria({ ...desired, ...giving(), ...inputs }, observedState(hostsOf(...hosts)), {}) !==
+        undefined,
     ).toBe(isSearched)
   })
 })

@@ -5,8 +5,8 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { deploy, readWith } from '../../inputs/setting.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { advice, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
-import { afterRun, afterStep, firstMemberHas, options, planOf, situation } from './plain-world.js'
+import * as w from '../fixtures.js'
+import { afterRun, afterStep, firstMemberHas, options, planOf, situation } from './plain-cluster.js'
 
 const SECURED = { clients: 'https', peers: 'https' } as const
 const membersIn = (hosts: string) => readWith({ ...deploy, hosts }).desired.members
@@ -62,7 +62,11 @@ describe('local-http-listener with members that listen on every address', () => 
     "is refused in this action's own layout for the hosts line %s",
     (line) => {
       const one = membersIn(line)
-      const plan = makePlan({ ...w.desired, ...inputs, members: one }, w.world(one.map(w.bareHost)), options)
+      const plan = makePlan(
+        { ...w.desired, ...inputs, members: one },
+        w.observedState(one.map(w.bareHost)),
+        options,
+      )
       expect(findingsOf(plan)).toEqual([finding('address-takes-loopback', one[0]!.name, '127.0.0.1:2379')])
     },
   )

@@ -7,7 +7,7 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf, shortly, told } from '../acts.js'
 import { expectWording, finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const [first, second, third] = w.names as [string, string, string]
 const marked = w.but(w.readyHost, { bootstrapMarker: w.marker })
@@ -22,14 +22,14 @@ const allSteps = (name: string): string[] =>
 
 describe('the plan of a fresh bootstrap', () => {
   it('prepares each host in order, then starts all members at once', () => {
-    expect(stepsOf(w.freshWorld)).toEqual([
+    expect(stepsOf(w.freshState)).toEqual([
       ...w.names.flatMap(allSteps),
       ...[first, second, third].map(started),
     ])
   })
 
   it('gives a reason for each step', () => {
-    const plan = makePlan(w.desired, w.freshWorld, { now: w.now })
+    const plan = makePlan(w.desired, w.freshState, { now: w.now })
     expect(plan.summary).toBe('bootstrap 3 members with etcd 3.6.14')
     expect(
       actsOf(plan)
@@ -47,7 +47,7 @@ describe('the plan of a fresh bootstrap', () => {
 
   it('creates no user if the service user is root', () => {
     const desired = { ...w.desired, layout: { ...w.desired.layout, serviceUser: 'root' } }
-    expect(stepsOf(w.freshWorld, desired)).not.toContain(`create-user ${first}`)
+    expect(stepsOf(w.freshState, desired)).not.toContain(`create-user ${first}`)
   })
 
   it('does not require etcdutl for etcd 3.4', () => {
@@ -55,13 +55,13 @@ describe('the plan of a fresh bootstrap', () => {
     const old = w.but(w.bareHost, {
       binaries: { etcd: { sha256: 'aa', version: '3.4.23' }, etcdctl: { sha256: 'bb', version: '' } },
     })
-    const steps = stepsOf(w.world(w.hostsOf(old)), desired)
+    const steps = stepsOf(w.observedState(w.hostsOf(old)), desired)
     expect(steps).not.toContain(`install-release ${first}`)
     expect(steps).toContain(`install-release ${second}`)
   })
 
   it('skips the preparation of hosts that are already prepared', () => {
-    expect(stepsOf(w.world(w.hostsOf(w.readyHost, w.bareHost, w.readyHost)))).toEqual([
+    expect(stepsOf(w.observedState(w.hostsOf(w.readyHost, w.bareHost, w.readyHost)))).toEqual([
       ...allSteps(second),
       ...[first, second, third].map(started),
     ])
@@ -70,7 +70,7 @@ describe('the plan of a fresh bootstrap', () => {
 
 describe('the plan that resumes an unfinished bootstrap', () => {
   it('leaves running members alone, and starts the others', () => {
-    expect(stepsOf(w.world(w.hostsOf(w.waitingHost, marked, marked)))).toEqual([
+    expect(stepsOf(w.observedState(w.hostsOf(w.waitingHost, marked, marked)))).toEqual([
       ...[second, third].map(started),
     ])
   })
@@ -80,7 +80,9 @@ describe('the plan that resumes an unfinished bootstrap', () => {
       process: undefined,
       listeners: [],
     })
-    expect(stepsOf(w.world(w.hostsOf(w.waitingHost, w.waitingHost, stopped)))).toEqual([started(third)])
+    expect(stepsOf(w.observedState(w.hostsOf(w.waitingHost, w.waitingHost, stopped)))).toEqual([
+      started(third),
+    ])
   })
 
   it('does not rewrite the unit of a running member for a line that matters only at the next start', () => {
@@ -90,7 +92,7 @@ describe('the plan that resumes an unfinished bootstrap', () => {
       expect(text).not.toBe(unit.text)
       return w.butService(w.waitingHost, { unit: { ...unit, text } })(member)
     }
-    expect(stepsOf(w.world(w.hostsOf(older, older, older)))).toEqual([])
+    expect(stepsOf(w.observedState(w.hostsOf(older, older, older)))).toEqual([])
   })
 
   it('rewrites the units if the inputs changed, and restarts the member that waits with the old unit', () => {
@@ -98,7 +100,7 @@ describe('the plan that resumes an unfinished bootstrap', () => {
       ...w.desired,
       etcd: { ...w.desired.etcd, args: [{ name: 'snapshot-count', value: '10000' }] },
     }
-    expect(stepsOf(w.world(w.hostsOf(w.waitingHost, marked, marked)), desired)).toEqual([
+    expect(stepsOf(w.observedState(w.hostsOf(w.waitingHost, marked, marked)), desired)).toEqual([
       ...w.names.map((name) => `write-unit ${name}`),
       ...[first, second, third].map(started),
     ])
@@ -106,16 +108,16 @@ describe('the plan that resumes an unfinished bootstrap', () => {
 
   it("has no member steps if all members run and only the bootstrap's marker files remain", () => {
     const done = w.but(w.runningHost, { bootstrapMarker: w.marker })
-    expect(stepsOf(w.world(w.hostsOf(done, done, done), { cluster: w.cluster }))).toEqual([])
-    expect(stepsOf(w.world(w.hostsOf(w.runningHost, done, w.runningHost), { cluster: w.cluster }))).toEqual(
-      [],
-    )
+    expect(stepsOf(w.observedState(w.hostsOf(done, done, done), { cluster: w.cluster }))).toEqual([])
+    expect(
+      stepsOf(w.observedState(w.hostsOf(w.runningHost, done, w.runningHost), { cluster: w.cluster })),
+    ).toEqual([])
   })
 
   it('does not change members that already form a cluster, but lists the differences', () => {
     const done = w.but(w.runningHost, { bootstrapMarker: w.marker })
     const desired = { ...w.desired, release: { ...w.desired.release, version: '3.6.15' } }
-    const plan = makePlan(desired, w.world(w.hostsOf(done, done, done), { cluster: w.cluster }), {
+    const plan = makePlan(desired, w.observedState(w.hostsOf(done, done, done), { cluster: w.cluster }), {
       now: w.now,
     })
     expect(plan).toMatchObject({ kind: 'blocked' })
@@ -130,7 +132,10 @@ describe('the plan that resumes an unfinished bootstrap', () => {
 
 const MIB = 1024 * 1024
 const bare = w.bareHost(w.members[0]!)
-const place = (of: DirectoryFact, change: Partial<DirectoryFact>): DirectoryFact => ({ ...of, ...change })
+const directoryWith = (of: DirectoryFact, change: Partial<DirectoryFact>): DirectoryFact => ({
+  ...of,
+  ...change,
+})
 
 describe('the host checks before a bootstrap', () => {
   const cases: readonly [name: string, change: Partial<HostObserved>, kind: string, ...facts: string[]][] = [
@@ -157,13 +162,13 @@ describe('the host checks before a bootstrap', () => {
     ],
     [
       'files in the data directory',
-      { dataDir: place(bare.dataDir, { empty: false }) },
+      { dataDir: directoryWith(bare.dataDir, { empty: false }) },
       'directory-not-empty',
       '/var/lib/etcd',
     ],
     [
       'too little space for binaries',
-      { binDir: place(bare.binDir, { availableBytes: 20.5 * MIB }) },
+      { binDir: directoryWith(bare.binDir, { availableBytes: 20.5 * MIB }) },
       'no-space',
       '/opt/kube/bin',
       '20 MiB',
@@ -171,7 +176,7 @@ describe('the host checks before a bootstrap', () => {
     ],
     [
       'too little space for data',
-      { dataDir: place(bare.dataDir, { availableBytes: 511 * MIB }) },
+      { dataDir: directoryWith(bare.dataDir, { availableBytes: 511 * MIB }) },
       'no-space',
       '/var/lib/etcd',
       '511 MiB',
@@ -179,20 +184,20 @@ describe('the host checks before a bootstrap', () => {
     ],
     [
       'no space for temporary files',
-      { tempDir: place(bare.tempDir, { availableBytes: 0 }) },
+      { tempDir: directoryWith(bare.tempDir, { availableBytes: 0 }) },
       'no-space',
       'temporary',
       ' 0 MiB',
     ],
     [
       'a read-only unit directory',
-      { unitDir: place(bare.unitDir, { writable: false }) },
+      { unitDir: directoryWith(bare.unitDir, { writable: false }) },
       'not-writable',
       'units',
     ],
     [
       'a read-only certificate directory',
-      { caDir: place(bare.caDir, { writable: false }) },
+      { caDir: directoryWith(bare.caDir, { writable: false }) },
       'not-writable',
       '/etc/kubernetes/ssl',
     ],
@@ -205,9 +210,10 @@ describe('the host checks before a bootstrap', () => {
     ],
   ]
   it.each(cases)('report %s, and nothing else', (_, change, kind, ...facts) => {
-    const found = bootstrapFindings(w.desired, w.world(w.hostsOf(w.bareHost, w.but(w.bareHost, change)))).map(
-      told,
-    )
+    const found = bootstrapFindings(
+      w.desired,
+      w.observedState(w.hostsOf(w.bareHost, w.but(w.bareHost, change))),
+    ).map(told)
     expect(found).toEqual([finding(kind, second, ...facts)])
     expect(found[0]!.next).not.toBe('')
   })
@@ -217,7 +223,9 @@ describe('the host checks before a bootstrap', () => {
       'bootstrap',
       cases
         .filter(([, , kind]) => kind === 'port-in-use' || kind === 'directory-not-empty')
-        .flatMap(([, change]) => bootstrapFindings(w.desired, w.world(w.hostsOf(w.but(w.bareHost, change))))),
+        .flatMap(([, change]) =>
+          bootstrapFindings(w.desired, w.observedState(w.hostsOf(w.but(w.bareHost, change)))),
+        ),
     ))
 
   const fine: readonly [name: string, change: Partial<HostObserved>][] = [
@@ -226,33 +234,35 @@ describe('the host checks before a bootstrap', () => {
     ['a listener on another port', { listeners: [{ port: 22, pid: 1, command: 'sshd' }] }],
     [
       'a data directory that contains only lost+found',
-      { dataDir: place(bare.dataDir, { exists: true, empty: true }) },
+      { dataDir: directoryWith(bare.dataDir, { exists: true, empty: true }) },
     ],
     [
       'files left by the first start of this bootstrap',
-      { bootstrapMarker: w.marker, dataDir: place(bare.dataDir, { exists: true, empty: false }) },
+      { bootstrapMarker: w.marker, dataDir: directoryWith(bare.dataDir, { exists: true, empty: false }) },
     ],
   ]
   it.each(fine)('accept %s', (_, change) => {
-    expect(bootstrapFindings(w.desired, w.world(w.hostsOf(w.but(w.bareHost, change))))).toEqual([])
+    expect(bootstrapFindings(w.desired, w.observedState(w.hostsOf(w.but(w.bareHost, change))))).toEqual([])
   })
 
   it('check wal-dir if it is set', () => {
     const desired = { ...w.desired, layout: { ...w.desired.layout, walDir: '/wal' } }
-    const full = w.but(w.bareHost, { walDir: place(bare.dataDir, { empty: false, availableBytes: MIB }) })
-    expect(bootstrapFindings(desired, w.world(w.hostsOf(full))).map(told)).toEqual([
+    const full = w.but(w.bareHost, {
+      walDir: directoryWith(bare.dataDir, { empty: false, availableBytes: MIB }),
+    })
+    expect(bootstrapFindings(desired, w.observedState(w.hostsOf(full))).map(told)).toEqual([
       finding('directory-not-empty', first, '/wal'),
       finding('no-space', first, '/wal', ' 1 MiB', '320 MiB'),
     ])
   })
 
   it('require no space for binaries that are already installed', () => {
-    const full = w.but(w.readyHost, { binDir: place(bare.binDir, { availableBytes: 0 }) })
-    expect(bootstrapFindings(w.desired, w.world(w.hostsOf(full)))).toEqual([])
+    const full = w.but(w.readyHost, { binDir: directoryWith(bare.binDir, { availableBytes: 0 }) })
+    expect(bootstrapFindings(w.desired, w.observedState(w.hostsOf(full)))).toEqual([])
   })
 
   it('accept the ports and data of a member that is already running', () => {
-    expect(bootstrapFindings(w.desired, w.world(w.hostsOf(w.waitingHost)))).toEqual([])
+    expect(bootstrapFindings(w.desired, w.observedState(w.hostsOf(w.waitingHost)))).toEqual([])
   })
 
   it('report both ends of each failed connection between hosts, and no others', async () => {
@@ -263,7 +273,7 @@ describe('the host checks before a bootstrap', () => {
       reason: 'no route to host',
     })
     const found = bootstrapFindings(w.desired, {
-      ...w.freshWorld,
+      ...w.freshState,
       links: [link('failed'), link('refused'), link('not-checked'), { ...link('failed'), to: first }],
     })
     expect(found.map(told)).toEqual([
@@ -278,7 +288,7 @@ describe('the planner', () => {
   it('reports the problems of all hosts together', () => {
     const plan = makePlan(
       w.desired,
-      w.world(
+      w.observedState(
         w.hostsOf(w.but(w.bareHost, { init: 'init' }), w.bareHost, w.but(w.bareHost, { machine: 'i686' })),
       ),
       { now: w.now },
@@ -292,9 +302,9 @@ describe('the planner', () => {
 
   it('does not require free ports, space or empty directories from a cluster that matches the inputs', () => {
     const full = w.but(w.runningHost, {
-      dataDir: place(w.runningHost(w.members[0]!).dataDir, { availableBytes: 0 }),
+      dataDir: directoryWith(w.runningHost(w.members[0]!).dataDir, { availableBytes: 0 }),
     })
-    const observed = w.world(w.hostsOf(full, full, full), { cluster: w.cluster })
+    const observed = w.observedState(w.hostsOf(full, full, full), { cluster: w.cluster })
     expect(planKind(makePlan(w.desired, observed, { now: w.now }))).toBe('none')
   })
 })

@@ -11,7 +11,7 @@ import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf } from '../acts.js'
 import { advice, expectWording, finding, mentioning } from '../findings.js'
 import { advises, DESTROYS } from '../other-etcds/destroys.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const stopped = w.but(
   w.butService(w.runningHost, { activeState: 'inactive', subState: 'dead', mainPid: 0 }),
@@ -44,52 +44,52 @@ describe('hosts that have lost their member data', () => {
     '2 of 3 hosts hold no data of their members, and the 1 that does is fewer than the quorum of 2; no new cluster is bootstrapped in its place'
   const one = '1 of 3 hosts holds no data of its member; the 2 that do are enough for the quorum of 2'
   const cases: readonly [name: string, observed: Observed, summary: string, kinds: readonly string[]][] = [
-    ['all hosts lost it', w.world(hosts(lost, lost, lost)), NONE, [LOST, LOST, LOST]],
+    ['all hosts lost it', w.observedState(hosts(lost, lost, lost)), NONE, [LOST, LOST, LOST]],
     [
       'all hosts lost it, and still have the marker of a bootstrap that became healthy',
-      w.world(hosts(marked, marked, marked)),
+      w.observedState(hosts(marked, marked, marked)),
       NONE,
       [LOST, LOST, LOST],
     ],
     [
       'all hosts lost it, and one was reinstalled',
-      w.world(hosts(lost, w.bareHost, lost)),
+      w.observedState(hosts(lost, w.bareHost, lost)),
       NONE,
       [LOST, 'no-data', LOST],
     ],
     [
       'a majority lost it, and the other member is stopped',
-      w.world(hosts(stopped, refusedByHost, lost)),
+      w.observedState(hosts(stopped, refusedByHost, lost)),
       two,
       ['has-data', LOST, LOST],
     ],
     [
       'a majority lost it, and the other member waits for a quorum',
-      w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: undefined }), lost, lost)),
+      w.observedState(hosts(w.but(w.waitingHost, { bootstrapMarker: undefined }), lost, lost)),
       two,
       ['has-data', LOST, LOST],
     ],
     [
       'a majority lost it, and all have the bootstrap marker',
-      w.world(hosts(w.but(stopped, { bootstrapMarker: w.marker }), marked, marked)),
+      w.observedState(hosts(w.but(stopped, { bootstrapMarker: w.marker }), marked, marked)),
       two,
       ['data-of-this-bootstrap', LOST, LOST],
     ],
     [
       'a majority lost it, and their units do not require a WAL',
-      w.world(hosts(stopped, unguarded, unguarded)),
+      w.observedState(hosts(stopped, unguarded, unguarded)),
       two,
       ['has-data', 'no-data', 'no-data'],
     ],
     [
       'it was deleted under one running member',
-      w.world(hosts(w.runningHost, w.runningHost, unlinked), answers),
+      w.observedState(hosts(w.runningHost, w.runningHost, unlinked), answers),
       one,
       ['has-data', 'has-data', DELETED],
     ],
     [
       'it was deleted under all running members',
-      w.world(hosts(unlinked, unlinked, unlinked), answers),
+      w.observedState(hosts(unlinked, unlinked, unlinked), answers),
       NONE,
       [DELETED, DELETED, DELETED],
     ],
@@ -117,10 +117,10 @@ describe('hosts that have lost their member data', () => {
       of: { clusterId: w.cluster.clusterId, memberId },
       members: [first!, w.cluster.members[2]!],
     }))
-    const removed = w.world(hosts(of('8e9e05c521646940'), of('dead'), lost), { offlineData })
+    const removed = w.observedState(hosts(of('8e9e05c521646940'), of('dead'), lost), { offlineData })
     expect(sentence(removed)).toContain(two)
     expect(findingsIn(removed)).toContainEqual(finding('data-of-non-voter', w.names[1]!, 'dead'))
-    expect(findingsIn(w.world(hosts(stopped, stopped, lost)))).toContainEqual(
+    expect(findingsIn(w.observedState(hosts(stopped, stopped, lost)))).toContainEqual(
       advice('has-data', w.names[0]!, 'systemctl start etcd'),
     )
   })
@@ -129,7 +129,7 @@ describe('hosts that have lost their member data', () => {
     ['data-damaged', { damaged: 'crc mismatch' }, 'crc mismatch'],
     ['data-of-other-cluster', { dataOf: { clusterId: 'c0ffee', memberId: 'ab' } }, 'c0ffee'],
   ])('do not count %s toward the quorum', (kind, change, fact) => {
-    const observed = w.world(hosts(w.runningHost, w.but(stopped, change), lost), answers)
+    const observed = w.observedState(hosts(w.runningHost, w.but(stopped, change), lost), answers)
     expect(classifySituation(w.desired, observed)).toMatchObject({
       summary: two,
       findings: [{ kind: 'has-data' }, { kind, problem: mentioning(fact) }, { kind: LOST }],
@@ -148,7 +148,7 @@ describe('hosts that have lost their member data', () => {
   it.each([
     [
       'the unit requires a WAL in another directory',
-      w.world(hosts(elsewhere, elsewhere, elsewhere)),
+      w.observedState(hosts(elsewhere, elsewhere, elsewhere)),
       'another etcd is on the hosts',
     ],
   ])('are not reported if %s', (_, observed, summary) => {
@@ -157,8 +157,10 @@ describe('hosts that have lost their member data', () => {
 
   it('are not reported for hosts that were prepared and never started', () => {
     const ready = w.but(w.readyHost, { bootstrapMarker: w.marker })
-    expect(classifySituation(w.desired, w.world(hosts(ready, ready, w.bareHost))).kind).toBe('fresh')
-    expect(classifySituation(w.desired, w.world(hosts(w.waitingHost, ready, ready))).kind).toBe('unfinished')
+    expect(classifySituation(w.desired, w.observedState(hosts(ready, ready, w.bareHost))).kind).toBe('fresh')
+    expect(classifySituation(w.desired, w.observedState(hosts(w.waitingHost, ready, ready))).kind).toBe(
+      'unfinished',
+    )
   })
 })
 
@@ -168,7 +170,7 @@ describe('a bootstrap that was interrupted in its final step', () => {
     ['the unit on one host already requires a WAL', hosts(confirmed, w.waitingHost, w.waitingHost)],
     ['the units on all hosts already require a WAL', hosts(confirmed, confirmed, confirmed)],
   ])('continues if %s', (_, all) => {
-    const plan = makePlan(w.desired, w.world(all), { now: w.now })
+    const plan = makePlan(w.desired, w.observedState(all), { now: w.now })
     expect(planKind(plan)).toBe('bootstrap')
     expect(actsOf(plan)).toEqual([])
   })
@@ -179,7 +181,9 @@ describe('a bootstrap that was interrupted in its final step', () => {
       const unit = w.readyHost(member).service.unit
       return { ...host, service: { ...host.service, unit } }
     }
-    const plan = makePlan(w.desired, w.world(hosts(w.runningHost, before, before), answers), { now: w.now })
+    const plan = makePlan(w.desired, w.observedState(hosts(w.runningHost, before, before), answers), {
+      now: w.now,
+    })
     expect(plan).toMatchObject({ kind: 'ready', summary: expect.stringContaining('without a restart') })
     expect(actsOf(plan).map((step) => step.kind)).toEqual(['correct', 'correct'])
   })

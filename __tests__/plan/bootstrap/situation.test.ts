@@ -9,7 +9,7 @@ import { planKind } from '../../../src/plan/plan-kind.js'
 import { type PlanKind } from '../../../src/plan/plan.js'
 import { blockedOf, findingsOf } from '../acts.js'
 import { expectWording, finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const foreign = [{ pid: 99, unit: 'etcd3.service', argv: ['etcd', '--data-dir=/data/etcd3'] }]
 /** A process of the service itself, started after its main process ID was read. */
@@ -33,106 +33,110 @@ const answering: Observed['links'] = [{ from: w.names[0]!, to: w.names[1]!, outc
 
 describe('classifying the hosts as blank, partly bootstrapped, a cluster or mixed', () => {
   const cases: readonly [name: string, observed: Observed, kind: string][] = [
-    ['blank hosts are fresh', w.freshWorld, 'fresh'],
+    ['blank hosts are fresh', w.freshState, 'fresh'],
     [
       'markers without data, from a run killed before the first start, are fresh',
-      w.world(hosts(marked, marked, w.bareHost)),
+      w.observedState(hosts(marked, marked, w.bareHost)),
       'fresh',
     ],
     [
       "another bootstrap's marker without data is fresh",
-      w.world(hosts(w.but(w.bareHost, { bootstrapMarker: w.otherMarker }))),
+      w.observedState(hosts(w.but(w.bareHost, { bootstrapMarker: w.otherMarker }))),
       'fresh',
     ],
     [
       'all hosts marked and some members started is unfinished',
-      w.world(hosts(w.waitingHost, marked, marked)),
+      w.observedState(hosts(w.waitingHost, marked, marked)),
       'unfinished',
     ],
     [
       'all hosts marked and some members stopped again is unfinished',
-      w.world(hosts(stopped, w.waitingHost, marked)),
+      w.observedState(hosts(stopped, w.waitingHost, marked)),
       'unfinished',
     ],
     [
       'all members started and none confirmed is unfinished',
-      w.world(hosts(startedOnce, startedOnce, startedOnce)),
+      w.observedState(hosts(startedOnce, startedOnce, startedOnce)),
       'unfinished',
     ],
     [
       'data on all hosts is an existing cluster even if no member answers',
-      w.world(hosts(member, member, member)),
+      w.observedState(hosts(member, member, member)),
       'existing',
     ],
-    ['a cluster that answers is an existing cluster', w.convergedWorld, 'existing'],
+    ['a cluster that answers is an existing cluster', w.convergedState, 'existing'],
     [
       'partly deleted markers mean an existing cluster',
-      w.world(hosts(w.runningHost, startedOnce, startedOnce)),
+      w.observedState(hosts(w.runningHost, startedOnce, startedOnce)),
       'existing',
     ],
     [
       'a cluster in another data directory is an existing cluster',
-      w.world(hosts(elsewhere, elsewhere, elsewhere), { cluster: w.cluster }),
+      w.observedState(hosts(elsewhere, elsewhere, elsewhere), { cluster: w.cluster }),
       'existing',
     ],
-    ['data on only one host is a mixed state', w.world(hosts(member)), 'mixed'],
-    ['a running member on only one host is a mixed state', w.world(hosts(w.runningHost)), 'mixed'],
+    ['data on only one host is a mixed state', w.observedState(hosts(member)), 'mixed'],
+    ['a running member on only one host is a mixed state', w.observedState(hosts(w.runningHost)), 'mixed'],
     [
       'another etcd on a host is a mixed state',
-      w.world(hosts(w.but(w.bareHost, { foreignEtcd: foreign }))),
+      w.observedState(hosts(w.but(w.bareHost, { foreignEtcd: foreign }))),
       'mixed',
     ],
     [
       'an etcd in the service without a marker is a mixed state',
-      w.world(hosts(w.but(w.bareHost, { foreignEtcd: newer }))),
+      w.observedState(hosts(w.but(w.bareHost, { foreignEtcd: newer }))),
       'mixed',
     ],
     [
       'markers without data are fresh while the first start is in progress',
-      w.world(hosts(marked, marked, w.but(marked, { foreignEtcd: newer }))),
+      w.observedState(hosts(marked, marked, w.but(marked, { foreignEtcd: newer }))),
       'fresh',
     ],
-    ['the service running with another data directory is a mixed state', w.world(hosts(elsewhere)), 'mixed'],
-    ['a unit with another data directory is a mixed state', w.world(hosts(oldUnit)), 'mixed'],
+    [
+      'the service running with another data directory is a mixed state',
+      w.observedState(hosts(elsewhere)),
+      'mixed',
+    ],
+    ['a unit with another data directory is a mixed state', w.observedState(hosts(oldUnit)), 'mixed'],
     [
       'a process without data or a marker is a mixed state',
-      w.world(hosts(w.but(w.runningHost, { hasMemberData: false }))),
+      w.observedState(hosts(w.but(w.runningHost, { hasMemberData: false }))),
       'mixed',
     ],
     [
       "hosts on which only this action's own probes answered are fresh",
-      { ...w.freshWorld, links: answering.map((link) => ({ ...link, outcome: 'probed' as const })) },
+      { ...w.freshState, links: answering.map((link) => ({ ...link, outcome: 'probed' as const })) },
       'fresh',
     ],
     [
       'a peer port that answers on a blank host is a mixed state',
-      { ...w.freshWorld, links: answering },
+      { ...w.freshState, links: answering },
       'mixed',
     ],
     [
       'an unfinished bootstrap of other members is a mixed state',
-      w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: w.otherMarker }), marked, marked)),
+      w.observedState(hosts(w.but(w.waitingHost, { bootstrapMarker: w.otherMarker }), marked, marked)),
       'mixed',
     ],
     [
       'data without a marker beside an unfinished bootstrap is a mixed state',
-      w.world(hosts(member, w.waitingHost, marked)),
+      w.observedState(hosts(member, w.waitingHost, marked)),
       'mixed',
     ],
     // The hosts without data may have lost it: they never had a marker, or the cluster was up before.
     [
       'data with a marker beside a host without a marker is a mixed state',
-      w.world(hosts(w.waitingHost, marked, w.readyHost)),
+      w.observedState(hosts(w.waitingHost, marked, w.readyHost)),
       'mixed',
     ],
     [
       'a majority without data beside a member that has become ready is a mixed state',
-      w.world(hosts(startedOnce, marked, marked)),
+      w.observedState(hosts(startedOnce, marked, marked)),
       'mixed',
     ],
     [
       'a host without data that the cluster lists as started is a mixed state',
-      w.world(hosts(startedOnce, startedOnce, marked), { cluster: w.cluster }),
+      w.observedState(hosts(startedOnce, startedOnce, marked), { cluster: w.cluster }),
       'mixed',
     ],
   ]
@@ -145,7 +149,7 @@ describe('classifying the hosts as blank, partly bootstrapped, a cluster or mixe
     const listed = w.cluster.members.map((row, index) =>
       index === 2 ? { ...row, name: '', clientUrls: [] } : row,
     )
-    const observed = w.world(hosts(startedOnce, startedOnce, marked), {
+    const observed = w.observedState(hosts(startedOnce, startedOnce, marked), {
       cluster: { ...w.cluster, members: listed },
     })
     expect(classifySituation(w.desired, observed).kind).toBe('unfinished')
@@ -160,7 +164,7 @@ describe('the refusal for hosts in a mixed state', () => {
   const [one, two, three] = w.names as [string, string, string]
 
   it('lists each host and what was found on it', () => {
-    const observed = w.world(hosts(member, w.bareHost, w.but(w.bareHost, { foreignEtcd: foreign })))
+    const observed = w.observedState(hosts(member, w.bareHost, w.but(w.bareHost, { foreignEtcd: foreign })))
     expect(findingsIn(observed)).toEqual([
       finding('has-data', one, '/var/lib/etcd'),
       finding('no-data', two, '/var/lib/etcd'),
@@ -170,21 +174,23 @@ describe('the refusal for hosts in a mixed state', () => {
   })
 
   it('lists hosts that were only prepared', () => {
-    expect(findingsIn(w.world(hosts(startedOnce, marked, marked)))).toContainEqual(
+    expect(findingsIn(w.observedState(hosts(startedOnce, marked, marked)))).toContainEqual(
       finding('prepared-without-data', two),
     )
   })
 
   it('distinguishes a lost disk from a host that is not a member', () => {
     const others = { ...w.cluster, members: w.cluster.members.slice(0, 2) }
-    const findings = findingsIn(w.world(hosts(w.runningHost, w.readyHost, member), { cluster: others }))
+    const findings = findingsIn(
+      w.observedState(hosts(w.runningHost, w.readyHost, member), { cluster: others }),
+    )
     expect(findings).toContainEqual(finding('no-data', two, 'is member 8e9e05c521646941'))
     expect(findings).toContainEqual(finding('has-data', three, 'is not a member'))
   })
 
   it('reports the cluster of each host if there are several clusters', () => {
     const elsewhere = [{ member: w.names[2]!, clusterId: 'abc' }]
-    const observed = { ...w.convergedWorld, cluster: { ...w.cluster, elsewhere } }
+    const observed = { ...w.convergedState, cluster: { ...w.cluster, elsewhere } }
     expect(classifySituation(w.desired, observed).kind).toBe('mixed')
     const text = sentence(observed)
     expect(text).toContain('the hosts belong to several clusters')
@@ -195,7 +201,7 @@ describe('the refusal for hosts in a mixed state', () => {
   })
 
   it('explains how to continue an unfinished bootstrap that had different inputs', async () => {
-    const observed = w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: w.otherMarker })))
+    const observed = w.observedState(hosts(w.but(w.waitingHost, { bootstrapMarker: w.otherMarker })))
     const findings = findingsIn(observed).filter(({ member }) => member === one)
     expect(findings).toEqual([
       finding('data-of-other-bootstrap', one, 'initial-cluster=etcd-10.0.0.1=https://10.0.0.1:2380'),
@@ -207,7 +213,7 @@ describe('the refusal for hosts in a mixed state', () => {
   })
 
   it('reports the host whose peer port answers', async () => {
-    const findings = findingsIn({ ...w.freshWorld, links: answering }).filter(({ member }) => member === two)
+    const findings = findingsIn({ ...w.freshState, links: answering }).filter(({ member }) => member === two)
     expect(findings).toEqual([finding('other-etcd', two, 'https://10.0.0.2:2380', one)])
     await expectWording('situation-peer-port', findings)
   })
@@ -222,13 +228,13 @@ describe('cluster-state and expect-cluster-id', () => {
     etcd: { ...w.desired.etcd, clusterState: change.clusterState ?? 'auto' },
     health: { ...w.desired.health, expectClusterId: change.expectClusterId ?? '' },
   })
-  const unfinished = w.world(hosts(w.waitingHost, marked, marked))
+  const unfinished = w.observedState(hosts(w.waitingHost, marked, marked))
   const cases: readonly [name: string, desired: Desired, observed: Observed, kind: PlanKind, says: string][] =
     [
       [
         'new bootstraps blank hosts',
         asked({ clusterState: 'new' }),
-        w.freshWorld,
+        w.freshState,
         'bootstrap',
         'bootstrap 3 members',
       ],
@@ -242,14 +248,14 @@ describe('cluster-state and expect-cluster-id', () => {
       [
         'new refuses an existing cluster',
         asked({ clusterState: 'new' }),
-        w.convergedWorld,
+        w.convergedState,
         'blocked',
         'cluster-state is new, but',
       ],
       [
         'existing refuses blank hosts',
         asked({ clusterState: 'existing' }),
-        w.freshWorld,
+        w.freshState,
         'blocked',
         'but there is no cluster',
       ],
@@ -263,28 +269,28 @@ describe('cluster-state and expect-cluster-id', () => {
       [
         'existing accepts an existing cluster',
         asked({ clusterState: 'existing' }),
-        w.convergedWorld,
+        w.convergedState,
         'none',
         'nothing to change',
       ],
       [
         'an expected ID refuses blank hosts',
         asked({ expectClusterId: 'abc' }),
-        w.freshWorld,
+        w.freshState,
         'blocked',
         'expect-cluster-id is set to cluster abc',
       ],
       [
         'an expected ID refuses a cluster with another ID',
         asked({ expectClusterId: 'abc' }),
-        w.convergedWorld,
+        w.convergedState,
         'blocked',
         'a different cluster',
       ],
       [
         'an expected ID accepts the cluster with that ID',
         asked({ expectClusterId: w.cluster.clusterId }),
-        w.convergedWorld,
+        w.convergedState,
         'none',
         'nothing to change',
       ],

@@ -4,9 +4,9 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { makeCa } from '../../pki/openssl.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { type Situation, situation } from '../adopted/plain-world.js'
+import { type Situation, situation } from '../adopted/plain-cluster.js'
 import { advice, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const now = new Date(w.now.getTime() + 2 * 86_400_000)
 const copyFor = (days: number): string =>
@@ -62,7 +62,7 @@ describe('an adopted cluster whose CA was reissued', () => {
 })
 
 describe("a reissued CA in this action's layout", () => {
-  const own: Situation = [w.desired, w.convergedWorld]
+  const own: Situation = [w.desired, w.convergedState]
 
   it('is installed before the old one expires', () => {
     expect(planKind(planWith(own, caFile(due)))).toBe('change')

@@ -4,9 +4,9 @@ import { planKind } from '../../../src/plan/plan-kind.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf } from '../../pki/members.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
-import { changed, planOf } from '../change/worlds.js'
+import { changed, planOf } from '../change/fixtures.js'
 import { advice, expectWording } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const old = w.desired.certificates.caPem
 const young = w.otherCa.certPem
@@ -24,7 +24,7 @@ const asking = (caPem: string, issuerPem: string): Desired => ({
 })
 /** Every host has this CA file, and a certificate of the old or the new CA. */
 const hosts = (ca: string, leaves: 'old' | 'young', loaded = true) => {
-  const change = (index: number) => (host: (typeof w.convergedWorld.hosts)[number]) => ({
+  const change = (index: number) => (host: (typeof w.convergedState.hosts)[number]) => ({
     ...w.files({
       ca: w.publicFile(ca),
       ...(leaves === 'old'

@@ -10,9 +10,9 @@ import { shownPlan } from '../../../src/plan/plan.js'
 import { IS_LONG_RUN } from '../../long.js'
 import { actsOf, findingsOf, readyOf, shortly, stagesOf } from '../acts.js'
 import { advice, expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import { MUTATIONS, REFUSED } from './mutations.js'
-import { type Change, changed, cluster, down, planOf, running, statuses, unit } from './worlds.js'
+import { type Change, changed, cluster, down, planOf, running, statuses, unit } from './fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 
@@ -160,8 +160,9 @@ describe('an upgrade', () => {
     ['auto', 'release', true],
   ] as const)('with snapshot: %s and a changed %s, a snapshot is planned: %s', (when, what, taken) => {
     const desired = { ...w.desired, snapshot: { ...w.desired.snapshot, when } }
-    const world = what === 'unit' ? changed({ 0: unit('Restart=always', 'Restart=no') }) : running('3.6.13')
-    const plan = planOf(world, desired)
+    const observed =
+      what === 'unit' ? changed({ 0: unit('Restart=always', 'Restart=no') }) : running('3.6.13')
+    const plan = planOf(observed, desired)
     expect(actsOf(plan).some(({ kind }) => kind === 'snapshot')).toBe(taken)
   })
 

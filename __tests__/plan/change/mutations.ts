@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
-import * as w from '../world.js'
-import { type Change, down, service, unit } from './worlds.js'
+import * as w from '../fixtures.js'
+import { type Change, down, service, unit } from './fixtures.js'
 
 const serialOf = (pem: string): string =>
   new X509Certificate(pem).serialNumber.toLowerCase().replace(/^0+/, '')

@@ -6,9 +6,9 @@ import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
 import { expectWording, finding, mentioning } from '../findings.js'
 import { members } from '../states/hosts.js'
-import { type Hosts, worldOf } from '../states/worlds.js'
-import * as w from '../world.js'
-import { changed, cluster, down, planOf, runs, service, statuses, unit } from './worlds.js'
+import { type Hosts, buildFixture } from '../states/fixtures.js'
+import * as w from '../fixtures.js'
+import { changed, cluster, down, planOf, runs, service, statuses, unit } from './fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const older = runs('3.6.13')
@@ -40,11 +40,11 @@ const restartAll = (count: number): Observed =>
 describe('a deploy while a member is down', () => {
   it('repairs that member before it touches the others, and takes no snapshot there', () => {
     const rest = statuses(0).filter(({ member }) => member !== three)
-    const world = changed(
+    const observed = changed(
       { 0: older, 1: older, 2: (host) => ({ ...older(host), ...down(host) }) },
       { cluster: { ...cluster, statuses: rest } },
     )
-    expect(actsOf(planOf(world)).map(shortly)).toEqual([
+    expect(actsOf(planOf(observed)).map(shortly)).toEqual([
       `snapshot ${two}`,
       ...[one, two, three].map((name) => `staging ${name}`),
       `roll ${three} release,process`,
@@ -113,20 +113,20 @@ describe('clusters with one or two voters', () => {
   })
 
   it.each([1, 2])('refuse to restart a failed member if no member answers (%i voters)', (count) => {
-    const world = fewSeen(count, changed({ 0: down }, { cluster: undefined }))
-    const plan = planOf(world, few(count, true))
+    const observed = fewSeen(count, changed({ 0: down }, { cluster: undefined }))
+    const plan = planOf(observed, few(count, true))
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)[0]).toEqual(finding('no-quorum', one))
   })
 
   it('accept a change without a restart even without allow-downtime', () => {
-    const world = fewSeen(1, changed({ 0: w.files({ certificate: undefined }) }))
-    expect(actsOf(planOf(world, few(1, false))).map(shortly)).toEqual([`certificates ${one}`])
+    const observed = fewSeen(1, changed({ 0: w.files({ certificate: undefined }) }))
+    expect(actsOf(planOf(observed, few(1, false))).map(shortly)).toEqual([`certificates ${one}`])
   })
 })
 
 const findingsOfLast = (states: Hosts) => {
-  const { desired, observed } = worldOf(states)
+  const { desired, observed } = buildFixture(states)
   const last = members[states.length - 1]!.name
   return findingsOf(makePlan(desired, observed, { now: w.now })).filter(({ member }) => member === last)
 }

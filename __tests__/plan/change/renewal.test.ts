@@ -7,8 +7,8 @@ import { planJson } from '../../../src/report/json.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
 import { finding } from '../findings.js'
-import * as w from '../world.js'
-import { type Change, changed, cluster, down, planOf, runs, service, statuses } from './worlds.js'
+import * as w from '../fixtures.js'
+import { type Change, changed, cluster, down, planOf, runs, service, statuses } from './fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const HOUR = 3_600_000
@@ -146,7 +146,7 @@ describe('the renewal of a certificate that peers still accept', () => {
 })
 
 describe("whether peers reject a member's certificate (isCutOff)", () => {
-  const hosts = w.convergedWorld.hosts
+  const hosts = w.convergedState.hosts
   const [host] = hosts as [HostObserved]
   it.each<[string, Partial<HostObserved>, Date, number, boolean]>([
     ['is false for a valid certificate', {}, w.now, 0, false],

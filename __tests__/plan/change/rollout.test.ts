@@ -7,12 +7,19 @@ import { allStages, type Plan } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { planDigest } from '../../../src/plan/steps/digest.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
-import { planOf as planForPlainCluster } from '../adopted/plain-world.js'
+import { planOf as planForPlainCluster } from '../adopted/plain-cluster.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import { carryOut, clusterBefore, inputsFor, look, type Model, type Wishes } from '../steps/model.js'
-import { APP, asking as askingForUsers, NOBODY, ON } from '../users/worlds.js'
-import * as w from '../world.js'
-import { type Change, changed, cluster, down, running, runs, statuses, unit } from './worlds.js'
+import {
+  applyFirstStep,
+  clusterBefore,
+  inputsFor,
+  observeModel,
+  type Model,
+  type RequestedChanges,
+} from '../steps/model.js'
+import { APP, asking as askingForUsers, NOBODY, ON } from '../users/fixtures.js'
+import * as w from '../fixtures.js'
+import { type Change, changed, cluster, down, running, runs, statuses, unit } from './fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const [OLD, NEW] = ['3.5.33', '3.6.14']
@@ -136,7 +143,7 @@ describe('a deploy in stages with stop-after', () => {
   })
 
   it('does not limit a bootstrap', () =>
-    expect(planOf(w.freshWorld, asking(1))).toEqual(planOf(w.freshWorld, w.desired)))
+    expect(planOf(w.freshState, asking(1))).toEqual(planOf(w.freshState, w.desired)))
 
   it('warns if the limit keeps a member from returning to the old version', () => {
     const { stages, warnings } = readyOf(planOf(running(NEW, OLD, OLD), asking(1, OLD)))
@@ -274,19 +281,19 @@ it('a backup reports the versions if stop-after left them mixed', () => {
 describe('a deploy with stop-after and several steps', () => {
   /** Applies every step of a run to the model, and checks that the plan has announced the remaining members. */
   const deploy = async (model: Model, asked: Desired): Promise<Model> => {
-    const announced = readyOf(planOf(look(model, asked), asked)).remaining
+    const announced = readyOf(planOf(observeModel(model, asked), asked)).remaining
     for (let steps = 0; steps < 10; steps++) {
-      const { plan, target } = planRun(asked, look(model, asked), NOW)
-      model = await carryOut(model, { plan: readyOf(plan), target, remaining: [] })
+      const { plan, target } = planRun(asked, observeModel(model, asked), NOW)
+      model = await applyFirstStep(model, { plan: readyOf(plan), target, remaining: [] })
       if (!target.isFinal) continue
       expect(readyOf(plan).remaining).toEqual(announced)
-      expect(readyOf(planOf(look(model, asked), asked)).stages).toEqual([])
+      expect(readyOf(planOf(observeModel(model, asked), asked)).stages).toEqual([])
       return model
     }
     throw new Error('the run does not end')
   }
 
-  it.each<[string, Wishes, Limit, readonly string[]]>([
+  it.each<[string, RequestedChanges, Limit, readonly string[]]>([
     [
       'upgrades all members to the required patch first',
       { size: [3, 3], runs: '3.5.16' },
@@ -296,10 +303,10 @@ describe('a deploy with stop-after and several steps', () => {
     ['adds members first', { size: [3, 5], runs: OLD }, 3, [NEW, NEW, NEW, OLD, OLD]],
     ['removes members first', { size: [5, 3], runs: OLD }, 'all-but-one', [NEW, NEW, OLD]],
     ['only adds members if the limit is reached', { size: [3, 5], runs: OLD }, 0, [OLD, OLD, OLD, OLD, OLD]],
-  ])('%s', async (_, wishes, limit, versions) => {
-    const asked = asking(limit, NEW, inputsFor(wishes))
-    const before = await clusterBefore(wishes)
-    const { remaining } = readyOf(planOf(look(before, asked), asked))
+  ])('%s', async (_, requested, limit, versions) => {
+    const asked = asking(limit, NEW, inputsFor(requested))
+    const before = await clusterBefore(requested)
+    const { remaining } = readyOf(planOf(observeModel(before, asked), asked))
     const after = await deploy(before, asked)
     expect(after.map(({ version }) => version)).toEqual(versions)
     for (const { unit: text } of after) expect(text).toContain('--snapshot-count=50000')
@@ -325,7 +332,7 @@ describe('a deploy with stop-after and several steps', () => {
   it("adds no step to reset snapshot-count if etcd-args asks for the upgrade's temporary value", async () => {
     const before = asking(undefined, OLD, withArgs('snapshot-count', '10'))
     const model = await deploy(await clusterBefore({ size: [3, 3], runs: OLD }), before)
-    const plan = readyOf(planOf(look(model, before), asking(1, NEW, before)))
+    const plan = readyOf(planOf(observeModel(model, before), asking(1, NEW, before)))
     expect([plan.steps, restarted(plan)]).toEqual([undefined, [one]])
   })
 
@@ -349,14 +356,14 @@ describe('a deploy with stop-after and several steps', () => {
 })
 
 describe('stop-after is refused', () => {
-  const planFor = async (wishes: Wishes, limit: Limit = 1): Promise<Plan> => {
-    const asked = asking(limit, NEW, inputsFor(wishes))
-    return planOf(look(await clusterBefore(wishes), asked), asked)
+  const planFor = async (requested: RequestedChanges, limit: Limit = 1): Promise<Plan> => {
+    const asked = asking(limit, NEW, inputsFor(requested))
+    return planOf(observeModel(await clusterBefore(requested), asked), asked)
   }
   const withoutLastOldMember = async (): Promise<Plan> => {
     const [old, upgraded] = await Promise.all([OLD, NEW].map((runs) => clusterBefore({ size: [4, 4], runs })))
     const asked = asking('all-but-one', NEW, inputsFor({ size: [4, 3] }))
-    return planOf(look([...upgraded!.slice(0, 3), old![3]!], asked), asked)
+    return planOf(observeModel([...upgraded!.slice(0, 3), old![3]!], asked), asked)
   }
   const fromEverywhere = (version: string, asked: Desired) => () =>
     Promise.resolve(planOf(running(version, version, version), asked))
@@ -368,9 +375,9 @@ describe('stop-after is refused', () => {
   const withAllowedName = async (): Promise<Plan> => {
     const before = { ...w.desired, etcd: otherName.etcd }
     const model = await clusterBefore({ size: [3, 3] })
-    const { plan, target } = planRun(before, look(model, before), NOW)
-    const after = await carryOut(model, { plan: readyOf(plan), target, remaining: [] })
-    return planOf(look(after, otherName), asking(1, NEW, otherName))
+    const { plan, target } = planRun(before, observeModel(model, before), NOW)
+    const after = await applyFirstStep(model, { plan: readyOf(plan), target, remaining: [] })
+    return planOf(observeModel(after, otherName), asking(1, NEW, otherName))
   }
   const withoutBinary = runningWith([NEW, NEW, OLD], 2, (host) => ({ ...down(host), binaries: {} }))
 

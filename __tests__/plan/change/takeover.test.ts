@@ -8,8 +8,8 @@ import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf } from '../../pki/members.js'
 import { actsOf, findingsOf, shortly } from '../acts.js'
 import { finding } from '../findings.js'
-import * as w from '../world.js'
-import { changed, planOf } from './worlds.js'
+import * as w from '../fixtures.js'
+import { changed, planOf } from './fixtures.js'
 
 /** kubeasz's settings, which the inputs can ask for. */
 const asTheDocument: Desired = {

@@ -5,7 +5,7 @@ import { parseFlags } from '../../../src/etcd/settings/settings.js'
 import { bootstrapMemberId } from '../../../src/etcd/storage/data.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { unitForExistingMember, wantedUnit } from '../../../src/plan/differences/unit.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const member = w.members[1]!
 const host = w.runningHost(member)
@@ -21,7 +21,7 @@ const withId = (id: string): Observed['cluster'] => ({
   ...w.cluster,
   members: w.cluster.members.map((row, index) => (index === 1 ? { ...row, id } : row)),
 })
-const FOUNDER = withId(bootstrapMemberId([member.peerUrl], 'etcd-cluster-0'))
+const BOOTSTRAP_MEMBER = withId(bootstrapMemberId([member.peerUrl], 'etcd-cluster-0'))
 const JOINED = withId('abc')
 const old = (text: string): string =>
   text
@@ -37,12 +37,12 @@ const CASES: readonly [
   list: string,
   token: string,
 ][] = [
-  ['an original member', host, FOUNDER, 'new', 'etcd-10.0.0.1=', 'etcd-cluster-0'],
+  ['an original member', host, BOOTSTRAP_MEMBER, 'new', 'etcd-10.0.0.1=', 'etcd-cluster-0'],
   ['an original member when no member answers', host, undefined, 'new', 'etcd-10.0.0.1=', 'etcd-cluster-0'],
   [
     'an original member whose unit has the state existing',
     withUnit(existing),
-    FOUNDER,
+    BOOTSTRAP_MEMBER,
     'existing',
     'etcd-10.0.0.1=',
     'etcd-cluster-0',

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { unitDifferences, wantedUnit } from '../../../src/plan/differences/unit.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { readyOf } from '../acts.js'
-import * as w from '../world.js'
-import { changed, planOf } from './worlds.js'
+import * as w from '../fixtures.js'
+import { changed, planOf } from './fixtures.js'
 
 const member = w.members[1]!
 const guarded = wantedUnit(w.desired, member)

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { checkHost } from '../../../src/plan/checks/checks.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const path = "/srv/ann's disk;echo $HOME"
 const how = 'drwxrwx---, owner root'
@@ -66,7 +66,7 @@ test.each<[problem: string, change: Partial<HostObserved>, command: RegExp, call
     const host = { ...bare, ...change }
     const findings = checkHost({
       desired: w.desired,
-      observed: w.world([host]),
+      observed: w.observedState([host]),
       host,
       tasks: new Set(['bootstrap', 'install']),
     })

@@ -7,8 +7,8 @@ import { planKind } from '../../../src/plan/plan-kind.js'
 import { IS_LONG_RUN } from '../../long.js'
 import { actsOf, blockedOf, findingsOf, readyOf } from '../acts.js'
 import { expectWording, finding } from '../findings.js'
-import { type Change, changed, cluster, runs, statuses, unit } from '../change/worlds.js'
-import * as w from '../world.js'
+import { type Change, changed, cluster, runs, statuses, unit } from '../change/fixtures.js'
+import * as w from '../fixtures.js'
 
 const MIB = 1024 * 1024
 const planOf = (observed: Observed, mode: 'plan' | 'do' = 'do') =>

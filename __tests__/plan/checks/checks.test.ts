@@ -4,7 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { CHECKS, checkHost, restartNotes } from '../../../src/plan/checks/checks.js'
 import type { HostTask, WorkOnHost } from '../../../src/plan/checks/space.js'
 import { expectWording, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const MIB = 1024 * 1024
 const WORKS: readonly HostTask[] = ['bootstrap', 'restart', 'install', 'renew', 'correct']
@@ -18,10 +18,10 @@ const mount = (more: Partial<MountFact> = {}): MountFact => ({
 
 const [member] = w.members
 const at = (work: HostTask): HostObserved => (work === 'bootstrap' ? w.bareHost : w.runningHost)(member!)
-const place = (change: Partial<DirectoryFact>) => (of: DirectoryFact) => ({ ...of, ...change })
+const directoryWith = (change: Partial<DirectoryFact>) => (of: DirectoryFact) => ({ ...of, ...change })
 const asked = (work: HostTask, change: (host: HostObserved) => Partial<HostObserved>): WorkOnHost => {
   const host = { ...at(work), ...change(at(work)) }
-  return { desired: w.desired, observed: w.world([host]), host, tasks: new Set([work]) }
+  return { desired: w.desired, observed: w.observedState([host]), host, tasks: new Set([work]) }
 }
 
 /** A host fault, its finding, and the kinds of work that it blocks. All other work continues. */
@@ -93,37 +93,37 @@ const FAULTS: readonly [
   ],
   [
     'a full data-dir',
-    ({ dataDir }) => ({ dataDir: place({ availableBytes: 191 * MIB })(dataDir) }),
+    ({ dataDir }) => ({ dataDir: directoryWith({ availableBytes: 191 * MIB })(dataDir) }),
     ['no-space', '/var/lib/etcd', '191 MiB'],
     ['bootstrap', 'restart'],
   ],
   [
     'a data-dir without inodes',
-    ({ dataDir }) => ({ dataDir: place({ availableInodes: 3 })(dataDir) }),
+    ({ dataDir }) => ({ dataDir: directoryWith({ availableInodes: 3 })(dataDir) }),
     ['no-inodes', '/var/lib/etcd', '3', '16'],
     ['bootstrap', 'restart'],
   ],
   [
     'a data-dir that is read-only',
-    ({ dataDir }) => ({ dataDir: place({ writable: false })(dataDir) }),
+    ({ dataDir }) => ({ dataDir: directoryWith({ writable: false })(dataDir) }),
     ['not-writable', '/var/lib/etcd'],
     ['bootstrap', 'restart', 'correct'],
   ],
   [
     'a full ca-dir',
-    ({ caDir }) => ({ caDir: place({ availableBytes: 60 * 1024 })(caDir) }),
+    ({ caDir }) => ({ caDir: directoryWith({ availableBytes: 60 * 1024 })(caDir) }),
     ['no-space', '/etc/kubernetes/ssl'],
     ['bootstrap', 'restart', 'renew'],
   ],
   [
     'a full bin-dir',
-    ({ binDir }) => ({ binDir: place({ availableBytes: 199 * MIB })(binDir) }),
+    ({ binDir }) => ({ binDir: directoryWith({ availableBytes: 199 * MIB })(binDir) }),
     ['no-space', '/opt/kube/bin', '199 MiB', '200 MiB'],
     ['install'],
   ],
   [
     'a full state directory',
-    ({ tempDir }) => ({ stateDir: place({ availableBytes: 0 })(tempDir) }),
+    ({ tempDir }) => ({ stateDir: directoryWith({ availableBytes: 0 })(tempDir) }),
     ['no-space', 'state directory', ' 0 MiB'],
     ['bootstrap', 'restart'],
   ],
@@ -163,7 +163,7 @@ describe('the host checks', () => {
     ))
 
   it('have the expected wording for a file system that two directories share', async () => {
-    const shared = place({ availableBytes: 300 * MIB, mount: mount() })
+    const shared = directoryWith({ availableBytes: 300 * MIB, mount: mount() })
     const work = asked('restart', ({ dataDir, binDir }) => ({
       dataDir: shared(dataDir),
       binDir: shared(binDir),
@@ -203,7 +203,9 @@ describe('the host checks', () => {
   })
 
   it('add a note about a problem that would block the next restart', () => {
-    const full = asked('renew', ({ dataDir }) => ({ dataDir: place({ availableBytes: MIB })(dataDir) }))
+    const full = asked('renew', ({ dataDir }) => ({
+      dataDir: directoryWith({ availableBytes: MIB })(dataDir),
+    }))
     expect(checkHost(full)).toEqual([])
     expect(restartNotes(full)).toEqual([mentioning('/var/lib/etcd', ' 1 MiB', '192 MiB')])
   })
@@ -225,7 +227,13 @@ describe("a parent of etcd's directories that other users can modify", () => {
     more: Partial<WorkOnHost> = {},
   ) => {
     const host = { ...(work === 'bootstrap' ? w.bareHost : w.runningHost)(member!), exposed: facts }
-    const of = { desired: w.desired, observed: w.world([host]), host, tasks: new Set([work]), ...more }
+    const of = {
+      desired: w.desired,
+      observed: w.observedState([host]),
+      host,
+      tasks: new Set([work]),
+      ...more,
+    }
     return checkHost(of).filter(({ kind }) => kind === 'unsafe-directory')
   }
 

@@ -4,9 +4,9 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { planRestore } from '../../../src/plan/restore/restore.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { finding } from '../findings.js'
-import { CLUSTER, planOf, rows, stopped, worldOf } from '../members/worlds.js'
+import { CLUSTER, planOf, rows, stopped, observedCluster } from '../members/fixtures.js'
 import { proven, situation } from '../restore/fixtures.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const emptyHosts = 'items 2 and 3 of 3 are empty'
 const REFUSAL = [finding('ruled-out-by-inputs', 'hosts', emptyHosts)]
@@ -20,9 +20,13 @@ const onFirstHost = (observed: Observed): Observed => ({
 
 describe('a hosts input with empty items', () => {
   it.each<[string, Observed, Partial<Desired>]>([
-    ['create a cluster without them', onFirstHost(w.freshWorld), { members: first }],
-    [`remove ${w.names[1]}, ${w.names[2]}`, onFirstHost(worldOf(rows)), { members: first, prune: true }],
-    [`remove ${w.names[2]}`, worldOf(rows), { members: w.members.slice(0, 2), leaving: third }],
+    ['create a cluster without them', onFirstHost(w.freshState), { members: first }],
+    [
+      `remove ${w.names[1]}, ${w.names[2]}`,
+      onFirstHost(observedCluster(rows)),
+      { members: first, prune: true },
+    ],
+    [`remove ${w.names[2]}`, observedCluster(rows), { members: w.members.slice(0, 2), leaving: third }],
   ])('blocks a deploy that would %s', (effect, observed, inputs) => {
     readyOf(planOf(observed, inputs))
     const plan = planOf(observed, { ...inputs, emptyHosts })
@@ -34,9 +38,9 @@ describe('a hosts input with empty items', () => {
     expect(findingsOf(planRestore(situation({ desired: { emptyHosts } }), proven, w.now))).toEqual(REFUSAL))
 
   it.each<[string, Observed]>([
-    ['has nothing to do', worldOf(rows)],
-    ['adds a member', worldOf(rows.slice(0, 2), w.bareHost)],
-    ['replaces a member', worldOf(rows, stopped({ clusterId: CLUSTER, memberId: 'abc' }))],
+    ['has nothing to do', observedCluster(rows)],
+    ['adds a member', observedCluster(rows.slice(0, 2), w.bareHost)],
+    ['replaces a member', observedCluster(rows, stopped({ clusterId: CLUSTER, memberId: 'abc' }))],
   ])('does not change a plan that %s', (_, observed) =>
     expect(planOf(observed, { emptyHosts })).toEqual(readyOf(planOf(observed))),
   )

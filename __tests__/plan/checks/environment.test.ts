@@ -9,9 +9,9 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { makeCa } from '../../pki/openssl.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { changed, planOf, unit } from '../change/worlds.js'
+import { changed, planOf, unit } from '../change/fixtures.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const DROP_IN = '/etc/systemd/system/etcd.service.d/10.conf'
 const UNIT = '/etc/systemd/system/etcd.service'
@@ -113,7 +113,7 @@ describe('the check for an environment in which etcd would not start', () => {
   it.each(FATAL)('blocks a bootstrap for %s', (_name, one, kind, ...facts) => {
     const plan = makePlan(
       w.desired,
-      w.world(w.hostsOf(w.bareHost, w.but(w.bareHost, having(one)), w.bareHost)),
+      w.observedState(w.hostsOf(w.bareHost, w.but(w.bareHost, having(one)), w.bareHost)),
       {
         now: w.now,
       },

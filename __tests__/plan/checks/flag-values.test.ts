@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { options, situation } from '../adopted/plain-world.js'
-import { changed } from '../change/worlds.js'
+import { options, situation } from '../adopted/plain-cluster.js'
+import { changed } from '../change/fixtures.js'
 import { finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const etcd = { ...w.desired.etcd, args: [{ name: 'heartbeat-interval', value: '500' }] }
 const forAll = (...facts: string[]) => w.names.map((name) => finding('flag-value-rejected', name, ...facts))
 
 describe("the check of flag values in this action's own layout", () => {
   it.each([
-    ['a bootstrap', w.world(w.hostsOf(w.bareHost, w.bareHost, w.bareHost))],
+    ['a bootstrap', w.observedState(w.hostsOf(w.bareHost, w.bareHost, w.bareHost))],
     ['a restart', changed({})],
   ])("refuses %s with a flag that conflicts with etcd's default", (_, observed) =>
     expect(findingsOf(makePlan({ ...w.desired, etcd }, observed, options))).toEqual(

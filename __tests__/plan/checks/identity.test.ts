@@ -7,9 +7,9 @@ import { blockedFailure } from '../../../src/plan/blocked.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf } from '../acts.js'
-import { type Change, changed, cluster, down, planOf, statuses } from '../change/worlds.js'
+import { type Change, changed, cluster, down, planOf, statuses } from '../change/fixtures.js'
 import { expectWording, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const [one] = w.names as [string]
 /** A cluster whose member list has a changed entry for the first host, or no entry. */

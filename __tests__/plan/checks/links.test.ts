@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
-import { type Change, changed, down, planOf, unit } from '../change/worlds.js'
+import { type Change, changed, down, planOf, unit } from '../change/fixtures.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const idOf = (index: number): string => w.cluster.members[index]!.id
 /** The member reports live connections to the members with these indexes. */
@@ -76,10 +76,10 @@ describe('a member without a live connection to another one', () => {
     const from = '10.0.0.150'
     const rejected = both(linked(), () => ({ rejectedFrom: [from] }))
     // The others may have lost their connections to it at its last restart.
-    const world = changed({ 0: both(rejected, rolls), 1: linked(2), 2: linked(0, 1) })
+    const observed = changed({ 0: both(rejected, rolls), 1: linked(2), 2: linked(0, 1) })
 
     it('is reported with that address', async () => {
-      const findings = findingsOf(planOf(world))
+      const findings = findingsOf(planOf(observed))
       expect(findings).toEqual([finding('source-address-rejected', w.names[0]!, from)])
       expect(findings[0]?.next).toEqual(mentioning(from, 'certificate-sans'))
       await expectWording('links-rejected', findings)
@@ -87,7 +87,7 @@ describe('a member without a live connection to another one', () => {
 
     it('gets a certificate with that address before any restart', () => {
       const certificates = { ...w.desired.certificates, sans: [from] }
-      const plan = planOf(world, { ...w.desired, certificates })
+      const plan = planOf(observed, { ...w.desired, certificates })
       expect(findingsOf(plan)).toEqual([])
       const [first] = readyOf(plan).stages
       expect(first).toMatchObject({ kind: 'certificates' })

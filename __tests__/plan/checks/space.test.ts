@@ -6,7 +6,7 @@ import { renderMessage } from '../../../src/message.js'
 import { checkHost } from '../../../src/plan/checks/checks.js'
 import { storageNotes, type HostTask, type WorkOnHost } from '../../../src/plan/checks/space.js'
 import { mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const MIB = 1024 * 1024
 const mount = (more: Partial<MountFact> = {}): MountFact => ({
@@ -18,7 +18,7 @@ const mount = (more: Partial<MountFact> = {}): MountFact => ({
 })
 
 const [member] = w.members
-const place = (change: Partial<DirectoryFact>) => (of: DirectoryFact) => ({ ...of, ...change })
+const directoryWith = (change: Partial<DirectoryFact>) => (of: DirectoryFact) => ({ ...of, ...change })
 describe('the free space check', () => {
   const facts = (
     host: HostObserved,
@@ -27,7 +27,7 @@ describe('the free space check', () => {
     Object.fromEntries(
       Object.entries(free).map(([key, [device, mib]]) => [
         key,
-        place({ availableBytes: mib * MIB, mount: mount({ device }) })(host.dataDir),
+        directoryWith({ availableBytes: mib * MIB, mount: mount({ device }) })(host.dataDir),
       ]),
     )
   const problems = (
@@ -38,7 +38,7 @@ describe('the free space check', () => {
     const host = { ...w.runningHost(member!), ...facts(w.runningHost(member!), free) }
     return checkHost({
       desired: w.desired,
-      observed: w.world([host]),
+      observed: w.observedState([host]),
       host,
       tasks: new Set(works),
       ...more,
@@ -88,10 +88,10 @@ describe('the free space check', () => {
 
   it('reports the full disk of a member that is down, and marks it so that its journal is shown', () => {
     const host = w.butService(w.runningHost, { activeState: 'failed' })(member!)
-    const full = { ...host, dataDir: place({ availableBytes: 0 })(host.dataDir) }
+    const full = { ...host, dataDir: directoryWith({ availableBytes: 0 })(host.dataDir) }
     const found = checkHost({
       desired: w.desired,
-      observed: w.world([full]),
+      observed: w.observedState([full]),
       host: full,
       tasks: new Set(['restart']),
     })
@@ -111,9 +111,12 @@ describe('the clock check', () => {
       clockErrorMs,
     }))
     return hosts.map((host) =>
-      checkHost({ desired: w.desired, observed: w.world(hosts), host, tasks: new Set(['renew']) }).map(
-        ({ kind, problem }) => `${kind}: ${problem}`,
-      ),
+      checkHost({
+        desired: w.desired,
+        observed: w.observedState(hosts),
+        host,
+        tasks: new Set(['renew']),
+      }).map(({ kind, problem }) => `${kind}: ${problem}`),
     )
   }
 
@@ -210,7 +213,7 @@ it('the free space that a new member needs is what docs/hosts.md states', () => 
   const host = { ...bare, dataDir: { ...bare.dataDir, availableBytes: MIB, mount: mount({ device: '8:9' }) } }
   const found = checkHost({
     desired: w.desired,
-    observed: w.world([host]),
+    observed: w.observedState([host]),
     host,
     tasks: new Set(['bootstrap']),
   })

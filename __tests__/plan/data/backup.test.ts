@@ -4,10 +4,10 @@ import type { ClusterObserved, MemberStatus, Observed } from '../../../src/clust
 import { DIVERGED } from '../../../src/cluster/status/divergence.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { running } from '../change/worlds.js'
+import { running } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const desired = { ...w.desired, operation: 'backup' } as const
 const seen = running('3.5.30', '3.5.30', '3.5.30')
@@ -24,13 +24,13 @@ const answering = (leader: number, lost: readonly number[] = []): readonly Membe
     isLeader: index === leader,
     ...(lost.includes(index) ? {} : { raft: { term: '2', index: '40' } }),
   }))
-const world = (change: Partial<ClusterObserved>, more: Partial<Observed> = {}): Observed => ({
+const observedWith = (change: Partial<ClusterObserved>, more: Partial<Observed> = {}): Observed => ({
   ...seen,
   cluster: { ...cluster, statuses: answering(0), ...change },
   ...more,
 })
 const plan = (observed: Observed, asked = {}) => makePlan({ ...desired, ...asked }, observed, { now: w.now })
-const placeIn = (observed: Observed): unknown => {
+const stagesOrFindings = (observed: Observed): unknown => {
   const made = plan(observed)
   return made.kind === 'ready' ? made.stages : made.findings
 }
@@ -46,59 +46,66 @@ const on = (member: string | undefined, reason: string) => [{ kind: 'snapshot', 
 
 describe('the plan of a backup', () => {
   it.each<readonly [string, Observed, string | undefined, string]>([
-    ['the first follower', world({}), second, 'it is a follower'],
+    ['the first follower', observedWith({}), second, 'it is a follower'],
     [
       'the first follower if another member leads',
-      world({ statuses: answering(1) }),
+      observedWith({ statuses: answering(1) }),
       first,
       'it is a follower',
     ],
-    ['a follower that sees a leader', world({ statuses: answering(0, [1]) }), third, 'it is a follower'],
+    [
+      'a follower that sees a leader',
+      observedWith({ statuses: answering(0, [1]) }),
+      third,
+      'it is a follower',
+    ],
     [
       'the leader if no other member is healthy',
-      world({ statuses: answering(0, [1, 2]) }),
+      observedWith({ statuses: answering(0, [1, 2]) }),
       first,
       'no other member is healthy',
     ],
     [
       'a follower whose host can be reached',
-      world({}, { hosts: seen.hosts.filter(({ member }) => member !== second) }),
+      observedWith({}, { hosts: seen.hosts.filter(({ member }) => member !== second) }),
       third,
       'it is a follower',
     ],
     [
       'a voter instead of a learner',
-      world({
+      observedWith({
         members: cluster.members.map((row) => ({ ...row, isLearner: row.name === second })),
       }),
       third,
       'it is a follower',
     ],
-    ['a follower with a current member list', withOld(world({}), 1), third, 'it is a follower'],
+    ['a follower with a current member list', withOld(observedWith({}), 1), third, 'it is a follower'],
     [
       'the leader if all followers have an outdated member list',
-      withOld(world({}), 1, 2),
+      withOld(observedWith({}), 1, 2),
       first,
       'all others use an outdated member list',
     ],
     [
       'a follower if all members have an outdated member list',
-      withOld(world({}), 0, 1, 2),
+      withOld(observedWith({}), 0, 1, 2),
       second,
       'it is a follower',
     ],
   ])('takes the snapshot on %s', (_, observed, member, reason) => {
-    expect(placeIn(observed)).toEqual(on(member, reason))
+    expect(stagesOrFindings(observed)).toEqual(on(member, reason))
   })
 
   it('restarts nothing, writes no unit, and includes the cluster ID', () => {
-    expect(plan(world({}))).toMatchObject({ units: [], clusterId: cluster.clusterId })
-    expect(digestFor(plan(world({})), desired)).toMatch(/^[0-9a-f]{64}$/)
+    expect(plan(observedWith({}))).toMatchObject({ units: [], clusterId: cluster.clusterId })
+    expect(digestFor(plan(observedWith({})), desired)).toMatch(/^[0-9a-f]{64}$/)
   })
 
   it('continues with warnings while a member is down and NOSPACE is raised', () => {
     const alarms = [{ memberId: '', alarm: 'NOSPACE' }]
-    const made = plan(world({ alarms }, { silent: [{ member: third!, reason: 'connection refused' }] }))
+    const made = plan(
+      observedWith({ alarms }, { silent: [{ member: third!, reason: 'connection refused' }] }),
+    )
     expect(made).toMatchObject({
       warnings: [`${third} does not answer: connection refused`, expect.stringContaining('NOSPACE')],
     })
@@ -107,7 +114,7 @@ describe('the plan of a backup', () => {
   it('warns of a member whose service is stopped', () => {
     const [stopped, ...others] = seen.hosts.toReversed()
     const hosts = [...others, { ...stopped!, service: { ...stopped!.service, activeState: 'inactive' } }]
-    expect(plan(world({}, { hosts }))).toMatchObject({
+    expect(plan(observedWith({}, { hosts }))).toMatchObject({
       warnings: [expect.stringContaining(`${third} is down`)],
     })
   })
@@ -116,10 +123,14 @@ describe('the plan of a backup', () => {
     seen.hosts.map((host) => ({ ...host, snapshotDir: { ...host.binDir, availableBytes } }))
   const refusals: readonly [string, Observed, unknown][] = [
     ['there is no cluster', { ...seen, cluster: undefined }, finding('member-down', first!)],
-    ['no member sees a leader', world({ statuses: answering(0, [0, 1, 2]) }), finding('member-down', third!)],
+    [
+      'no member sees a leader',
+      observedWith({ statuses: answering(0, [0, 1, 2]) }),
+      finding('member-down', third!),
+    ],
     [
       'the hosts belong to two clusters',
-      world({ elsewhere: [{ member: third!, clusterId: 'ab' }] }),
+      observedWith({ elsewhere: [{ member: third!, clusterId: 'ab' }] }),
       finding('several-clusters', third!, 'cluster ab', cluster.clusterId),
     ],
   ]
@@ -127,17 +138,17 @@ describe('the plan of a backup', () => {
     ...refusals,
     [
       'data may be corrupt',
-      world({ alarms: [{ memberId: '', alarm: 'CORRUPT' }] }),
+      observedWith({ alarms: [{ memberId: '', alarm: 'CORRUPT' }] }),
       finding('alarm', 'the cluster', 'CORRUPT'),
     ],
     [
       'there is no space',
-      world({}, { hosts: withDir(1024 ** 2) }),
+      observedWith({}, { hosts: withDir(1024 ** 2) }),
       finding('no-space', second!, '/var/backups/etcd', ' 1 MiB', '65 MiB'),
     ],
     [
       'the etcdutl binary that verifies the snapshot is missing',
-      world({}, { hosts: seen.hosts.map((host) => ({ ...host, binaries: {} })) }),
+      observedWith({}, { hosts: seen.hosts.map((host) => ({ ...host, binaries: {} })) }),
       expect.objectContaining({
         kind: 'snapshot-tool-missing',
         problem: mentioning('/opt/kube/bin/etcdutl'),
@@ -159,7 +170,7 @@ describe('the plan of a backup', () => {
   })
 
   it('refuses if members hold different data', () => {
-    expect(plan(world({ divergence: { shownBy: 'hashes', sides: [] } }))).toMatchObject({
+    expect(plan(observedWith({ divergence: { shownBy: 'hashes', sides: [] } }))).toMatchObject({
       kind: 'blocked',
       summary: DIVERGED,
     })
@@ -167,7 +178,7 @@ describe('the plan of a backup', () => {
 
   /** A diverged cluster. `groups` has the indexes of members with equal data. */
   const diverged = (groups: readonly (readonly number[])[], revisions = [9, 9, 9], more = {}): Observed =>
-    world({
+    observedWith({
       statuses: answering(0).map((status, at) => ({ ...status, revision: String(revisions[at]) })),
       divergence: {
         shownBy: 'hashes',
@@ -209,12 +220,12 @@ describe('the plan of a backup', () => {
     ['3.5.10', undefined],
   ])('warns only if a restore cannot use the running version (%s)', (version, warnings) => {
     const statuses = answering(0).map((status) => ({ ...status, version }))
-    expect(readyOf(plan(world({ statuses }))).warnings).toEqual(warnings)
+    expect(readyOf(plan(observedWith({ statuses }))).warnings).toEqual(warnings)
   })
 
   it('refuses a cluster that does not match expect-cluster-id', () => {
     const health = { ...desired.health, expectClusterId: 'abc' }
-    expect(plan(world({}), { health })).toMatchObject({
+    expect(plan(observedWith({}), { health })).toMatchObject({
       kind: 'blocked',
       summary: 'the hosts belong to a different cluster than expected',
     })

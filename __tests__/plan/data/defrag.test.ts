@@ -7,10 +7,10 @@ import { defragFindings } from '../../../src/plan/data/defrag.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
-import { changed, cluster, down, statuses } from '../change/worlds.js'
+import { changed, cluster, down, statuses } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const MIB = 1024 ** 2
 const [one, two, three] = w.names as [string, string, string]
@@ -38,15 +38,15 @@ const holding = (sizes: readonly Sizes[], more: Partial<MemberStatus> = {}): Obs
   )
 const AIRY: Sizes = [500, 100]
 const DENSE: Sizes = [500, 400]
-const alarmed = (alarm: string, world = holding([AIRY, AIRY, AIRY])): Observed => ({
-  ...world,
-  cluster: { ...world.cluster!, alarms: [{ memberId: cluster.members[1]!.id, alarm }] },
+const alarmed = (alarm: string, observed = holding([AIRY, AIRY, AIRY])): Observed => ({
+  ...observed,
+  cluster: { ...observed.cluster!, alarms: [{ memberId: cluster.members[1]!.id, alarm }] },
 })
 const withHost = (index: number, change: (host: HostObserved) => Partial<HostObserved>): Observed => {
-  const world = holding([AIRY, AIRY, AIRY])
+  const observed = holding([AIRY, AIRY, AIRY])
   return {
-    ...world,
-    hosts: world.hosts.map((host, at) => (at === index ? { ...host, ...change(host) } : host)),
+    ...observed,
+    hosts: observed.hosts.map((host, at) => (at === index ? { ...host, ...change(host) } : host)),
   }
 }
 const defragOf = (more: Partial<Desired['defrag']> = {}): Desired => ({
@@ -98,7 +98,7 @@ describe('a plan to defragment', () => {
       withHost(1, () => ({ hasMemberData: false })),
       finding('data-missing', two, '/var/lib/etcd'),
     ],
-    ['no cluster', w.freshWorld, finding('no-member-answers', 'the cluster')],
+    ['no cluster', w.freshState, finding('no-member-answers', 'the cluster')],
   ]
   it.each<readonly [string, Observed, unknown]>([
     ...refusals,
@@ -122,15 +122,15 @@ describe('a plan to defragment', () => {
     ))
 
   it('requires allow-downtime for a single-member cluster', () => {
-    const world = holding([AIRY, AIRY, AIRY])
+    const observed = holding([AIRY, AIRY, AIRY])
     const only = w.desired.members.slice(0, 1)
     const alone: Observed = {
-      ...world,
-      hosts: world.hosts.slice(0, 1),
+      ...observed,
+      hosts: observed.hosts.slice(0, 1),
       cluster: {
-        ...world.cluster!,
+        ...observed.cluster!,
         members: cluster.members.slice(0, 1),
-        statuses: world.cluster!.statuses!.slice(0, 1),
+        statuses: observed.cluster!.statuses!.slice(0, 1),
       },
     }
     const desired = { ...defragOf(), members: only }
@@ -189,11 +189,11 @@ describe('a plan to recover a full database', () => {
 
 describe('a defragmentation plan for random database sizes', () => {
   const sizes = fc.tuple(fc.integer({ min: 1, max: 9000 }), fc.integer({ min: 1, max: 100 }))
-  const world = fc.tuple(sizes, sizes, sizes, fc.constantFrom('', 'NOSPACE', 'CORRUPT', 'alarm 7'))
+  const observed = fc.tuple(sizes, sizes, sizes, fc.constantFrom('', 'NOSPACE', 'CORRUPT', 'alarm 7'))
 
   it('selects the members above the threshold, puts the leader last, and tolerates no alarm but NOSPACE', () => {
     fc.assert(
-      fc.property(world, fc.boolean(), ([a, b, c, alarm], recoverSpace) => {
+      fc.property(observed, fc.boolean(), ([a, b, c, alarm], recoverSpace) => {
         const given = [a, b, c].map(([file, percent]): Sizes => [file, (file * percent) / 100])
         const quiet = holding(given)
         const seen = alarm === '' ? quiet : alarmed(alarm, quiet)
@@ -231,10 +231,10 @@ it('defrag is refused while a member uses an outdated member list', () => {
 })
 
 it('defrag disarms the NOSPACE alarm of a member that no longer exists', () => {
-  const world = holding([AIRY, AIRY, AIRY])
+  const observed = holding([AIRY, AIRY, AIRY])
   const orphaned = {
-    ...world,
-    cluster: { ...world.cluster!, alarms: [{ memberId: 'dead', alarm: 'NOSPACE' }] },
+    ...observed,
+    cluster: { ...observed.cluster!, alarms: [{ memberId: 'dead', alarm: 'NOSPACE' }] },
   }
   expect(findingsOf(planOf(orphaned))).toEqual([finding('database-full', 'dead', 'no longer a member')])
   expect(stagesOf(planOf(orphaned, defragOf({ recoverSpace: true })))).toContainEqual({

@@ -7,7 +7,7 @@ import { planLines } from '../../../src/report/lines.js'
 import { readyOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 type Change = Partial<MemberToDestroy>
 const rows = w.desired.members.map(({ name, peerUrl }, index) => ({

@@ -6,8 +6,8 @@ import { renderMessage } from '../../../src/message.js'
 import { oldDataAdvice } from '../../../src/plan/checks/old-data-advice.js'
 import { oldDataLocations } from '../../../src/plan/data/old-data-paths.js'
 import { chooseOldData, planOldDataRemoval } from '../../../src/plan/data/old-data.js'
-import { running } from '../change/worlds.js'
-import * as w from '../world.js'
+import { running } from '../change/fixtures.js'
+import * as w from '../fixtures.js'
 
 const DAY_MS = 86_400_000
 const copy = (member: string, day: number, more: Partial<OldData> = {}): OldData => {
@@ -33,8 +33,8 @@ describe('the choice of a renamed old data directory as the source of a restore'
   const [a, b] = [copy('a', 1), copy('b', 1, { index: '10' })]
   const others = [copy('b', 2, { index: '99' }), copy('c', 1, { index: '99', clusterId: 'c2' })]
   const log = copy('a', 3, { index: '' })
-  const choose = (folder: string, member?: string) =>
-    chooseOldData([a, b, ...others, log], { folder, member })
+  const choose = (dir: string, member?: string) =>
+    chooseOldData([a, b, ...others, log], { folder: dir, member })
 
   it('takes the most advanced copy from the same run and cluster, unless a host is given', () => {
     expect([choose(a.name), choose(a.path)]).toEqual(Array(2).fill({ chosen: b, others: [a] }))

@@ -5,7 +5,7 @@ import type { FileLabel } from '../../../src/host/parse-facts.js'
 import { differencesOf } from '../../../src/plan/differences/differences.js'
 import { type MemberPhase, wantedUnit } from '../../../src/plan/differences/unit.js'
 import type { Aspect, Difference } from '../../../src/plan/plan.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const second = w.members[1]!
 const running = w.runningHost(second)

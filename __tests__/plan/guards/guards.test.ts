@@ -10,11 +10,11 @@ import { refusalOfWrites } from '../../../src/plan/restore/keys.js'
 import { planResumedRestore } from '../../../src/plan/restore/resume.js'
 import { requireNoAlarms } from '../../../src/run/deploy/requirements.js'
 import { stagesOf } from '../acts.js'
-import { type Change, changed, cluster, service } from '../change/worlds.js'
+import { type Change, changed, cluster, service } from '../change/fixtures.js'
 import { expectWording } from '../findings.js'
-import { lost, stopped, waits, world } from '../recovery/worlds.js'
+import { lost, stopped, waits, withoutQuorum } from '../recovery/fixtures.js'
 import { findingsIn, interrupted, record } from '../restore/fixtures.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const ALL = Object.keys(OPERATIONS) as Operation[]
 const { clusterId } = cluster
@@ -148,14 +148,14 @@ describe('expect-cluster-id', () => {
       'rebuilding from one member',
       'deploy',
       { force: { member: w.names[0]!, clusterId, gone: [] } },
-      world(waits, lost, lost),
+      withoutQuorum(waits, lost, lost),
     ],
-    ['starting stopped members', 'deploy', {}, world(stopped, stopped, stopped)],
+    ['starting stopped members', 'deploy', {}, withoutQuorum(stopped, stopped, stopped)],
     [
       'finishing a data move while no member answers',
       'deploy',
       {},
-      world(w.but(stopped, { moving: true, unconfirmed: true }), stopped, stopped),
+      withoutQuorum(w.but(stopped, { moving: true, unconfirmed: true }), stopped, stopped),
     ],
     [
       'disabling authentication while etcd denies access',

@@ -12,9 +12,9 @@ import { membersIn } from '../../../src/plan/stage.js'
 import { authorityOf } from '../../pki/members.js'
 import { readyOf } from '../acts.js'
 import { expectWording, mentioning } from '../findings.js'
-import { type Build, world as withoutQuorum } from '../recovery/worlds.js'
-import * as w from '../world.js'
-import { CLUSTER, planOf, rowOf, rows, toldBy, worldOf } from './worlds.js'
+import { type Build, withoutQuorum } from '../recovery/fixtures.js'
+import * as w from '../fixtures.js'
+import { CLUSTER, planOf, rowOf, rows, toldBy, observedCluster } from './fixtures.js'
 
 const [first, , third] = w.members as [Member, Member, Member]
 const forged = await issueForRequest(
@@ -87,8 +87,8 @@ const plan = (observed: Observed, more: Partial<Desired> = {}): Plan =>
     ...more,
   })
 const adding = (host: Build = w.bareHost, model = theirs()) =>
-  worldOf(rows.slice(0, 2), model, theirs(), host)
-const listing = (host: Build) => worldOf(rows, theirs(), theirs(), host)
+  observedCluster(rows.slice(0, 2), model, theirs(), host)
+const listing = (host: Build) => observedCluster(rows, theirs(), theirs(), host)
 const findings = (planned: Plan) => (planned.kind === 'blocked' ? planned.findings : [])
 const { issuerPem, ...withoutKey } = w.desired.certificates
 
@@ -113,7 +113,12 @@ it.each([
 
 it('no member is added to an adopted member whose peer port is on loopback and cannot be opened', () => {
   const local = { ...first, peerUrl: 'https://localhost:2380' }
-  const observed = worldOf([{ ...rows[0]!, peerUrls: [local.peerUrl] }], theirs(), w.bareHost, w.bareHost)
+  const observed = observedCluster(
+    [{ ...rows[0]!, peerUrls: [local.peerUrl] }],
+    theirs(),
+    w.bareHost,
+    w.bareHost,
+  )
   const kinds = findings(plan(observed, { members: [local, ...w.members.slice(1)] })).map(({ kind }) => kind)
   expect(kinds).toContain('peer-url-is-local')
 })
@@ -237,7 +242,7 @@ it.each<[Partial<Layout>, boolean]>([
     }
     const warningsFor = (observed: Observed) => (readyOf(plan(observed)).warnings ?? []).join()
     expect(warningsFor(adding(w.bareHost, named)).includes("have that member's name in them")).toBe(isWarned)
-    expect(warningsFor(worldOf(rows, named, theirs(), lost()))).not.toContain("that member's name")
+    expect(warningsFor(observedCluster(rows, named, theirs(), lost()))).not.toContain("that member's name")
   },
 )
 
@@ -337,7 +342,7 @@ describe('a membership change in an adopted cluster', () => {
     ],
     ['unit-unfit-to-join', 'no member of', adding(lost(' --initial-cluster a=https://10.0.9.1:2380'))],
     ['disk-not-mounted', '/var/lib', listing(lost('', { unmounted: ['/var/lib'] }))],
-    ['adopted-member-moves', '10.0.9.3', worldOf(elsewhere, theirs(), theirs(), theirs())],
+    ['adopted-member-moves', '10.0.9.3', observedCluster(elsewhere, theirs(), theirs(), theirs())],
     [
       'adopted-not-forceable',
       'ready',
@@ -349,7 +354,7 @@ describe('a membership change in an adopted cluster', () => {
     [
       'adopted-at-other-urls',
       first.clientUrl,
-      worldOf(rows, notFound, notFound, notFound),
+      observedCluster(rows, notFound, notFound, notFound),
       { members: atOtherPort, layout: w.desired.layout },
     ],
     ['not-in-hosts', 'member list', withoutQuorum(stopped(), stopped()), { members: w.members.slice(0, 2) }],

@@ -6,8 +6,8 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf } from '../acts.js'
 import { expectWording, finding } from '../findings.js'
-import * as w from '../world.js'
-import { CLUSTER, planOf, rows, stopped, worldOf } from './worlds.js'
+import * as w from '../fixtures.js'
+import { CLUSTER, planOf, rows, stopped, observedCluster } from './fixtures.js'
 
 const [one, two, three] = w.members as [Member, Member, Member]
 const fourth = memberAt('10.0.0.4')
@@ -25,31 +25,31 @@ describe("a copy of a member's data on a second host", () => {
   const cases: readonly [what: string, world: Observed, more: Partial<Desired>, expected: unknown][] = [
     [
       'it is on the host of another member',
-      worldOf(rows, stopped(ofTwo)),
+      observedCluster(rows, stopped(ofTwo)),
       {},
       finding('data-copied', three.name, two.name, two.peerUrl),
     ],
     [
       "a new host was cloned from a member's host",
-      w.world([...w.members.map(linked), cloneAt(fourth.name)], { cluster: w.cluster }),
+      w.observedState([...w.members.map(linked), cloneAt(fourth.name)], { cluster: w.cluster }),
       { members: [...w.members, fourth] },
       finding('data-copied', fourth.name, two.name, two.peerUrl),
     ],
     [
       "the clone has the member's name and the original still serves on an unlisted host",
-      w.world([linked(one), linked(three), cloneAt(two.name)], { cluster: w.cluster }),
+      w.observedState([linked(one), linked(three), cloneAt(two.name)], { cluster: w.cluster }),
       { members: [one, three, { ...fourth, name: two.name }] },
       finding('data-copied', two.name, two.name, two.peerUrl),
     ],
     [
       'no cluster answers',
-      w.world(w.hostsOf(w.bareHost, stopped(ofTwo), stopped(ofTwo))),
+      w.observedState(w.hostsOf(w.bareHost, stopped(ofTwo), stopped(ofTwo))),
       {},
       finding('data-copied', two.name, three.name),
     ],
   ]
-  it.each(cases)('is refused if %s', (_, world, more, expected) => {
-    const [first] = findingsOf(planOf(world, more))
+  it.each(cases)('is refused if %s', (_, observed, more, expected) => {
+    const [first] = findingsOf(planOf(observed, more))
     expect(first).toEqual(expected)
     expect(first?.next).toContain('/var/lib/etcd')
   })
@@ -57,6 +57,6 @@ describe("a copy of a member's data on a second host", () => {
   it('has the expected wording for the refusal', () =>
     expectWording(
       'copied',
-      cases.map(([, world, more]) => findingsOf(planOf(world, more))[0]!),
+      cases.map(([, observed, more]) => findingsOf(planOf(observed, more))[0]!),
     ))
 })

@@ -9,14 +9,14 @@ import type { AdvisedRun } from '../../../src/failure.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { type Plan, stepsIn } from '../../../src/plan/plan.js'
-import * as w from '../world.js'
-import { CLUSTER, rowOf, rows, stopped, unstarted, worldOf } from './worlds.js'
+import * as w from '../fixtures.js'
+import { CLUSTER, rowOf, rows, stopped, unstarted, observedCluster } from './fixtures.js'
 
 export const [one, two, three] = w.members as [Member, Member, Member]
 export const OLD = w.desired.layout.dataDir
 export const NEW = '/data/etcd'
 export const base: Desired = { ...w.desired, roll: { ...w.desired.roll, allowDowntime: true } }
-export const inFolder = (dataDir: string): Desired => ({
+export const withDataDir = (dataDir: string): Desired => ({
   ...base,
   layout: { ...base.layout, dataDir },
   moveData: true,
@@ -33,10 +33,10 @@ const elsewhere = (member: Member): Member => ({
   address: '10.9.9.9',
 })
 
-export const WISHES = {
+export const REQUESTED_CHANGES = {
   same: base,
-  'old folder': inFolder(OLD),
-  'new folder': inFolder(NEW),
+  'old folder': withDataDir(OLD),
+  'new folder': withDataDir(NEW),
   'new CA': newCa,
   'new port': newPort,
   'new address': { ...base, members: [elsewhere(one), two, three] },
@@ -47,8 +47,8 @@ export const WISHES = {
   'leave, new CA': { ...newCa, members: [one, two], leaving: [three] },
   'leave, new port': { ...newPort, members: [one, two].map(atPort), leaving: [atPort(three)] },
   'another leaves, new port': { ...newPort, members: [one, three].map(atPort), leaving: [atPort(two)] },
-  'leave, new folder': { ...inFolder(NEW), members: [one, two], leaving: [three] },
-  'prune, new folder': { ...inFolder(NEW), members: [one, two], prune: true },
+  'leave, new folder': { ...withDataDir(NEW), members: [one, two], leaving: [three] },
+  'prune, new folder': { ...withDataDir(NEW), members: [one, two], prune: true },
 } as const satisfies Record<string, Desired>
 
 export type Build = (member: Member) => HostObserved
@@ -64,8 +64,8 @@ export const deployedWith =
   }
 
 /** Returns the observation for these inputs, which finds data only in their directory. */
-export const lookWith = (asked: Desired, { hosts, ...world }: Observed): Observed => ({
-  ...world,
+export const observeWith = (asked: Desired, { hosts, ...observed }: Observed): Observed => ({
+  ...observed,
   hosts: hosts
     .filter(({ member }) => [...asked.members, ...(asked.leaving ?? [])].some(({ name }) => name === member))
     .map(({ dataOf, ...host }) => {
@@ -78,8 +78,8 @@ export const lookWith = (asked: Desired, { hosts, ...world }: Observed): Observe
     }),
 })
 
-export const planFor = (asked: Desired, world: Observed): Plan =>
-  makePlan(asked, lookWith(asked, world), { now: w.now })
+export const planFor = (asked: Desired, observed: Observed): Plan =>
+  makePlan(asked, observeWith(asked, observed), { now: w.now })
 
 const SHOWN = ['revert-leftovers', 'start', 'take-out', 'join', 'remove', 'relocate', 'roll']
 
@@ -121,10 +121,10 @@ export const outline = (plan: Plan): string =>
         .join(', ')
 
 export const withThird = (row: MemberListed | undefined, build: Build): Observed =>
-  worldOf([...rows.slice(0, 2), ...(row ? [row] : [])], build)
+  observedCluster([...rows.slice(0, 2), ...(row ? [row] : [])], build)
 export const disabled = (build: Build): Build => w.butService(build, { unitFileState: 'disabled' })
 export const own = { clusterId: CLUSTER, memberId: rows[2]!.id }
-const moved = deployedWith(inFolder(NEW), w.runningHost)
+const moved = deployedWith(withDataDir(NEW), w.runningHost)
 export const trustingBoth: Build = (member) => {
   const host = w.runningHost(member)
   return { ...host, ...w.files({ ca: w.publicFile(w.otherCa.certPem + w.testCa.certPem) })(host) }
@@ -139,13 +139,13 @@ export const POINTS = {
   'learner stopped': withThird(rowOf(2, { isLearner: true }), stopped(own)),
   'learner cut off': withThird(unstarted(2), w.but(w.readyHost, CUT_OFF)),
   'removed, not cleared': withThird(undefined, stopped(own)),
-  'one has the new flag': worldOf(rows, deployedWith(WISHES['new flag'], w.runningHost)),
-  'one trusts both CAs': worldOf(rows, trustingBoth),
-  'one trusts both CAs, one reinstalled': worldOf(rows, trustingBoth, w.bareHost),
+  'one has the new flag': observedCluster(rows, deployedWith(REQUESTED_CHANGES['new flag'], w.runningHost)),
+  'one trusts both CAs': observedCluster(rows, trustingBoth),
+  'one trusts both CAs, one reinstalled': observedCluster(rows, trustingBoth, w.bareHost),
   'restart unconfirmed': withThird(rows[2], w.but(w.runningHost, { unconfirmed: true })),
   'move on record': withThird(rows[2], stopped(undefined, { unconfirmed: true, moving: true })),
-  'one moved': worldOf(rows, moved),
-  'one moved, one disk lost': worldOf(rows, moved, stopped()),
+  'one moved': observedCluster(rows, moved),
+  'one moved, one disk lost': observedCluster(rows, moved, stopped()),
   // Only the cluster version shows that the lost member was not the last on an older minor version.
-  'one moved, one reinstalled': { ...worldOf(rows, moved, w.bareHost), clusterVersion: '3.6.0' },
+  'one moved, one reinstalled': { ...observedCluster(rows, moved, w.bareHost), clusterVersion: '3.6.0' },
 } as const

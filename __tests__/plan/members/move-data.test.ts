@@ -7,14 +7,14 @@ import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
 import { advice, expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
-import { planOf, toldBy } from './worlds.js'
+import * as w from '../fixtures.js'
+import { planOf, toldBy } from './fixtures.js'
 
 const layoutOf = (dataDir: string, walDir: string): Pick<Desired, 'layout'> => ({
   layout: { ...w.desired.layout, dataDir, walDir },
 })
 /** All members run with these directories, while the observation checks the requested ones. */
-const worldIn = (dataDir: string, walDir: string, hasMemberData = false) => {
+const observedIn = (dataDir: string, walDir: string, hasMemberData = false) => {
   const desired = { ...w.desired, ...layoutOf(dataDir, walDir) }
   const hosts = w.members.map((member) => {
     const host = w.runningHost(member)
@@ -26,7 +26,7 @@ const worldIn = (dataDir: string, walDir: string, hasMemberData = false) => {
       process: { ...host.process!, argv: parseExecStart(text) ?? [] },
     }
   })
-  return w.world(hosts, { cluster: w.cluster })
+  return w.observedState(hosts, { cluster: w.cluster })
 }
 const [DATA, WAL] = ['/var/lib/etcd', '/var/lib/etcd/member/wal']
 
@@ -63,7 +63,7 @@ describe('a move of member data to other directories', () => {
       ],
     ],
   ])('moves %s', (_, from, to, moves) => {
-    const plan = planOf(worldIn(...from), { ...layoutOf(...to), moveData: true })
+    const plan = planOf(observedIn(...from), { ...layoutOf(...to), moveData: true })
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toEqual(['relocate: 1 2 3'])
     expect(stagesOf(plan)[0]?.items[0]).toMatchObject({ moves })
@@ -71,24 +71,24 @@ describe('a move of member data to other directories', () => {
   })
 
   it('requires move-data, and the refusal advises it', () => {
-    const plan = planOf(worldIn(DATA, '', true), layoutOf(DATA, '/fast'))
+    const plan = planOf(observedIn(DATA, '', true), layoutOf(DATA, '/fast'))
     expect(findingsOf(plan)[0]).toEqual(advice('identity-flag-differs', w.names[0]!, 'move-data', 'true'))
   })
 
   const toFast = { ...layoutOf(DATA, '/fast'), moveData: true } as const
 
   it('is refused if a host cannot run commands as the service user', () => {
-    const { hosts, ...world } = worldIn(DATA, '')
+    const { hosts, ...observed } = observedIn(DATA, '')
     const bare = { ...hosts[2]!, offers: { lacks: ['runuser', 'setpriv'], closed: [] } }
-    const plan = planOf({ ...world, hosts: [...hosts.slice(0, 2), bare] }, toFast)
+    const plan = planOf({ ...observed, hosts: [...hosts.slice(0, 2), bare] }, toFast)
     expect(findingsOf(plan)).toEqual([finding('program-missing', w.names[2]!)])
   })
 
   it('happens before new members are added', async () => {
-    const { hosts, ...world } = worldIn(DATA, '')
+    const { hosts, ...observed } = observedIn(DATA, '')
     const members = w.cluster.members.slice(0, 2)
     const growing = {
-      ...world,
+      ...observed,
       hosts: [...hosts.slice(0, 2), w.bareHost(w.members[2]!)],
       cluster: { ...w.cluster, members },
     }
@@ -101,11 +101,14 @@ describe('a move of member data to other directories', () => {
   })
 
   it('first starts a member that an earlier run moved and left stopped', () => {
-    const [{ hosts: there }, { hosts, ...world }] = [worldIn(DATA, '/fast', true), worldIn(DATA, '', true)]
+    const [{ hosts: there }, { hosts, ...observed }] = [
+      observedIn(DATA, '/fast', true),
+      observedIn(DATA, '', true),
+    ]
     const dataOf = { clusterId: w.cluster.clusterId, memberId: w.cluster.members[0]!.id }
     const stopped = { ...there[0]!, process: undefined, dataOf }
     const first = { ...stopped, service: { ...stopped.service, activeState: 'inactive', mainPid: 0 } }
-    const planWith = (host: HostObserved) => planOf({ ...world, hosts: [host, ...hosts.slice(1)] }, toFast)
+    const planWith = (host: HostObserved) => planOf({ ...observed, hosts: [host, ...hosts.slice(1)] }, toFast)
     const plan = planWith(first)
     expect(findingsOf(plan)).toEqual([])
     expect(stagesOf(plan).flatMap(({ items }) => items)).toMatchObject([
@@ -124,24 +127,24 @@ describe('a move of member data to other directories', () => {
   })
 
   it('is refused while a member has lost its data', async () => {
-    const { hosts, ...world } = worldIn(DATA, '')
+    const { hosts, ...observed } = observedIn(DATA, '')
     const lost = hosts.map((host) =>
       host.member === w.names[2] ? { ...host, process: undefined, unitHolds: [] } : host,
     )
-    expect(findingsOf(planOf({ ...world, hosts: lost }, toFast))).toMatchObject([
+    expect(findingsOf(planOf({ ...observed, hosts: lost }, toFast))).toMatchObject([
       finding('no-data-to-move', w.names[2]!, DATA),
     ])
-    await expectWording('relocated-no-data', findingsOf(planOf({ ...world, hosts: lost }, toFast)))
+    await expectWording('relocated-no-data', findingsOf(planOf({ ...observed, hosts: lost }, toFast)))
   })
 
   it('is refused if the running release does not know a new flag', () => {
     const args = [{ name: 'feature-gates', value: 'InitialCorruptCheck=true' }]
-    const { hosts, ...world } = worldIn(DATA, '')
+    const { hosts, ...observed } = observedIn(DATA, '')
     const older = hosts.map(({ binaries, ...host }) => ({
       ...host,
       binaries: { ...binaries, etcd: { ...binaries.etcd!, version: '3.5.30' } },
     }))
-    const plan = planOf({ ...world, hosts: older }, { ...toFast, etcd: { ...w.desired.etcd, args } })
+    const plan = planOf({ ...observed, hosts: older }, { ...toFast, etcd: { ...w.desired.etcd, args } })
     const [first] = findingsOf(plan)
     expect(first).toEqual(finding('flag-unknown-to-release', 'etcd-args', '--feature-gates', '3.5.30'))
     expect(first?.next).toMatchInlineSnapshot(`"move the data first, and set it in a run after that"`)
@@ -150,12 +153,15 @@ describe('a move of member data to other directories', () => {
 
 describe('move-data', () => {
   it('is refused if the data of the members differs or the cluster ID is unexpected', () => {
-    const world = worldIn(DATA, '')
+    const observed = observedIn(DATA, '')
     const asked = { ...layoutOf(DATA, '/fast'), moveData: true } as const
-    const differ = { ...world, cluster: { ...world.cluster!, divergence: { shownBy: 'hashes', sides: [] } } }
+    const differ = {
+      ...observed,
+      cluster: { ...observed.cluster!, divergence: { shownBy: 'hashes', sides: [] } },
+    }
     expect(planOf(differ as Observed, asked).kind).toBe('blocked')
     const health = { ...w.desired.health, expectClusterId: 'f00' }
-    expect(findingsOf(planOf(world, { ...asked, health }))).toMatchObject([
+    expect(findingsOf(planOf(observed, { ...asked, health }))).toMatchObject([
       { kind: 'unexpected-cluster', problem: mentioning('f00') },
     ])
   })

@@ -8,8 +8,8 @@ import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf, memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { advice, expectWording } from '../findings.js'
-import * as w from '../world.js'
-import { CLUSTER, planOf, rowOf, rows, stopped, toldBy } from './worlds.js'
+import * as w from '../fixtures.js'
+import { CLUSTER, planOf, rowOf, rows, stopped, toldBy } from './fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 /** The member at its old address, before it moved to the one in `hosts`. */
@@ -37,7 +37,7 @@ const settled = async (members: readonly Member[]): Promise<(member: Member) => 
 const [oldHost, newHost] = [await settled(w.members.map(old)), await settled(w.members)]
 
 /** `moved`: the members that are listed at their old addresses. `down`: they no longer serve there. */
-const worldOf = (moved: readonly number[], down: boolean): Observed => {
+const observedAfterMove = (moved: readonly number[], down: boolean): Observed => {
   const hosts = w.members.map((member, index): HostObserved => {
     const seen = { dataOf: dataOf(index), peers: down ? peers.filter((_, at) => !moved.includes(at)) : peers }
     if (!moved.includes(index)) return w.but(newHost, seen)(member)
@@ -47,16 +47,16 @@ const worldOf = (moved: readonly number[], down: boolean): Observed => {
     const { peerUrl, clientUrl } = moved.includes(index) ? old(member) : member
     return rowOf(index, { peerUrls: [peerUrl], clientUrls: [clientUrl] })
   })
-  return w.world(hosts, { cluster: { ...w.cluster, members: listed } })
+  return w.observedState(hosts, { cluster: { ...w.cluster, members: listed } })
 }
 
 describe('members whose addresses have changed', () => {
   it.each([
-    ['one member is down', worldOf([2], true), [three]],
-    ['one member still serves at its old address', worldOf([2], false), [three]],
-    ['all members have moved', worldOf([0, 1, 2], false), [one, two, three]],
-  ])('are restarted at their new addresses if %s', (_, world, names) => {
-    const plan = planOf(world, covering)
+    ['one member is down', observedAfterMove([2], true), [three]],
+    ['one member still serves at its old address', observedAfterMove([2], false), [three]],
+    ['all members have moved', observedAfterMove([0, 1, 2], false), [one, two, three]],
+  ])('are restarted at their new addresses if %s', (_, observed, names) => {
+    const plan = planOf(observed, covering)
     expect(findingsOf(plan)).toEqual([])
     const numbers = names.map((name) => name.split('.').at(-1)).join(' ')
     expect(toldBy(plan)).toEqual([`staging: ${numbers}`, `roll: ${numbers}`, 'verify: 1 2 3'])
@@ -67,34 +67,34 @@ describe('members whose addresses have changed', () => {
   })
 
   it('move before the others get new certificates, whose verification connects to every member', () => {
-    const plan = planOf(worldOf([2], false), {
+    const plan = planOf(observedAfterMove([2], false), {
       certificates: { ...certificates, sans: [...certificates.sans, 'db.example.com'] },
     })
     expect(toldBy(plan)).toEqual(['staging: 3', 'roll: 3', 'late-certificates: 1 2', 'verify: 1 2 3'])
   })
 
   it('are contacted at their old addresses by a member that joins first, since two cannot restart without downtime', () => {
-    const world = worldOf([0, 1], false)
-    const cluster = { ...world.cluster!, members: world.cluster!.members.slice(0, 2) }
-    const hosts = [...world.hosts.slice(0, 2), w.bareHost(w.members[2]!)]
-    const plan = planOf({ ...world, hosts, cluster }, covering)
+    const observed = observedAfterMove([0, 1], false)
+    const cluster = { ...observed.cluster!, members: observed.cluster!.members.slice(0, 2) }
+    const hosts = [...observed.hosts.slice(0, 2), w.bareHost(w.members[2]!)]
+    const plan = planOf({ ...observed, hosts, cluster }, covering)
     expect(findingsOf(plan)).toEqual([])
     expect(readyOf(plan).units[0]?.firstStart).toContain(`--initial-cluster=${one}=https://10.1.1.1:2380,`)
     expect(readyOf(plan).summary).toMatch(/add .*; then restart 2 of 3 members/)
   })
 
   it('are not restarted if they already serve at the new address and only the member list is outdated', () => {
-    const world = worldOf([2], false)
-    const hosts = world.hosts.map((host, index) =>
+    const observed = observedAfterMove([2], false)
+    const hosts = observed.hosts.map((host, index) =>
       index === 2 ? w.but(newHost, { dataOf: dataOf(2), peers })(w.members[2]!) : host,
     )
-    const plan = planOf({ ...world, hosts }, covering)
+    const plan = planOf({ ...observed, hosts }, covering)
     expect(toldBy(plan)).toEqual(['readdress: 3'])
     expect(planJson(plan).anew).toBe(true)
   })
 
   it('are refused if their certificates do not cover the old address, from which they still connect', async () => {
-    const findings = findingsOf(planOf(worldOf([2], false)))
+    const findings = findingsOf(planOf(observedAfterMove([2], false)))
     expect(findings).toEqual([
       advice('old-address-not-in-certificate', three, '10.1.1.3', 'certificate-sans'),
     ])
@@ -102,11 +102,11 @@ describe('members whose addresses have changed', () => {
   })
 
   it('must keep their names', async () => {
-    const world = worldOf([2], true)
-    const members = world.cluster!.members.map((row) =>
+    const observed = observedAfterMove([2], true)
+    const members = observed.cluster!.members.map((row) =>
       row.name === three ? { ...row, name: 'infra3' } : row,
     )
-    const findings = findingsOf(planOf({ ...world, cluster: { ...world.cluster!, members } }))
+    const findings = findingsOf(planOf({ ...observed, cluster: { ...observed.cluster!, members } }))
     expect(findings).toEqual([advice('moved-under-other-name', three, 'name=infra3')])
     await expectWording('moved-name', findings)
   })
@@ -132,7 +132,9 @@ describe('a stopped member with a new address, in a cluster that has no quorum w
       ...others.map((host, index) => ({ ...host(members[index + 1]!), dataOf: dataOf(index + 1) })),
     ]
     const listed = [was, ...members.slice(1)]
-    const seen = w.world(hosts, { offlineData: members.map((_, index) => offlineData(index, listed)) })
+    const seen = w.observedState(hosts, {
+      offlineData: members.map((_, index) => offlineData(index, listed)),
+    })
     const etcd = { ...w.desired.etcd, clusterToken: '' }
     const plan = planOf(seen, { ...covering, members, etcd })
     expect(findingsOf(plan)).toEqual([])
@@ -150,7 +152,9 @@ describe('a stopped member with a new address, in a cluster that has no quorum w
 
   it('always has its peer URL updated, since the member list on disk may be outdated', () => {
     const members = w.members.slice(0, 1)
-    const seen = w.world([stopped(dataOf(0))(old(w.members[0]!))], { offlineData: [offlineData(0, members)] })
+    const seen = w.observedState([stopped(dataOf(0))(old(w.members[0]!))], {
+      offlineData: [offlineData(0, members)],
+    })
     const plan = readyOf(planOf(seen, { ...covering, members }))
     const [first] = rollingRestartTask({ desired: { ...w.desired, members }, observed: seen, plan }).members
     expect(first?.moves).toMatchObject({ id: rows[0]!.id, to: members[0]!.peerUrl })
@@ -161,7 +165,10 @@ describe('a stopped member with a new address, in a cluster that has no quorum w
     const was = old(w.members[0]!)
     const ended = stopped(dataOf(0), { pairRefused: 'tls: private key does not match public key' })(was)
     const host = { ...ended, service: { ...ended.service, activeState: 'failed' } }
-    const plan = planOf(w.world([host], { offlineData: [offlineData(0, [was])] }), { ...covering, members })
+    const plan = planOf(w.observedState([host], { offlineData: [offlineData(0, [was])] }), {
+      ...covering,
+      members,
+    })
     expect(toldBy(plan)).toEqual(['staging: 1', 'roll: 1'])
     expect(readyOf(plan).stages[0]?.items).toMatchObject([
       { parts: expect.arrayContaining(['certificate']) as string[] },
@@ -177,7 +184,7 @@ describe('a stopped member with a new address, in a cluster that has no quorum w
   ])('is not started if %s', (_, more) => {
     const members = w.members.slice(0, 1)
     const was = old(w.members[0]!)
-    const seen = w.world([stopped(dataOf(0))(was)], { offlineData: [offlineData(0, [was])] })
+    const seen = w.observedState([stopped(dataOf(0))(was)], { offlineData: [offlineData(0, [was])] })
     expect(planOf(seen, { ...covering, members, ...more }).kind).toBe('blocked')
   })
 
@@ -185,7 +192,10 @@ describe('a stopped member with a new address, in a cluster that has no quorum w
     const members = w.members.slice(0, 1)
     const was = old(w.members[0]!)
     const of = { ...offlineData(0, [was, w.members[1]!]), answering: [rows[1]!.id] }
-    const plan = planOf(w.world([stopped(dataOf(0))(was)], { offlineData: [of] }), { ...covering, members })
+    const plan = planOf(w.observedState([stopped(dataOf(0))(was)], { offlineData: [of] }), {
+      ...covering,
+      members,
+    })
     expect(plan.kind).toBe('blocked')
   })
 })

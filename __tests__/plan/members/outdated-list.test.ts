@@ -5,8 +5,8 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { raftMembersOf } from '../../../src/cluster/status/raft-members.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { expectWording, advice, finding } from '../findings.js'
-import * as w from '../world.js'
-import { CLUSTER, planOf, rowOf, rows, stopped, toldBy, unstarted, worldOf } from './worlds.js'
+import * as w from '../fixtures.js'
+import { CLUSTER, planOf, rowOf, rows, stopped, toldBy, unstarted, observedCluster } from './fixtures.js'
 
 const ids = rows.map(({ id }) => id)
 const RIGHT = { now: { voters: ids, learners: [] } }
@@ -14,14 +14,14 @@ const OLD = { now: { voters: [...ids.slice(0, 2), 'abc'], learners: [] } }
 const [one, two, three] = w.members as [(typeof w.members)[0], (typeof w.members)[0], (typeof w.members)[0]]
 
 /** Gives these members, numbered from 1, an outdated member list. */
-const withOld = (world: Observed, ...old: readonly number[]): Observed => ({
-  ...world,
-  hosts: world.hosts.map((host, at): HostObserved => {
-    const seen = old.includes(at + 1) ? OLD : { now: raftMembersOf(world.cluster!.members) }
+const withOld = (observed: Observed, ...old: readonly number[]): Observed => ({
+  ...observed,
+  hosts: observed.hosts.map((host, at): HostObserved => {
+    const seen = old.includes(at + 1) ? OLD : { now: raftMembersOf(observed.cluster!.members) }
     return host.process === undefined ? host : { ...host, raftMembers: seen }
   }),
 })
-const THREE = worldOf(rows, w.runningHost)
+const THREE = observedCluster(rows, w.runningHost)
 const REPAIR_2 = ['snapshot: 1', 'take-out: 2', 'make-ready: 2, cleared', 'join: 2']
 
 it('defrag advises a deploy to repair a member with an outdated member list', () => {
@@ -40,16 +40,16 @@ describe('a member that uses an outdated member list', () => {
     ],
     ['even if another member is to leave', withOld(THREE, 2), { members: [one, two], leaving: [three] }],
     ['even if it is to leave itself', withOld(THREE, 2), { members: [one, three], leaving: [two] }, '1 3 2'],
-    ['even if a new member is to join', withOld(worldOf(rows.slice(0, 2), w.bareHost), 2), {}, '1 2'],
+    ['even if a new member is to join', withOld(observedCluster(rows.slice(0, 2), w.bareHost), 2), {}, '1 2'],
     [
       'in a cluster of two',
-      withOld(worldOf(rows.slice(0, 2), w.bareHost), 2),
+      withOld(observedCluster(rows.slice(0, 2), w.bareHost), 2),
       { members: [one, two] },
       '1 2',
     ],
     ['one at a time if there are several', withOld(THREE, 2, 3), {}],
-  ])('is replaced before any other change, %s', (_, world, more, all = '1 2 3') => {
-    const plan = planOf(world, more)
+  ])('is replaced before any other change, %s', (_, observed, more, all = '1 2 3') => {
+    const plan = planOf(observed, more)
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toEqual([...REPAIR_2, `late-save-snapshots: ${all}`])
     const { summary, openEnd, stages } = readyOf(plan)
@@ -61,18 +61,18 @@ describe('a member that uses an outdated member list', () => {
   it.each([
     [
       'is not in the member list',
-      worldOf(rows.slice(0, 2), stopped({ clusterId: CLUSTER, memberId: 'def' })),
+      observedCluster(rows.slice(0, 2), stopped({ clusterId: CLUSTER, memberId: 'def' })),
       ['snapshot: 1', 'make-ready: 3, cleared', 'join: 3'],
     ],
     [
       'is still a learner',
-      worldOf([...rows.slice(0, 2), unstarted(2)], stopped()),
+      observedCluster([...rows.slice(0, 2), unstarted(2)], stopped()),
       ['snapshot: 1', 'make-ready: 3', 'join: 3'],
     ],
   ])(
     'waits until the repair that an earlier run began is finished for a member that %s',
-    (_, world, stages) => {
-      const plan = planOf(withOld(world, 2))
+    (_, observed, stages) => {
+      const plan = planOf(withOld(observed, 2))
       expect(toldBy(plan)).toEqual([...stages, 'late-save-snapshots: 1 2 3'])
       expect(readyOf(plan).summary).toContain('which an earlier run began to repair')
     },
@@ -90,7 +90,7 @@ describe('a member that uses an outdated member list', () => {
 
   it('is not replaced while another member is down, and both are reported', async () => {
     const down = stopped({ clusterId: CLUSTER, memberId: rows[2]!.id })
-    const plan = planOf(withOld(worldOf(rows, down), 2))
+    const plan = planOf(withOld(observedCluster(rows, down), 2))
     expect(plan.summary).toMatchInlineSnapshot(
       `"a member uses an outdated member list, and cannot be repaired now"`,
     )
@@ -117,13 +117,13 @@ describe('a member that uses an outdated member list', () => {
 
   it('is not replaced while the cluster has a member that is not in hosts', () => {
     const former = rowOf(2, { id: 'def', name: 'old', peerUrls: ['https://10.0.0.9:2380'] })
-    const plan = planOf(withOld(worldOf([...rows, former], w.runningHost), 2), { prune: true })
+    const plan = planOf(withOld(observedCluster([...rows, former], w.runningHost), 2), { prune: true })
     expect(findingsOf(plan)[0]).toEqual(advice('not-in-hosts', 'old (def)', 'etcdctl member remove def'))
   })
 
   it("is not replaced while a former member is listed at another port of a current member's host", () => {
     const former = rowOf(2, { id: 'def', name: 'old', peerUrls: ['https://10.0.0.1:2390'] })
-    const plan = planOf(withOld(worldOf([...rows, former], w.runningHost), 2))
+    const plan = planOf(withOld(observedCluster([...rows, former], w.runningHost), 2))
     expect(findingsOf(plan)[0]).toEqual(advice('not-in-hosts', 'old (def)', 'etcdctl member remove def'))
   })
 })

@@ -5,17 +5,17 @@ import { planJson } from '../../../src/report/json.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
-import { CLUSTER, planOf, rowOf, rows, stopped, toldBy, unstarted, worldOf } from './worlds.js'
+import * as w from '../fixtures.js'
+import { CLUSTER, planOf, rowOf, rows, stopped, toldBy, unstarted, observedCluster } from './fixtures.js'
 
 const [one, two, three] = w.members as [(typeof w.members)[0], (typeof w.members)[0], (typeof w.members)[0]]
 const own = { clusterId: CLUSTER, memberId: rows[2]!.id }
 const removed = { clusterId: CLUSTER, memberId: 'abc' }
 const former = rowOf(2, { id: 'def', name: 'old', peerUrls: ['https://10.0.0.9:2380'], clientUrls: [] })
 /** Another member has reached the former member at its client URL. */
-const answering = (world: Observed): Observed => ({
-  ...world,
-  cluster: { ...world.cluster!, answering: [former.id] },
+const answering = (observed: Observed): Observed => ({
+  ...observed,
+  cluster: { ...observed.cluster!, answering: [former.id] },
 })
 const leave = { members: [one, two], leaving: [three] }
 
@@ -25,56 +25,59 @@ const [SAVE_TWO, SAVE_ALL] = ['late-save-snapshots: 1 2', 'late-save-snapshots: 
 const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, stages: readonly string[]][] = [
   [
     'growing from one member to three',
-    worldOf(rows.slice(0, 1), w.bareHost, w.bareHost),
+    observedCluster(rows.slice(0, 1), w.bareHost, w.bareHost),
     {},
     ['fetch: 2 3', 'snapshot: 1', 'make-ready: 2 3', 'join: 2 3', SAVE_ALL],
   ],
   [
     'a member with an empty disk',
-    worldOf(rows, stopped()),
+    observedCluster(rows, stopped()),
     {},
     ['snapshot: 1', 'take-out: 3', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
   ],
   [
     'a reinstalled host',
-    worldOf(rows, w.bareHost),
+    observedCluster(rows, w.bareHost),
     {},
     ['fetch: 3', 'snapshot: 1', 'take-out: 3', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
   ],
   [
     'a host with the data of a removed member',
-    worldOf(rows.slice(0, 2), stopped(removed)),
+    observedCluster(rows.slice(0, 2), stopped(removed)),
     {},
     ['snapshot: 1', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
   ],
   [
     'a member with a corrupt WAL',
-    worldOf(rows, stopped(own, { damaged: 'walpb: crc mismatch' })),
+    observedCluster(rows, stopped(own, { damaged: 'walpb: crc mismatch' })),
     {},
     ['snapshot: 1', 'take-out: 3', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
   ],
   [
     'a member that is to leave',
-    worldOf(rows, w.runningHost),
+    observedCluster(rows, w.runningHost),
     leave,
     ['snapshot: 1', 'remove: 3', 'retire: 3', SAVE_TWO],
   ],
   [
     'a member that is to leave, and is down',
-    worldOf(rows, stopped(own)),
+    observedCluster(rows, stopped(own)),
     leave,
     ['snapshot: 1', 'take-out: 3', 'retire: 3', SAVE_TWO],
   ],
   [
     'a member whose host is gone',
-    worldOf([...rows, former], w.runningHost),
+    observedCluster([...rows, former], w.runningHost),
     { prune: true },
     ['snapshot: 1', 'take-out: 9', SAVE_ALL],
   ],
   [
     'a member that answers but is not in hosts, replaced by another host',
     answering(
-      worldOf([...rows.slice(0, 2), { ...former, clientUrls: ['https://10.0.0.9:2379'] }], w.bareHost),
+      observedCluster(
+        [...rows.slice(0, 2), { ...former, clientUrls: ['https://10.0.0.9:2379'] }],
+        w.bareHost,
+      ),
     ),
     { prune: true },
     ['fetch: 3', 'snapshot: 1', 'make-ready: 3', 'join: 3', 'remove: 9', SAVE_ALL],
@@ -82,7 +85,7 @@ const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, st
   [
     // Updating its peer URL would make it a voter in the member list.
     'a learner whose address has changed',
-    worldOf(
+    observedCluster(
       [...rows.slice(0, 2), rowOf(2, { isLearner: true, peerUrls: ['https://10.1.1.3:2380'] })],
       stopped(own),
     ),
@@ -91,7 +94,7 @@ const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, st
   ],
   [
     'a running learner whose address has changed',
-    worldOf(
+    observedCluster(
       [...rows.slice(0, 2), rowOf(2, { isLearner: true, peerUrls: ['https://10.1.1.3:2380'] })],
       w.but(w.runningHost, { dataOf: own }),
     ),
@@ -100,7 +103,7 @@ const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, st
   ],
   [
     'a learner with a changed address beside a single voter',
-    worldOf(
+    observedCluster(
       [rows[0]!, rowOf(1, { isLearner: true, peerUrls: ['https://10.1.1.2:2380'] })],
       stopped({ ...own, memberId: rows[1]!.id }),
       w.bareHost,
@@ -110,29 +113,29 @@ const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, st
   ],
   [
     'a dead host that another host replaces',
-    worldOf([...rows.slice(0, 2), former], w.bareHost),
+    observedCluster([...rows.slice(0, 2), former], w.bareHost),
     { prune: true },
     ['fetch: 3', 'snapshot: 1', 'take-out: 9', 'make-ready: 3', 'join: 3', SAVE_ALL],
   ],
 ]
 
 describe('the plan that makes the member list match hosts', () => {
-  it.each(CASES)('has the expected steps for %s', (_, world, more, stages) => {
-    const plan = planOf(world, more)
+  it.each(CASES)('has the expected steps for %s', (_, observed, more, stages) => {
+    const plan = planOf(observed, more)
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan).map((line) => line.replace(': old', ': 9'))).toEqual(stages)
     expect(planJson(plan).anew).toBe(true)
   })
 
   it.each([
-    ['that lost their disks', worldOf(rows, stopped(), stopped()), {}],
+    ['that lost their disks', observedCluster(rows, stopped(), stopped()), {}],
     [
       'that are leaving and down',
-      worldOf(rows, stopped(), stopped(own)),
+      observedCluster(rows, stopped(), stopped(own)),
       { members: [one], leaving: [two, three] },
     ],
-  ])('is refused if there is no quorum without the members %s', (_, world, more) => {
-    expect(findingsOf(planOf(world, more))).toContainEqual(
+  ])('is refused if there is no quorum without the members %s', (_, observed, more) => {
+    expect(findingsOf(planOf(observed, more))).toContainEqual(
       expect.objectContaining({
         kind: 'too-few-voters-to-replace',
         problem: mentioning('1 of 3', 'quorum of 2'),
@@ -141,7 +144,7 @@ describe('the plan that makes the member list match hosts', () => {
   })
 
   it('has the expected wording if too few voters are left', async () => {
-    const findings = findingsOf(planOf(worldOf(rows, stopped(), stopped())))
+    const findings = findingsOf(planOf(observedCluster(rows, stopped(), stopped())))
     await expectWording(
       'members-too-few',
       findings.filter(({ kind }) => kind === 'too-few-voters-to-replace'),
@@ -149,24 +152,27 @@ describe('the plan that makes the member list match hosts', () => {
   })
 
   it('notes what stays on the host of a pruned member that is still running', () => {
-    const [, world, more] = CASES.find(([name]) => name.startsWith('a member that answers'))!
-    expect(readyOf(planOf(world, more)).notes).toContainEqual(
+    const [, observed, more] = CASES.find(([name]) => name.startsWith('a member that answers'))!
+    expect(readyOf(planOf(observed, more)).notes).toContainEqual(
       expect.stringMatching(/^old is running, .* its service and data stay .*systemctl disable --now etcd/),
     )
   })
 
   it('shows the number of voters after each change', () => {
-    const [, world, more] = CASES.at(-1)!
-    const { summary, quorum } = readyOf(planOf(world, more))
+    const [, observed, more] = CASES.at(-1)!
+    const { summary, quorum } = readyOf(planOf(observed, more))
     expect(summary).toContain('add etcd-10.0.0.3, remove old, one at a time')
     expect(quorum).toMatchObject({ voters: 2, quorum: 2, tolerance: 0 })
     expect(quorum?.note).toContain('3 -> 2 -> 3 voters')
   })
 
   it('gives new members the oldest running release during a partial upgrade', () => {
-    const [, world] = CASES[1]!
-    const statuses = world.cluster!.statuses!.map((status, at) => ({ ...status, version: `3.6.1${3 + at}` }))
-    const mixed = { ...world, cluster: { ...world.cluster!, statuses } }
+    const [, observed] = CASES[1]!
+    const statuses = observed.cluster!.statuses!.map((status, at) => ({
+      ...status,
+      version: `3.6.1${3 + at}`,
+    }))
+    const mixed = { ...observed, cluster: { ...observed.cluster!, statuses } }
     expect(readyOf(planOf(mixed)).stages[0]).toMatchObject({ kind: 'fetch', items: [{ version: '3.6.13' }] })
     const meant = { release: { ...w.desired.release, version: '' } }
     expect(planOf(mixed, meant).summary).toMatchInlineSnapshot(
@@ -189,24 +195,27 @@ describe('the plan that makes the member list match hosts', () => {
 })
 
 describe('a membership change is refused', () => {
-  const blockedBy = (world: Observed, more: Partial<Desired> = {}) => findingsOf(planOf(world, more))
+  const blockedBy = (observed: Observed, more: Partial<Desired> = {}) => findingsOf(planOf(observed, more))
 
   it('if a member is not in hosts and prune is not set', () => {
-    const findings = blockedBy(worldOf([...rows, former], w.runningHost))
+    const findings = blockedBy(observedCluster([...rows, former], w.runningHost))
     expect(findings).toEqual([finding('not-in-hosts', 'old (def)')])
   })
 
   it('while a remaining member is down', async () => {
-    const world = w.world(w.hostsOf(w.runningHost, stopped({ ...own, memberId: rows[1]!.id }), w.bareHost), {
-      cluster: { ...w.cluster, members: rows.slice(0, 2) },
-    })
-    expect(blockedBy(world)).toEqual([finding('member-down', two.name, 'inactive')])
-    await expectWording('members-down', blockedBy(world))
+    const observed = w.observedState(
+      w.hostsOf(w.runningHost, stopped({ ...own, memberId: rows[1]!.id }), w.bareHost),
+      {
+        cluster: { ...w.cluster, members: rows.slice(0, 2) },
+      },
+    )
+    expect(blockedBy(observed)).toEqual([finding('member-down', two.name, 'inactive')])
+    await expectWording('members-down', blockedBy(observed))
   })
 
   it('if a new host has the data of another cluster', () => {
     const foreign = { clusterId: 'f00', memberId: 'abc' }
-    expect(blockedBy(worldOf(rows.slice(0, 2), stopped(foreign)))).toContainEqual(
+    expect(blockedBy(observedCluster(rows.slice(0, 2), stopped(foreign)))).toContainEqual(
       finding('data-of-unlisted-member', three.name),
     )
   })
@@ -214,24 +223,24 @@ describe('a membership change is refused', () => {
   it('if a listed member has the data of another cluster', () => {
     const foreign = { clusterId: 'f00', memberId: 'abc' }
     const learner = [...rows.slice(0, 2), unstarted(2)]
-    expect(blockedBy(worldOf(learner, stopped(foreign)))).toContainEqual(
+    expect(blockedBy(observedCluster(learner, stopped(foreign)))).toContainEqual(
       finding('data-of-unstarted-member', three.name),
     )
-    expect(blockedBy(worldOf(rows, stopped(foreign, { damaged: 'walpb: crc mismatch' })))).toContainEqual(
-      finding('data-of-other-cluster', three.name, 'f00'),
-    )
+    expect(
+      blockedBy(observedCluster(rows, stopped(foreign, { damaged: 'walpb: crc mismatch' }))),
+    ).toContainEqual(finding('data-of-other-cluster', three.name, 'f00'))
   })
 
   it('if the disk of a member is only unmounted', () => {
-    const findings = blockedBy(worldOf(rows, stopped(undefined, { unmounted: ['/var/lib/etcd'] })))
+    const findings = blockedBy(observedCluster(rows, stopped(undefined, { unmounted: ['/var/lib/etcd'] })))
     expect(findings).toEqual([finding('disk-not-mounted', three.name, '/var/lib/etcd')])
   })
 
   it('if a new member has the name of a running member that is to be removed', async () => {
     const again = { ...memberAt('10.0.0.9'), name: three.name }
     const linked = w.but(w.runningHost, { peers: rows.map(({ id }) => id) })
-    const world = w.world([linked(one), linked(two), w.bareHost(again)], { cluster: w.cluster })
-    const findings = blockedBy(world, { members: [one, two, again], prune: true }).filter(
+    const observed = w.observedState([linked(one), linked(two), w.bareHost(again)], { cluster: w.cluster })
+    const findings = blockedBy(observed, { members: [one, two, again], prune: true }).filter(
       ({ kind }) => kind === 'name-in-use',
     )
     expect(findings).toEqual([finding('name-in-use', `${three.name} (10.0.0.9)`)])
@@ -240,13 +249,13 @@ describe('a membership change is refused', () => {
 })
 
 it('a membership change warns about a risky setting on a remaining member', () => {
-  const world = worldOf(rows.slice(0, 1), w.bareHost, w.bareHost)
-  const hosts = world.hosts.map((host) =>
+  const observed = observedCluster(rows.slice(0, 1), w.bareHost, w.bareHost)
+  const hosts = observed.hosts.map((host) =>
     host.process
       ? { ...host, process: { ...host.process, argv: [...host.process.argv, '--force-new-cluster'] } }
       : host,
   )
-  expect(readyOf(planOf({ ...world, hosts })).warnings).toEqual([
+  expect(readyOf(planOf({ ...observed, hosts })).warnings).toEqual([
     expect.stringContaining('--force-new-cluster'),
   ])
 })

@@ -6,8 +6,8 @@ import { planJson } from '../../../src/report/json.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf } from '../acts.js'
 import { finding } from '../findings.js'
-import * as w from '../world.js'
-import { CLUSTER, planOf, rows, stopped, toldBy } from './worlds.js'
+import * as w from '../fixtures.js'
+import { CLUSTER, planOf, rows, stopped, toldBy } from './fixtures.js'
 
 const [one, two, three] = rows.map(({ id }, index) => ({ id, member: w.members[index]! })) as [Of, Of, Of]
 interface Of {
@@ -32,7 +32,7 @@ const BETWEEN = {
   'is stopped': stopped(dataOf(three))(was),
 } as const satisfies Readonly<Record<string, HostObserved>>
 
-const worldWith = (third: HostObserved, ...others: readonly HostObserved[]): Observed => {
+const observedWith = (third: HostObserved, ...others: readonly HostObserved[]): Observed => {
   const up = w.names.slice(0, third.service.activeState === 'active' ? 3 : 2)
   const statuses = up.map((member, index) => ({
     member,
@@ -41,21 +41,21 @@ const worldWith = (third: HostObserved, ...others: readonly HostObserved[]): Obs
     isLeader: index === 0,
   }))
   const hosts = [serving(one, two), serving(two, one), third, ...others]
-  return w.world(hosts, { cluster: { ...w.cluster, statuses } })
+  return w.observedState(hosts, { cluster: { ...w.cluster, statuses } })
 }
 
 describe.each(Object.entries(BETWEEN))(
   'a member whose address change was interrupted, and that %s',
   (_, third) => {
     it('is restarted at the new address', () => {
-      const plan = planOf(worldWith(third))
+      const plan = planOf(observedWith(third))
       expect(findingsOf(plan)).toEqual([])
       expect(toldBy(plan)).toContain('roll: 3')
     })
 
     it('is restarted at the new address before another member joins', () => {
       const fourth = memberAt('10.0.0.4')
-      const plan = planOf(worldWith(third, w.bareHost(fourth)), { members: [...w.members, fourth] })
+      const plan = planOf(observedWith(third, w.bareHost(fourth)), { members: [...w.members, fourth] })
       expect(findingsOf(plan)).toEqual([])
       expect(toldBy(plan)).toEqual(['staging: 3', 'roll: 3', 'verify: 1 2 3'])
       expect(planJson(plan).anew).toBe(true)
@@ -63,7 +63,7 @@ describe.each(Object.entries(BETWEEN))(
 
     it('is restarted at the new address before another member leaves', () => {
       const [first, ...members] = w.members as [Member, ...Member[]]
-      const plan = planOf(worldWith(third), { members, leaving: [first] })
+      const plan = planOf(observedWith(third), { members, leaving: [first] })
       expect(findingsOf(plan)).toEqual([])
       expect(toldBy(plan)).toEqual(['staging: 3', 'roll: 3', 'verify: 2 3 1'])
     })
@@ -71,7 +71,7 @@ describe.each(Object.entries(BETWEEN))(
 )
 
 it('a membership change is refused if peers cannot connect to a member at its listed address', () => {
-  const plan = planOf(worldWith({ ...serving(three, one, two) }, w.bareHost(memberAt('10.0.0.4'))), {
+  const plan = planOf(observedWith({ ...serving(three, one, two) }, w.bareHost(memberAt('10.0.0.4'))), {
     members: [...w.members, memberAt('10.0.0.4')],
   })
   expect(findingsOf(plan)).toMatchObject([

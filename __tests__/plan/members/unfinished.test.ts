@@ -4,14 +4,14 @@ import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { advice, expectWording, finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import {
   base,
   type Build,
   deployedWith,
   disabled,
-  inFolder,
-  lookWith,
+  withDataDir,
+  observeWith,
   NEW,
   newCa,
   OLD,
@@ -23,14 +23,14 @@ import {
   three,
   trustingBoth,
   two,
-  WISHES,
+  REQUESTED_CHANGES,
   withThird,
 } from './interrupted.js'
-import { rows, stopped, worldOf } from './worlds.js'
+import { rows, stopped, observedCluster } from './fixtures.js'
 
 describe('unfinished work first: a run after an interrupted membership change or data move', () => {
   it('promotes a learner in its old directory, and then moves its data with the others', () => {
-    const plan = readyOf(planFor(inFolder(NEW), POINTS['learner runs']))
+    const plan = readyOf(planFor(withDataDir(NEW), POINTS['learner runs']))
     expect(outline(plan)).toBe('join 3, relocate 123')
     expect(plan.units[0]?.settled).toContain(`--data-dir=${OLD}`)
   })
@@ -42,7 +42,7 @@ describe('unfinished work first: a run after an interrupted membership change or
     expect(findingsOf(planFor(base, POINTS['one moved']))).toEqual([
       advice('identity-flag-differs', three.name, 'different directories', 'move-data', OLD),
     ])
-    expect(outline(planFor(inFolder(OLD), POINTS['one moved']))).toBe('relocate 3')
+    expect(outline(planFor(withDataDir(OLD), POINTS['one moved']))).toBe('relocate 3')
   })
 
   it('plans only to resolve an unconfirmed data move, and leaves the rest for later', () => {
@@ -54,12 +54,12 @@ describe('unfinished work first: a run after an interrupted membership change or
 
 describe('an existing member directory at the destination of a data move', () => {
   const planWith = (build: Build) => {
-    const { hosts, ...world } = lookWith(inFolder(NEW), worldOf(rows, build))
+    const { hosts, ...observed } = observeWith(withDataDir(NEW), observedCluster(rows, build))
     const third = { ...hosts[2]!, dataFolders: [`${NEW}/member`] }
     return {
       third,
       plan: (host = third) =>
-        makePlan(inFolder(NEW), { ...world, hosts: hosts.with(2, host) }, { now: w.now }),
+        makePlan(withDataDir(NEW), { ...observed, hosts: hosts.with(2, host) }, { now: w.now }),
     }
   }
 
@@ -91,7 +91,7 @@ describe('a host whose member has left the cluster', () => {
     ['wal-dir', before({ walDir: '/fast' })],
     ['service-user', before({ serviceUser: 'root', dataDir: '/srv/etcd' })],
     ['bin-dir and ca-dir', before({ binDir: '/usr/local/bin', caDir: '/etc/etcd' })],
-    ['peer-port', WISHES['new port']],
+    ['peer-port', REQUESTED_CHANGES['new port']],
   ])('joins again although %s changed since', (_, desired) => {
     const plan = readyOf(planFor(base, left(desired)))
     expect(outline(plan)).toBe('join 3')
@@ -110,8 +110,8 @@ describe('a host whose member has left the cluster', () => {
       dataIn: [],
       argv: [],
     } as const
-    const world = withThird(undefined, w.but(w.bareHost, { dormantEtcd: [{ ...unit, unitText }] }))
-    expect(outline(planFor(base, world))).toBe('join 3')
+    const observed = withThird(undefined, w.but(w.bareHost, { dormantEtcd: [{ ...unit, unitText }] }))
+    expect(outline(planFor(base, observed))).toBe('join 3')
   })
 
   it('is refused, with only that problem, if its unit still has data in another directory', () => {
@@ -121,7 +121,7 @@ describe('a host whose member has left the cluster', () => {
 })
 
 describe('actionable advice: a deploy with a lost disk and a new CA that the members do not trust yet', () => {
-  const lost = worldOf(rows, w.bareHost)
+  const lost = observedCluster(rows, w.bareHost)
 
   it('is refused with two alternatives, and both work', async () => {
     const findings = findingsOf(planFor(newCa, lost))
@@ -131,15 +131,16 @@ describe('actionable advice: a deploy with a lost disk and a new CA that the mem
     await expectWording('new-ca-and-lost-disk', findings)
     expect(outline(planFor(base, lost))).toBe('take-out 3, join 3')
     expect(outline(planFor({ ...newCa, members: [one, two], prune: true }, lost))).toBe('take-out 3, roll 12')
-    expect(outline(planFor(newCa, worldOf(rows.slice(0, 2), trustingBoth, trustingBoth, w.bareHost)))).toBe(
-      'join 3',
-    )
+    expect(
+      outline(planFor(newCa, observedCluster(rows.slice(0, 2), trustingBoth, trustingBoth, w.bareHost))),
+    ).toBe('join 3')
   })
 })
 
 describe('a restored cluster of one member, and a host that returns with the old data', () => {
   const former = { clusterId: 'c0ffee', memberId: 'ab' }
-  const restored = (second: Build, third: Build) => planFor(base, worldOf(rows.slice(0, 1), second, third))
+  const restored = (second: Build, third: Build) =>
+    planFor(base, observedCluster(rows.slice(0, 1), second, third))
 
   it.each<[string, Build, Build]>([
     ['runs', disabled(stopped()), w.but(w.waitingHost, { dataOf: former, bootstrapMarker: undefined })],

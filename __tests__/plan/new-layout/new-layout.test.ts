@@ -12,7 +12,7 @@ import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { expectWording } from '../findings.js'
 import { deployedWith } from '../members/interrupted.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const RUNS = '3.5.30'
 const UNIT = '/etc/systemd/system/etcd.service'
@@ -84,7 +84,7 @@ const planFor = (made: Case = {}) => {
   const members = w.cluster.members.map((row) =>
     row.name === w.names.at(-1) ? { ...row, clientUrls: [`https://10.0.0.3:${port}`] } : row,
   )
-  const observed = w.world(theirs(made), { cluster: { ...w.cluster, members, statuses } })
+  const observed = w.observedState(theirs(made), { cluster: { ...w.cluster, members, statuses } })
   return makePlan(fillUnsetInputs({ ...asked, ...made.inputs }, observed), observed, { now: w.now })
 }
 
@@ -109,12 +109,12 @@ it('layout: own keeps flags, listeners and priority, adds no tuning, and later r
     /Nice=-10.*=https:\/\/127.0.0.1:2379,https:\/\/10.0.0.1:2379 .*--heartbeat-interval=250/s,
   )
   expect(unit).not.toMatch(/auto-compaction|quota/)
-  const hosts = w.convergedWorld.hosts.map((host, index) => ({
+  const hosts = w.convergedState.hosts.map((host, index) => ({
     ...host,
     service: { ...host.service, unit: w.publicFile(units[index]!.settled) },
   }))
   const later = (inputs: Partial<Desired>) => {
-    const desired = fillUnsetInputs({ ...asked, ...inputs }, w.world(hosts))
+    const desired = fillUnsetInputs({ ...asked, ...inputs }, w.observedState(hosts))
     return wantedUnit(desired, desired.members[0]!)
   }
   expect(later({})).toBe(unit.replace('state=existing', 'state=new'))
@@ -160,7 +160,7 @@ const OBSTACLES: readonly (readonly [string, Case])[] = [
   ['layout-with-other-ca', { adopted: { peerCaPem: w.otherCa.certPem } }],
   [
     'ca-dir-in-use',
-    { destination: w.files({ ca: w.publicFile(w.otherCa.certPem) })(w.freshWorld.hosts[0]!) },
+    { destination: w.files({ ca: w.publicFile(w.otherCa.certPem) })(w.freshState.hosts[0]!) },
   ],
   ['data-owner-unsafe', { exposed: [{ of: 'data', path: '/var/lib', how: '', isEtcds: false }] }],
   ['metrics-port-in-use', { destination: { listeners: [{ port: 2381, pid: 9, command: 'nginx' }] } }],
@@ -244,7 +244,7 @@ describe("a new layout for members that have this action's unit", () => {
       storageVersion: '',
       isLeader: name === one.name,
     }))
-    return w.world(hosts, {
+    return w.observedState(hosts, {
       cluster: { ...w.cluster, statuses, members: w.cluster.members.filter(({ name }) => isListed(name)) },
     })
   }

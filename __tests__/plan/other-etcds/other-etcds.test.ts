@@ -4,18 +4,18 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { blockedOf, findingsOf, readyOf } from '../acts.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import { FOUND } from './cases.js'
 import { advises, DESTROYS } from './destroys.js'
 
-const planOf = (observed: ReturnType<typeof w.world>, desired = w.desired) =>
+const planOf = (observed: ReturnType<typeof w.observedState>, desired = w.desired) =>
   makePlan(desired, observed, { now: w.now })
 
 describe('another etcd on an otherwise blank host', () => {
   it.each(FOUND.filter(({ facts }) => facts !== undefined))(
     'stops the bootstrap: $name',
     ({ found, facts = [] }) => {
-      const plan = planOf(w.world(w.hostsOf(w.but(w.bareHost, found))))
+      const plan = planOf(w.observedState(w.hostsOf(w.but(w.bareHost, found))))
       expect(plan).toMatchObject({ kind: 'blocked', summary: 'another etcd is on the hosts' })
       expect(findingsOf(plan)).toEqual([
         finding('other-etcd', w.names[0]!, ...facts),
@@ -26,7 +26,7 @@ describe('another etcd on an otherwise blank host', () => {
   )
 
   it.each(FOUND.filter(({ facts }) => facts === undefined))('is left alone: $name', ({ name, found }) => {
-    const plan = planOf(w.world(w.hostsOf(w.but(w.bareHost, found))))
+    const plan = planOf(w.observedState(w.hostsOf(w.but(w.bareHost, found))))
     expect(planKind(plan)).toBe('bootstrap')
     const notes = (readyOf(plan).notes ?? []).filter((note) => note.includes('also on this host'))
     expect(notes).toHaveLength(name.includes('backs up') ? 0 : 1)
@@ -35,12 +35,12 @@ describe('another etcd on an otherwise blank host', () => {
   it('is described, with advice for its situation', () =>
     expectWording(
       'other-etcds',
-      FOUND.flatMap(({ found }) => findingsOf(planOf(w.world(w.hostsOf(w.but(w.bareHost, found)))))),
+      FOUND.flatMap(({ found }) => findingsOf(planOf(w.observedState(w.hostsOf(w.but(w.bareHost, found)))))),
     ))
 
   it('is found on whichever host it is', () => {
     const found = FOUND.find(({ name }) => name === 'a stopped cluster by a file')!.found
-    const one = w.world(w.hostsOf(w.bareHost, w.bareHost, w.but(w.bareHost, found)))
+    const one = w.observedState(w.hostsOf(w.bareHost, w.bareHost, w.but(w.bareHost, found)))
     expect(planKind(planOf(one))).toBe('blocked')
   })
 })
@@ -49,7 +49,7 @@ describe("another etcd beside this action's cluster", () => {
   it.each(FOUND.filter(({ lives, facts }) => !lives || facts === undefined))(
     'causes a note and no change: $name',
     ({ name, found }) => {
-      const observed = w.world(w.hostsOf(w.but(w.runningHost, found), w.runningHost, w.runningHost), {
+      const observed = w.observedState(w.hostsOf(w.but(w.runningHost, found), w.runningHost, w.runningHost), {
         cluster: w.cluster,
       })
       const plan = planOf(observed)
@@ -64,7 +64,7 @@ describe("another etcd beside this action's cluster", () => {
 
   it('blocks all changes if it conflicts with a member', () => {
     const found = FOUND.find(({ name }) => name === 'our member in another unit')!.found
-    const observed = w.world(w.hostsOf(w.but(w.runningHost, found), w.runningHost, w.runningHost), {
+    const observed = w.observedState(w.hostsOf(w.but(w.runningHost, found), w.runningHost, w.runningHost), {
       cluster: w.cluster,
     })
     expect(planKind(planOf(observed))).toBe('blocked')
@@ -76,11 +76,13 @@ describe('a cluster whose inputs point to other paths or names', () => {
   const blank = w.but(w.runningHost, { hasMemberData: false })
 
   it.each([
-    ['all members run', w.world(w.hostsOf(blank, blank, blank), { cluster: w.cluster })],
-    ['all members run and none answers', w.world(w.hostsOf(blank, blank, blank))],
+    ['all members run', w.observedState(w.hostsOf(blank, blank, blank), { cluster: w.cluster })],
+    ['all members run and none answers', w.observedState(w.hostsOf(blank, blank, blank))],
     [
       'all members are stopped',
-      w.world(w.members.map((member) => ({ ...w.readyHost(member), foundData: [{ dir: '/var/lib/etcd' }] }))),
+      w.observedState(
+        w.members.map((member) => ({ ...w.readyHost(member), foundData: [{ dir: '/var/lib/etcd' }] })),
+      ),
     ],
   ])('gets advice to set its actual data-dir if %s', (_, observed) => {
     const text = blockedFailure(blockedOf(planOf(observed, moved))).message
@@ -99,7 +101,7 @@ describe('a cluster whose inputs point to other paths or names', () => {
         foreignEtcd: [{ pid: 5, unit: 'etcd.service', argv }],
       }
     })
-    expect(findingsOf(planOf(w.world(hosts), renamed))).toContainEqual({
+    expect(findingsOf(planOf(w.observedState(hosts), renamed))).toContainEqual({
       kind: 'other-etcd',
       member: w.names[0],
       problem: mentioning('pid 5', 'etcd.service', '/var/lib/etcd'),
@@ -113,7 +115,7 @@ describe('a cluster whose inputs point to other paths or names', () => {
       hasMemberData: true,
       foreignEtcd: [{ pid: 5, unit: 'etcd@main.service', argv: w.runningHost(member).process!.argv }],
     }))
-    const { message } = blockedFailure(blockedOf(planOf(w.world(hosts))))
+    const { message } = blockedFailure(blockedOf(planOf(w.observedState(hosts))))
     expect(message).toContain('leave service-name out')
     expect(message).not.toContain('service-name to')
   })

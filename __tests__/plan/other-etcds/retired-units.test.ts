@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { DormantEtcdFact } from '../../../src/cluster/facts/etcds.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { replacedUnits } from '../../../src/plan/other-etcds/retired-units.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const member = w.members[0]!
 const { dataDir, caDir } = w.desired.layout

@@ -5,7 +5,7 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { IS_LONG_RUN } from '../../long.js'
 import { findingsOf } from '../acts.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import { FOUND } from './cases.js'
 import { advises, DESTROYS } from './destroys.js'
 
@@ -64,7 +64,7 @@ describe('the check that error advice never stops a running etcd or deletes its 
         fc.constantFrom(undefined, w.cluster),
         fc.constantFrom(...LAYOUTS),
         (all, cluster, desired) => {
-          const observed: Observed = w.world(
+          const observed: Observed = w.observedState(
             all.map(({ host }) => host),
             { cluster },
           )

@@ -3,7 +3,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { findingsOf } from '../acts.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const [one, two] = w.names as [string, string, string]
 const stopped = w.but(
@@ -19,7 +19,7 @@ describe('members that have their data but cannot start', () => {
     const hosts = w.hostsOf(stopped, w.but(stopped, locked), stopped)
     const force = { member: one, clusterId: w.cluster.clusterId, gone: [] }
     for (const desired of [w.desired, { ...w.desired, force }]) {
-      expect(findingsOf(makePlan(desired, w.world(hosts), { now: w.now }))).toEqual([
+      expect(findingsOf(makePlan(desired, w.observedState(hosts), { now: w.now }))).toEqual([
         {
           kind: 'data-not-writable',
           member: two,
@@ -28,12 +28,15 @@ describe('members that have their data but cannot start', () => {
         },
       ])
     }
-    await expectWording('cannot-write', findingsOf(makePlan(w.desired, w.world(hosts), { now: w.now })))
+    await expectWording(
+      'cannot-write',
+      findingsOf(makePlan(w.desired, w.observedState(hosts), { now: w.now })),
+    )
   })
 
   it('are advised to change the mode if the service user already owns the data', () => {
     const closed = w.but(stopped, { locked: { path: '/var/lib/etcd/member', user: 'etcd', owner: 'etcd' } })
-    const plan = makePlan(w.desired, w.world(w.hostsOf(stopped, closed, stopped)), { now: w.now })
+    const plan = makePlan(w.desired, w.observedState(w.hostsOf(stopped, closed, stopped)), { now: w.now })
     expect(findingsOf(plan)).toMatchObject([
       { kind: 'data-not-writable', member: two, next: mentioning('chmod -R u+rwX /var/lib/etcd ') },
     ])
@@ -41,7 +44,7 @@ describe('members that have their data but cannot start', () => {
 
   it('are given a command that quotes an unusual path', () => {
     const desired = { ...w.desired, layout: { ...w.desired.layout, dataDir: '/srv/etcd data' } }
-    const plan = makePlan(desired, w.world(w.hostsOf(stopped, w.but(stopped, locked), stopped)), {
+    const plan = makePlan(desired, w.observedState(w.hostsOf(stopped, w.but(stopped, locked), stopped)), {
       now: w.now,
     })
     expect(findingsOf(plan)).toMatchObject([{ next: mentioning("chown -R etcd: '/srv/etcd data' ") }])
@@ -53,14 +56,16 @@ describe('members that have their data but cannot start', () => {
       ...stopped(member),
       addresses: ['127.0.0.1', member.address],
     })
-    const findings = findingsOf(makePlan(w.desired, w.world(w.hostsOf(moved, stays, stays)), { now: w.now }))
+    const findings = findingsOf(
+      makePlan(w.desired, w.observedState(w.hostsOf(moved, stays, stays)), { now: w.now }),
+    )
     expect(findings).toEqual([finding('address-lost', one, '10.0.0.1', '10.9.9.9')])
     await expectWording('cannot-start', findings)
   })
 
   it('are not refused for a lost address while the others have a quorum', () => {
     const moved = w.but(stopped, { addresses: ['10.9.9.9'] })
-    const seen = w.world(w.hostsOf(moved, w.runningHost, w.runningHost), { cluster: w.cluster })
+    const seen = w.observedState(w.hostsOf(moved, w.runningHost, w.runningHost), { cluster: w.cluster })
     expect(findingsOf(makePlan(w.desired, seen, { now: w.now }))).not.toContainEqual(
       finding('address-lost', one),
     )
@@ -85,7 +90,9 @@ describe('members that have their data but cannot start', () => {
       clientUrl: 'https://10.9.9.9:2379',
     }
     const said = (members: typeof w.members) =>
-      findingsOf(makePlan({ ...w.desired, members }, w.world([host], { offlineData }), { now: w.now }))
+      findingsOf(
+        makePlan({ ...w.desired, members }, w.observedState([host], { offlineData }), { now: w.now }),
+      )
     expect(said([moved])).not.toContainEqual(finding('address-lost', one))
     expect(said([member])).toContainEqual(finding('address-lost', one))
   })

@@ -4,7 +4,7 @@ import type { Observed, OfflineData } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { findingsOf } from '../acts.js'
 import { finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const { clusterId, members } = w.cluster
@@ -29,13 +29,13 @@ const offlineData = (
   ...more,
 })
 const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Observed =>
-  w.world(hosts, { offlineData: of })
+  w.observedState(hosts, { offlineData: of })
 const force = { member: one, clusterId, gone: [] }
 const forced = (observed: Observed) => makePlan({ ...w.desired, force }, observed, { now: w.now })
 
 it('force-new-cluster is refused for an unknown member name, even while the cluster serves', () => {
   const asked = { ...w.desired, force: { ...force, member: 'infra9' } }
-  const serving = w.world(w.members.map(w.runningHost), { cluster: w.cluster })
+  const serving = w.observedState(w.members.map(w.runningHost), { cluster: w.cluster })
   for (const observed of [serving, left(w.hostsOf(stopped, lost, lost), offlineData(0, '3', '120'))])
     expect(findingsOf(makePlan(asked, observed, { now: w.now }))).toMatchObject([
       { kind: 'survivor-unknown', next: mentioning(one) },

@@ -7,7 +7,7 @@ import { planKind } from '../../../src/plan/plan-kind.js'
 import { recoveryOptions } from '../../../src/plan/recovery/lost-quorum.js'
 import { findingsOf, readyOf, told } from '../acts.js'
 import { advice, expectWording, finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const { clusterId, members } = w.cluster
@@ -32,9 +32,9 @@ const offlineData = (
   ...more,
 })
 const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Observed =>
-  w.world(hosts, { offlineData: of })
+  w.observedState(hosts, { offlineData: of })
 const oneIsLeft = left(w.hostsOf(waits, lost, lost), offlineData(0, '3', '120'))
-const ways = (observed: Observed) => recoveryOptions(w.desired, observed).map(told)
+const optionsFor = (observed: Observed) => recoveryOptions(w.desired, observed).map(told)
 
 describe('the recovery options for a cluster without a quorum', () => {
   it('are each listed with their data loss and their steps', async () => {
@@ -43,43 +43,45 @@ describe('the recovery options for a cluster without a quorum', () => {
       finding('option-force-new-cluster', one),
       finding('option-restore-snapshot', 'the cluster'),
     ]
-    await expectWording('lost-quorum', ways(oneIsLeft))
-    expect(ways(oneIsLeft)).toEqual(expected)
+    await expectWording('lost-quorum', optionsFor(oneIsLeft))
+    expect(optionsFor(oneIsLeft)).toEqual(expected)
     const plan = makePlan(w.desired, oneIsLeft, { now: w.now })
     expect(findingsOf(plan).slice(-3)).toEqual(expected)
   })
 
   it('advise gone-members for members whose hosts are not reached', () => {
     const hosts = w.hostsOf(waits, lost).slice(0, 2)
-    expect(ways(left(hosts, offlineData(0, '3', '120')))[1]?.next).toContain(`gone-members: ${three}`)
+    expect(optionsFor(left(hosts, offlineData(0, '3', '120')))[1]?.next).toContain(`gone-members: ${three}`)
   })
 
   it('are not offered if enough members have their data', () => {
     expect(
-      ways(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '1'), offlineData(1, '3', '1'))),
+      optionsFor(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '1'), offlineData(1, '3', '1'))),
     ).toEqual([])
-    expect(ways(w.convergedWorld)).toEqual([])
+    expect(optionsFor(w.convergedState)).toEqual([])
     // Two members that are not in hosts still serve without this one.
     const answering = members.slice(1).map(({ id }) => id)
-    expect(ways(left(w.hostsOf(waits).slice(0, 1), offlineData(0, '3', '1', { answering })))).toEqual([])
+    expect(optionsFor(left(w.hostsOf(waits).slice(0, 1), offlineData(0, '3', '1', { answering })))).toEqual(
+      [],
+    )
     // The data of the second member could not be read.
-    expect(ways(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '1')))).toEqual([])
+    expect(optionsFor(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '1')))).toEqual([])
   })
 
   it("count two copies of one member's data as one vote", () => {
     const copy = offlineData(1, '3', '120', { of: offlineData(0, '', '').of })
     expect(
-      ways(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '121'), copy))[0]?.next,
+      optionsFor(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '121'), copy))[0]?.next,
     ).toContain(`${two} or ${three}`)
   })
 
   it('do not count damaged data', () => {
     const broken = w.but(stopped, { damaged: 'walpb: crc mismatch' })
     const both = [offlineData(0, '3', '120'), offlineData(1, '3', '121')] as const
-    expect(ways(left(w.hostsOf(stopped, broken, lost), ...both))[1]).toEqual(
+    expect(optionsFor(left(w.hostsOf(stopped, broken, lost), ...both))[1]).toEqual(
       finding('option-force-new-cluster', one),
     )
-    expect(ways(left(w.hostsOf(broken, broken, lost), ...both)).map(({ kind }) => kind)).toEqual([
+    expect(optionsFor(left(w.hostsOf(broken, broken, lost), ...both)).map(({ kind }) => kind)).toEqual([
       'option-bring-members-back',
       'option-restore-snapshot',
     ])
@@ -91,9 +93,11 @@ describe('the recovery options for a cluster without a quorum', () => {
       w.hostsOf(waits, w.bareHost),
       offlineData(0, '3', '120', { members: [members[0]!, added] }),
     )
-    expect(ways(seen)[0]).toEqual(finding('option-start-added-member', 'the cluster', 'quorum of 2', two))
-    expect(ways(seen)[1]).toEqual(finding('option-force-new-cluster', one, 'nothing is lost'))
-    await expectWording('lost-quorum-added', ways(seen).slice(0, 1))
+    expect(optionsFor(seen)[0]).toEqual(
+      finding('option-start-added-member', 'the cluster', 'quorum of 2', two),
+    )
+    expect(optionsFor(seen)[1]).toEqual(finding('option-force-new-cluster', one, 'nothing is lost'))
+    await expectWording('lost-quorum-added', optionsFor(seen).slice(0, 1))
   })
 
   it('block a deploy that would otherwise find nothing to change on the remaining hosts', () => {
@@ -116,7 +120,7 @@ describe('the recovery options for a cluster without a quorum', () => {
       offlineData(1, most[0], most[1], of),
     )
     const [best, other] = word === 'ahead of' ? [two, one] : [one, two]
-    expect(ways(seen)[1]).toEqual(finding('option-force-new-cluster', best, `${word} ${other}`))
+    expect(optionsFor(seen)[1]).toEqual(finding('option-force-new-cluster', best, `${word} ${other}`))
   })
 })
 
@@ -150,7 +154,7 @@ describe('force-new-cluster', () => {
   })
 
   it('does nothing if there is a quorum', () => {
-    expect(planKind(planFor(w.convergedWorld))).toBe('none')
+    expect(planKind(planFor(w.convergedState))).toBe('none')
   })
 
   it('is never planned unless it is requested', () => {

@@ -4,9 +4,9 @@ import type { ClusterObserved, Observed } from '../../../src/cluster/observed.js
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { requireNoAlarms } from '../../../src/run/deploy/requirements.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
-import { type Change, changed, cluster, down, runs, statuses } from '../change/worlds.js'
+import { type Change, changed, cluster, down, runs, statuses } from '../change/fixtures.js'
 import { mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const LARGE = 7 * 1024 ** 3

@@ -5,8 +5,8 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { findingsOf } from '../acts.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
-import { type Build, lost, masked, planOf, remainsOf, stopped, world } from './worlds.js'
+import * as w from '../fixtures.js'
+import { type Build, lost, masked, planOf, remainsOf, stopped, withoutQuorum } from './fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const rows = w.cluster.members
@@ -18,7 +18,7 @@ describe('stopped members are not started', () => {
     [
       'if they have the data of two clusters',
       {
-        ...world(stopped, stopped, stopped),
+        ...withoutQuorum(stopped, stopped, stopped),
         offlineData: [remainsOf(0), remainsOf(1), remainsOf(2, { of: foreign })],
       },
       {},
@@ -27,7 +27,7 @@ describe('stopped members are not started', () => {
     [
       'if an unlisted member answers and may serve in their place',
       {
-        ...world(stopped, stopped),
+        ...withoutQuorum(stopped, stopped),
         offlineData: [remainsOf(0, { answering: [rows[2]!.id] }), remainsOf(1)],
       },
       { members: w.members.slice(0, 2) },
@@ -36,7 +36,7 @@ describe('stopped members are not started', () => {
     [
       'if one was made a separate cluster and the others have a quorum without it',
       {
-        ...world(stopped, stopped, stopped),
+        ...withoutQuorum(stopped, stopped, stopped),
         offlineData: [
           remainsOf(0, { last: { term: '9', index: '200' }, members: rows.slice(0, 1) }),
           remainsOf(1),
@@ -49,7 +49,7 @@ describe('stopped members are not started', () => {
     [
       "if the others were bootstrapped again without one member's data",
       {
-        ...world(stopped, stopped, stopped),
+        ...withoutQuorum(stopped, stopped, stopped),
         offlineData: [
           remainsOf(0, { last: { term: '9', index: '900' } }),
           ...[1, 2].map((index) =>
@@ -62,22 +62,22 @@ describe('stopped members are not started', () => {
       {},
       finding('data-of-unstarted-member', one),
     ],
-    ['if their units are masked', world(masked, masked, stopped), {}, finding('unit-masked', one)],
+    ['if their units are masked', withoutQuorum(masked, masked, stopped), {}, finding('unit-masked', one)],
     [
       'without a unit',
-      world(w.butService(stopped, { loadState: 'not-found', unit: undefined }), lost, stopped),
+      withoutQuorum(w.butService(stopped, { loadState: 'not-found', unit: undefined }), lost, stopped),
       {},
       finding('unit-missing', one, 'etcd.service'),
     ],
     [
       'without the etcd binary',
-      world(data({ binaries: {} }), lost, stopped),
+      withoutQuorum(data({ binaries: {} }), lost, stopped),
       {},
       finding('binary-missing', one, '/opt/kube/bin/etcd'),
     ],
     [
       'if a unit still has --force-new-cluster',
-      world(
+      withoutQuorum(
         (member) => {
           const host = stopped(member)
           const text = host.service.unit!.text.replace('--name=', '--force-new-cluster --name=')
@@ -91,7 +91,7 @@ describe('stopped members are not started', () => {
     ],
     [
       'before their disk is mounted',
-      world(data({ unmounted: ['/var/lib/etcd'] }), lost, stopped),
+      withoutQuorum(data({ unmounted: ['/var/lib/etcd'] }), lost, stopped),
       {},
       finding('disk-not-mounted', one, '/var/lib/etcd'),
     ],
@@ -125,7 +125,7 @@ describe('stopped members are not started', () => {
         { loadState: 'not-found', unit: undefined },
       )(member)
     const layout = { ...w.desired.layout, serviceName: 'etcd-two' }
-    expect(findingsOf(planOf(world(runsAsEtcd, runsAsEtcd, runsAsEtcd), { layout }))).toEqual(
+    expect(findingsOf(planOf(withoutQuorum(runsAsEtcd, runsAsEtcd, runsAsEtcd), { layout }))).toEqual(
       w.names.slice(0, 3).map((member) =>
         expect.objectContaining({
           member,
@@ -137,12 +137,12 @@ describe('stopped members are not started', () => {
   })
 
   it('if a unit is masked while the others serve, and reports only that', () => {
-    const observed = w.world(w.hostsOf(w.runningHost, w.runningHost, masked), { cluster: w.cluster })
+    const observed = w.observedState(w.hostsOf(w.runningHost, w.runningHost, masked), { cluster: w.cluster })
     expect(findingsOf(planOf(observed))).toEqual([finding('unit-masked', three)])
   })
 
   it('if a majority has lost its data, and the recovery options are listed', () => {
-    const plan = planOf(world(stopped, lost, lost))
+    const plan = planOf(withoutQuorum(stopped, lost, lost))
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toContainEqual(
       finding('option-bring-members-back', 'the cluster', 'quorum of 2'),
@@ -151,23 +151,23 @@ describe('stopped members are not started', () => {
 
   it('if expect-cluster-id differs or cluster-state is new', () => {
     const health = { ...w.desired.health, expectClusterId: 'c0ffee' }
-    expect(findingsOf(planOf(world(stopped, stopped, stopped), { health }))).toMatchObject([
+    expect(findingsOf(planOf(withoutQuorum(stopped, stopped, stopped), { health }))).toMatchObject([
       { kind: 'unexpected-cluster', problem: mentioning('c0ffee') },
     ])
     const etcd = { ...w.desired.etcd, clusterState: 'new' as const }
-    const plan = planOf(world(stopped, stopped, stopped), { etcd })
+    const plan = planOf(withoutQuorum(stopped, stopped, stopped), { etcd })
     expect(plan.summary).toMatchInlineSnapshot(`"cluster-state is new, but there is a cluster already"`)
   })
 
   it("and the backup operation's advice for them has the expected wording", () => {
-    const findings = findingsOf(planOf(world(stopped, stopped, stopped), { operation: 'backup' }))
+    const findings = findingsOf(planOf(withoutQuorum(stopped, stopped, stopped), { operation: 'backup' }))
     expect(findings.find(({ member }) => member === one)?.next).toMatchInlineSnapshot(
       `"the deploy operation starts it with its data"`,
     )
   })
 
   it.each(['backup', 'defrag'] as const)('by %s, which advises a deploy', (operation) => {
-    const plan = planOf(world(stopped, stopped, stopped), { operation })
+    const plan = planOf(withoutQuorum(stopped, stopped, stopped), { operation })
     const next = mentioning('the deploy operation')
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toEqual(

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { memberAt } from '../../pki/members.js'
 import { stagesOf } from '../acts.js'
-import * as w from '../world.js'
-import { type Build, lost, masked, planOf, remainsOf, stopped, waits, world } from './worlds.js'
+import * as w from '../fixtures.js'
+import { type Build, lost, masked, planOf, remainsOf, stopped, waits, withoutQuorum } from './fixtures.js'
 
 const { clusterId, members: rows } = w.cluster
 const YEAR = 365 * 24 * 3_600_000
@@ -32,13 +32,16 @@ describe('a cluster whose members are stopped', () => {
     ['one unit is masked, without that member', [masked, stopped, stopped], 'start: 2 3'],
     ['one certificate is unusable, without that member', [stopped, broken, stopped], 'start: 1 3'],
   ])('is started if %s', (_, builds, expected) => {
-    expect(stages(world(...builds))).toEqual([expected])
-    expect(planOf(world(...builds))).toMatchObject({ openEnd: expect.any(String) as string, clusterId })
-    expect(planKind(planOf(world(...builds)))).toBe('change')
+    expect(stages(withoutQuorum(...builds))).toEqual([expected])
+    expect(planOf(withoutQuorum(...builds))).toMatchObject({
+      openEnd: expect.any(String) as string,
+      clusterId,
+    })
+    expect(planKind(planOf(withoutQuorum(...builds)))).toBe('change')
   })
 
   it('gets a plan that gives the reason and says that the rest is planned later', () => {
-    const plan = planOf(world(stopped, stopped, stopped))
+    const plan = planOf(withoutQuorum(stopped, stopped, stopped))
     expect(plan).toMatchObject({
       summary: `start 3 stopped members of cluster ${clusterId}`,
       openEnd: 'the state of the members is known only once they serve again',
@@ -52,7 +55,7 @@ describe('a cluster whose members are stopped', () => {
     const offlineData = [0, 1, 2].map((index) =>
       remainsOf(index, { members: rows.map((row, at) => (at < index ? { ...row, clientUrls: [] } : row)) }),
     )
-    expect(stages({ ...world(stopped, stopped, stopped), offlineData })).toEqual(['start: 1 2 3'])
+    expect(stages({ ...withoutQuorum(stopped, stopped, stopped), offlineData })).toEqual(['start: 1 2 3'])
   })
 
   it.each([1, 2, 5])('is started with %d members', (size) => {
@@ -65,7 +68,7 @@ describe('a cluster whose members are stopped', () => {
       isLearner: false,
     }))
     const { files } = stopped(w.members[0]!)
-    const observed = w.world(
+    const observed = w.observedState(
       members.map((member) => ({ ...stopped(member), files })),
       {
         offlineData: members.map(({ name }, index) => ({
@@ -82,26 +85,26 @@ describe('a cluster whose members are stopped', () => {
 
   it('first gets new certificates if they have expired', () => {
     const late = new Date(w.now.getTime() + 20 * YEAR)
-    expect(stages(world(stopped, disabled, failed), {}, late).at(-1)).toBe('certificates: 1 2 3')
+    expect(stages(withoutQuorum(stopped, disabled, failed), {}, late).at(-1)).toBe('certificates: 1 2 3')
     // Running members with unusable certificates do not form a quorum with the stopped one.
     const refused = w.but(waits, { handshake: { kind: 'broken' } })
-    expect(stages(world(refused, refused, stopped))).toEqual(['certificates: 1 2'])
+    expect(stages(withoutQuorum(refused, refused, stopped))).toEqual(['certificates: 1 2'])
   })
 
   it('is started if the host of one member is gone and no longer in hosts', () => {
     const members = w.members.slice(0, 2)
-    expect(stages(world(stopped, stopped), { members, prune: true })).toEqual(['start: 1 2'])
+    expect(stages(withoutQuorum(stopped, stopped), { members, prune: true })).toEqual(['start: 1 2'])
   })
 
   it('is started if one member was down while another joined', () => {
     const before = rows.map((row, at) => (at === 2 ? { ...row, clientUrls: [] } : row))
     const offlineData = [remainsOf(0, { members: before }), remainsOf(1), remainsOf(2)]
-    expect(stages({ ...world(stopped, stopped, stopped), offlineData })).toEqual(['start: 1 2 3'])
+    expect(stages({ ...withoutQuorum(stopped, stopped, stopped), offlineData })).toEqual(['start: 1 2 3'])
   })
 
   it('is started without members that were removed earlier', () => {
     const observed = {
-      ...world(stopped, stopped, stopped),
+      ...withoutQuorum(stopped, stopped, stopped),
       offlineData: [
         remainsOf(0, { last: { term: '9', index: '200' }, members: rows.slice(0, 1) }),
         remainsOf(1, { members: rows.slice(0, 2) }),
@@ -112,14 +115,14 @@ describe('a cluster whose members are stopped', () => {
   })
 
   it('is started before all members move to other hosts', () => {
-    const old = world(stopped, stopped, stopped)
+    const old = withoutQuorum(stopped, stopped, stopped)
     const coming = ['10.0.0.4', '10.0.0.5', '10.0.0.6'].map((address) => memberAt(address))
     const observed = { ...old, hosts: [...coming.map(w.bareHost), ...old.hosts] }
     expect(stages(observed, { members: coming, leaving: w.members })).toEqual(['start: 1 2 3'])
   })
 
   it('needs no start if all members already run', () => {
-    expect(planKind(planOf(world(waits, waits, waits)))).toBe('blocked')
-    expect(planKind(planOf(w.convergedWorld))).toBe('none')
+    expect(planKind(planOf(withoutQuorum(waits, waits, waits)))).toBe('blocked')
+    expect(planKind(planOf(w.convergedState))).toBe('none')
   })
 })

@@ -14,9 +14,9 @@ import {
   options,
   type Situation,
   situation,
-} from '../adopted/plain-world.js'
-import { running } from '../change/worlds.js'
-import * as w from '../world.js'
+} from '../adopted/plain-cluster.js'
+import { running } from '../change/fixtures.js'
+import * as w from '../fixtures.js'
 
 const IN_WAL = 'detected custom v2 content in WAL records'
 const IN_BOTH = 'detected custom v2 content in both v2store and WAL records'

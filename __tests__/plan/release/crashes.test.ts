@@ -3,9 +3,9 @@ import type { MemberHistory } from '../../../src/cluster/roll/history.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { BlockedPlan } from '../../../src/plan/plan.js'
 import { findingsOf } from '../acts.js'
-import { running } from '../change/worlds.js'
+import { running } from '../change/fixtures.js'
 import { expectWording, finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const [first] = w.names as [string]
 const [OLD, NEW] = ['3.5.33', '3.6.14']

@@ -5,11 +5,11 @@ import { raftMembersOf } from '../../../src/cluster/status/raft-members.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
 import { readyOf } from '../acts.js'
-import { running } from '../change/worlds.js'
+import { running } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording } from '../findings.js'
-import { planOf, rows, stopped } from '../members/worlds.js'
-import * as w from '../world.js'
+import { planOf, rows, stopped } from '../members/fixtures.js'
+import * as w from '../fixtures.js'
 
 const [V35, V36, V37] = ['3.5.33', '3.6.14', '3.7.1']
 const ENABLED = { storageVersion: '3.5.0', downgradeTo: '3.5.0' }
@@ -24,32 +24,32 @@ const withArgs = (name: string, value: string) => ({ etcd: { ...w.desired.etcd, 
 
 /** Members on these releases. Those from 3.6 on report `status`, or else their own storage version. */
 const on = (versions: readonly string[], status: Partial<MemberStatus> = {}): Observed => {
-  const world = running(...versions)
-  const statuses = world.cluster!.statuses!.map((one) =>
+  const observed = running(...versions)
+  const statuses = observed.cluster!.statuses!.map((one) =>
     one.version === V35
       ? { ...one, storageVersion: '' }
       : { ...one, storageVersion: `${one.version.slice(0, 3)}.0`, ...status },
   )
-  return { ...world, cluster: { ...world.cluster!, statuses } }
+  return { ...observed, cluster: { ...observed.cluster!, statuses } }
 }
 const all = (version: string, status?: Partial<MemberStatus>) => on([version, version, version], status)
 /** Adds the marker file, which shows that this action enabled the downgrade and not a person. */
-const noted = (world: Observed): Observed => ({
-  ...world,
-  hosts: world.hosts.map((host) => ({ ...host, downgradeNote: true })),
+const noted = (observed: Observed): Observed => ({
+  ...observed,
+  hosts: observed.hosts.map((host) => ({ ...host, downgradeNote: true })),
 })
 /** The third member is stopped, with its data or without. */
-const thirdDown = (world: Observed, hasData = true): Observed => {
+const thirdDown = (observed: Observed, hasData = true): Observed => {
   const dataOf = hasData ? { clusterId: w.cluster.clusterId, memberId: rows[2]!.id } : undefined
-  const host = stopped(dataOf, { binaries: world.hosts[2]!.binaries })(w.members[2]!)
-  const cluster = { ...world.cluster!, statuses: world.cluster!.statuses!.slice(0, 2) }
-  return { ...world, hosts: world.hosts.with(2, host), cluster }
+  const host = stopped(dataOf, { binaries: observed.hosts[2]!.binaries })(w.members[2]!)
+  const cluster = { ...observed.cluster!, statuses: observed.cluster!.statuses!.slice(0, 2) }
+  return { ...observed, hosts: observed.hosts.with(2, host), cluster }
 }
 
 const SHOWN = /downgrade|snapshot|roll|join/
 /** The release of each step, and the stages that matter here. */
-const outline = (world: Observed, asked: Partial<Desired>): string => {
-  const { plan, target } = planRun({ ...w.desired, ...asked }, world, { now: w.now })
+const outline = (observed: Observed, asked: Partial<Desired>): string => {
+  const { plan, target } = planRun({ ...w.desired, ...asked }, observed, { now: w.now })
   if (plan.kind === 'blocked')
     return `refused: ${[...new Set(plan.findings.map(({ kind }) => kind))].join(' ')}`
   return (plan.steps ?? [{ ...plan, version: target.release.version }])
@@ -62,14 +62,14 @@ const outline = (world: Observed, asked: Partial<Desired>): string => {
 }
 const refusalOf = (plan: Plan): readonly Finding[] => (plan.kind === 'blocked' ? plan.findings : [])
 
-const WHOLE_WAY = `${V35} snapshot enable-downgrade roll end-downgrade`
+const ALL_STAGES = `${V35} snapshot enable-downgrade roll end-downgrade`
 const THE_REST = `${V35} snapshot roll end-downgrade`
 const UNDONE = `${V36} cancel-downgrade snapshot roll end-downgrade late-save-snapshots`
 const CANCELLED = `${V36} cancel-downgrade`
 
 describe('allow-downgrade', () => {
   it.each([
-    [V36, V35, WHOLE_WAY],
+    [V36, V35, ALL_STAGES],
     [V37, V36, `${V36} snapshot enable-downgrade roll end-downgrade late-save-snapshots`],
     [V36, V36, V36],
     [V36, '3.6.11', '3.6.11 snapshot roll'],
@@ -89,9 +89,9 @@ describe('allow-downgrade', () => {
   it('does not save raft snapshots first, because enabling the downgrade saves them', () => {
     const old = { voters: ['a', 'b', 'c'], learners: [] }
     const raftMembers = { snapshot: { raft: old, listed: raftMembersOf(rows) }, now: raftMembersOf(rows) }
-    const world = { ...all(V36), hosts: all(V36).hosts.map((host) => ({ ...host, raftMembers })) }
-    expect(outline(world, to(V36))).toBe(`${V36} save-snapshots`)
-    expect(outline(world, back())).toBe(WHOLE_WAY)
+    const observed = { ...all(V36), hosts: all(V36).hosts.map((host) => ({ ...host, raftMembers })) }
+    expect(outline(observed, to(V36))).toBe(`${V36} save-snapshots`)
+    expect(outline(observed, back())).toBe(ALL_STAGES)
   })
 
   const oldTools = all(V36).hosts.map((host) => ({
@@ -131,14 +131,14 @@ describe('allow-downgrade', () => {
       'downgrade-enabled',
     ],
   ]
-  it.each(REFUSED)('a downgrade is refused %s', (_, world, asked, kind) =>
-    expect(outline(world, asked)).toBe(`refused: ${kind}`),
+  it.each(REFUSED)('a downgrade is refused %s', (_, observed, asked, kind) =>
+    expect(outline(observed, asked)).toBe(`refused: ${kind}`),
   )
 
   it('has the expected wording for each refusal', () =>
     expectWording(
       'downgrade',
-      REFUSED.flatMap(([, world, asked]) => refusalOf(planOf(world, asked))),
+      REFUSED.flatMap(([, observed, asked]) => refusalOf(planOf(observed, asked))),
     ))
 
   it.each([
@@ -152,7 +152,7 @@ describe('allow-downgrade', () => {
   it.each([V35, '3.5.16'])('is advised for %s, and following the advice gives a valid plan', (version) => {
     const { set = {} } = refusalOf(planOf(all(V36), to(version)))[0]!.advice!
     expect(set['allow-downgrade']).toBe('true')
-    expect(outline(all(V36), back(set['version'] ?? version))).toBe(WHOLE_WAY)
+    expect(outline(all(V36), back(set['version'] ?? version))).toBe(ALL_STAGES)
   })
 
   it("translates the flags that members keep from another tool's unit, or refuses them", () => {
@@ -169,18 +169,18 @@ describe('allow-downgrade', () => {
 
 describe('unfinished work first: an interrupted downgrade', () => {
   it.each<[point: string, world: Observed, same: string, earlier: string, omitted: string]>([
-    ['if it stopped before the downgrade was enabled', noted(all(V36)), WHOLE_WAY, CANCELLED, CANCELLED],
+    ['if it stopped before the downgrade was enabled', noted(all(V36)), ALL_STAGES, CANCELLED, CANCELLED],
     [
       'if it stopped while the storage version was being lowered',
       noted(all(V36, { downgradeTo: '3.5.0' })),
-      WHOLE_WAY,
+      ALL_STAGES,
       CANCELLED,
       CANCELLED,
     ],
     [
       'if all members are back on the newer binary and it is still enabled',
       noted(all(V36, ENABLED)),
-      WHOLE_WAY,
+      ALL_STAGES,
       CANCELLED,
       CANCELLED,
     ],
@@ -189,7 +189,7 @@ describe('unfinished work first: an interrupted downgrade', () => {
     [
       'if the only 3.5 member has then returned to 3.6',
       noted(all(V36, LOWERED)),
-      WHOLE_WAY,
+      ALL_STAGES,
       CANCELLED,
       CANCELLED,
     ],
@@ -200,16 +200,16 @@ describe('unfinished work first: an interrupted downgrade', () => {
       UNDONE,
       `${V35} cancel-downgrade`,
     ],
-  ])('%s', (_, world, ...expected) =>
-    expect([back(), to(V36), to('')].map((asked) => outline(world, asked))).toEqual(expected),
+  ])('%s', (_, observed, ...expected) =>
+    expect([back(), to(V36), to('')].map((asked) => outline(observed, asked))).toEqual(expected),
   )
 
   it('starts with a rollback if an unconfirmed change has installed the older binaries', () => {
-    const world = noted(all(V36, ENABLED))
+    const observed = noted(all(V36, ENABLED))
     const { binaries } = all(V35).hosts[1]!
     const swapped = {
-      ...world,
-      hosts: world.hosts.with(1, { ...world.hosts[1]!, binaries, unconfirmed: true }),
+      ...observed,
+      hosts: observed.hosts.with(1, { ...observed.hosts[1]!, binaries, unconfirmed: true }),
     }
     for (const asked of [back(), to(V36), to('')])
       expect(readyOf(planOf(swapped, asked)).stages[0]?.kind).toBe('revert-leftovers')
@@ -219,7 +219,7 @@ describe('unfinished work first: an interrupted downgrade', () => {
     expect(outline(noted(all(V36, ENABLED)), to(V35))).toBe('refused: release-unreachable'))
 
   it('keeps its approved plan digest valid until a member has been downgraded', () => {
-    const digestOf = (world: Observed) => digestFor(planOf(world, back()), { ...w.desired, ...back() })
+    const digestOf = (observed: Observed) => digestFor(planOf(observed, back()), { ...w.desired, ...back() })
     expect(digestOf(noted(all(V36, ENABLED)))).toBe(digestOf(all(V36)))
   })
 
@@ -229,7 +229,7 @@ describe('unfinished work first: an interrupted downgrade', () => {
     expect(outline(halfWay, back())).toBe(`${joined(V35)}; ${THE_REST}`)
     expect(outline(halfWay, to(''))).toBe(`${joined(V35)}; ${UNDONE}`)
     expect(outline(noted(thirdDown(all(V36, ENABLED), false)), back())).toBe(
-      `${joined(V36)} late-save-snapshots; ${WHOLE_WAY}`,
+      `${joined(V36)} late-save-snapshots; ${ALL_STAGES}`,
     )
   })
 })
@@ -237,8 +237,8 @@ describe('unfinished work first: an interrupted downgrade', () => {
 describe('a manually enabled downgrade', () => {
   it.each<[string, Observed, Partial<Desired>, string]>([
     ['replaces allow-downgrade once the storage version is lowered', all(V36, ENABLED), to(V35), THE_REST],
-    ['is waited for if allow-downgrade is set', all(V36, { downgradeTo: '3.5.0' }), back(), WHOLE_WAY],
+    ['is waited for if allow-downgrade is set', all(V36, { downgradeTo: '3.5.0' }), back(), ALL_STAGES],
     ['stays enabled if version is not set', all(V36, ENABLED), to(''), V36],
     ['is not undone halfway', on([V35, V36, V36], ENABLED), to(V36), 'refused: release-unreachable'],
-  ])('%s', (_, world, asked, expected) => expect(outline(world, asked)).toBe(expected))
+  ])('%s', (_, observed, asked, expected) => expect(outline(observed, asked)).toBe(expected))
 })

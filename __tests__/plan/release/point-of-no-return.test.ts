@@ -9,8 +9,8 @@ import { membersIn } from '../../../src/plan/stage.js'
 import { irreversibleChanges } from '../../../src/report/overview.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import { clusterBefore, inputsFor, look } from '../steps/model.js'
-import * as w from '../world.js'
+import { clusterBefore, inputsFor, observeModel } from '../steps/model.js'
+import * as w from '../fixtures.js'
 
 const NOW = { now: w.now }
 const LOST = 'lost'
@@ -31,11 +31,11 @@ const paused = async (asked: Desired, versions: readonly string[], clusterVersio
   const model = await Promise.all(
     versions.map(async (runs, at) => (await clusterBefore({ size, ...(runs !== LOST && { runs }) }))[at]!),
   )
-  const left = look(
+  const left = observeModel(
     model.filter((_, at) => versions[at] !== LOST),
     asked,
   )
-  const cluster = { ...left.cluster!, members: look(model, asked).cluster!.members }
+  const cluster = { ...left.cluster!, members: observeModel(model, asked).cluster!.members }
   return { ...left, cluster, ...(clusterVersion && { clusterVersion }) } satisfies Observed
 }
 
@@ -180,7 +180,7 @@ describe('a rebuild from an upgraded member with force-new-cluster', () => {
     const asked = asking(version, { force, ...more })
     const { hosts, cluster } = await paused(asked, ['3.6.14', LOST, LOST])
     const offlineData = [{ member: name(1), of: hosts[0]!.dataOf!, members: cluster.members }]
-    return makePlan(asked, w.world(hosts, { offlineData, clusterVersion: '3.5.0' }), NOW)
+    return makePlan(asked, w.observedState(hosts, { offlineData, clusterVersion: '3.5.0' }), NOW)
   }
 
   it('says that it completes the upgrade', async () =>

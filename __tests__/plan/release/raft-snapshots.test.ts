@@ -12,11 +12,11 @@ import { allStages, type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { snapshotObstacle, limitChangesUntilRaftSnapshots } from '../../../src/plan/release/raft-snapshots.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { planOf as planForPlainCluster } from '../adopted/plain-world.js'
-import { running } from '../change/worlds.js'
+import { planOf as planForPlainCluster } from '../adopted/plain-cluster.js'
+import { running } from '../change/fixtures.js'
 import { expectWording } from '../findings.js'
-import { planOf, rows, stopped, toldBy, worldOf } from '../members/worlds.js'
-import * as w from '../world.js'
+import { planOf, rows, stopped, toldBy, observedCluster } from '../members/fixtures.js'
+import * as w from '../fixtures.js'
 
 const NOW = raftMembersOf(rows)
 const OLD = { voters: [rows[0]!.id, rows[1]!.id, 'c'], learners: [] }
@@ -35,14 +35,14 @@ const three = (
   [first = {}, second = first, third = second]: readonly Partial<HostObserved>[],
   status: Partial<MemberStatus> = {},
 ): Observed => {
-  const world = worldOf(rows)
+  const observed = observedCluster(rows)
   const more = [first, second, third]
   return {
-    ...world,
-    hosts: world.hosts.map((host, index) => ({ ...host, ...more[index] })),
+    ...observed,
+    hosts: observed.hosts.map((host, index) => ({ ...host, ...more[index] })),
     cluster: {
-      ...world.cluster!,
-      statuses: world.cluster!.statuses!.map((of) => ({ ...of, ...status })),
+      ...observed.cluster!,
+      statuses: observed.cluster!.statuses!.map((of) => ({ ...of, ...status })),
     },
   }
 }
@@ -72,25 +72,25 @@ describe('a plan makes etcd 3.6 members save a raft snapshot with the current me
       three([OLD_ALREADY, UNTIL_RESTART]),
       ['snapshot: 2', 'take-out: 1', 'make-ready: 1, cleared', 'join: 1', 'late-save-snapshots: 1 2 3'],
     ],
-  ])('%s', (_, world, stages) => {
-    expect(toldBy(planOf(world))).toEqual(stages)
+  ])('%s', (_, observed, stages) => {
+    expect(toldBy(planOf(observed))).toEqual(stages)
   })
 
   it.each(['3.5.30', '3.7.1'])('not on etcd %s', (version) => {
-    const world = three([UNTIL_RESTART], { version })
-    const told = toldBy(planOf(world, { release: { ...w.desired.release, version } }))
+    const observed = three([UNTIL_RESTART], { version })
+    const told = toldBy(planOf(observed, { release: { ...w.desired.release, version } }))
     expect(told.filter((line) => line.includes('save'))).toEqual([])
   })
 
   it('not if there is no snapshot and the cluster still has its original members', () => {
-    const world = three([NO_SNAPSHOT])
+    const observed = three([NO_SNAPSHOT])
     const clusterId = computeClusterId(rows.map(({ id }) => id))
-    expect(toldBy(planOf({ ...world, cluster: { ...world.cluster!, clusterId } }))).toEqual([])
+    expect(toldBy(planOf({ ...observed, cluster: { ...observed.cluster!, clusterId } }))).toEqual([])
   })
 
   it('before any restart, and only if they need to', () => {
-    const kinds = (world: Observed): readonly string[] =>
-      toldBy(planOf(world, RESTARTS)).map((line) => line.replace(/:.*/, ''))
+    const kinds = (observed: Observed): readonly string[] =>
+      toldBy(planOf(observed, RESTARTS)).map((line) => line.replace(/:.*/, ''))
     const roll = ['staging', 'roll', 'verify']
     expect(kinds(three([RIGHT]))).toEqual(roll)
     expect(kinds(three([UNTIL_RESTART]))).toEqual(['save-snapshots', ...roll])
@@ -134,8 +134,8 @@ describe('a plan makes etcd 3.6 members save a raft snapshot with the current me
 
   it('or mentions the log of 3.5 if an old etcdctl cannot', () => {
     const { binaries } = w.runningHost(w.members[0]!)
-    const world = three([{ binaries: { ...binaries, etcdctl: { sha256: 'old', version: '3.5.33' } } }])
-    const plan = planOf(world, to37('3.7.1'))
+    const observed = three([{ binaries: { ...binaries, etcdctl: { sha256: 'old', version: '3.5.33' } } }])
+    const plan = planOf(observed, to37('3.7.1'))
     expect([membersIn(readyOf(plan).stages, 'save-snapshots'), oldLogNotes(plan).length]).toEqual([[], 1])
   })
 
@@ -143,26 +143,26 @@ describe('a plan makes etcd 3.6 members save a raft snapshot with the current me
     ['old-members', three([OLD_ALREADY, RIGHT])],
     ['mixed-minors', three([RIGHT], { version: '3.5.33' })],
     ['downgrade-enabled', three([RIGHT], { downgradeTo: '3.5.0' })],
-  ])('not if the problem %s prevents it', (kind, world) => {
-    expect(snapshotObstacle(w.desired, world)?.kind).toBe(kind)
+  ])('not if the problem %s prevents it', (kind, observed) => {
+    expect(snapshotObstacle(w.desired, observed)?.kind).toBe(kind)
   })
 
   it('or refuses restarts if the members cannot save one', async () => {
     const refused = [{ members: w.names, user: 'etcd', reason: 'etcdserver: permission denied' }]
-    const world = { ...three([UNTIL_RESTART]), refused }
+    const observed = { ...three([UNTIL_RESTART]), refused }
     const desired = { ...w.desired, ...RESTARTS }
-    const context = { trust: checkTrust(desired, world.hosts, w.now), now: w.now }
-    const changes = w.members.map((member) => memberChange(desired, world, member, context))
-    expect(limitChangesUntilRaftSnapshots(desired, world, changes).findings).toMatchObject([
+    const context = { trust: checkTrust(desired, observed.hosts, w.now), now: w.now }
+    const changes = w.members.map((member) => memberChange(desired, observed, member, context))
+    expect(limitChangesUntilRaftSnapshots(desired, observed, changes).findings).toMatchObject([
       { kind: 'raft-snapshots-needed' },
     ])
-    await expectWording('raft-snapshots', limitChangesUntilRaftSnapshots(desired, world, changes).findings)
+    await expectWording('raft-snapshots', limitChangesUntilRaftSnapshots(desired, observed, changes).findings)
   })
 
   it('in a later step if a member is down, which is started first', () => {
-    const world = worldOf(rows, stopped({ clusterId: w.cluster.clusterId, memberId: rows[2]!.id }))
-    const hosts = world.hosts.map((host) => ({ ...host, ...UNTIL_RESTART }))
-    const plan = planOf({ ...world, hosts }, RESTARTS)
+    const observed = observedCluster(rows, stopped({ clusterId: w.cluster.clusterId, memberId: rows[2]!.id }))
+    const hosts = observed.hosts.map((host) => ({ ...host, ...UNTIL_RESTART }))
+    const plan = planOf({ ...observed, hosts }, RESTARTS)
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toContain('roll: 3')
     expect(readyOf(plan).steps).toHaveLength(2)
@@ -187,9 +187,9 @@ describe('a downgrade of the cluster', () => {
   })
 
   it('to the requested version causes no advice to cancel it, even with a marker file', () => {
-    const world = three([{ downgradeNote: true }], TOLD)
+    const observed = three([{ downgradeNote: true }], TOLD)
     const asked = { ...w.desired, release: { ...w.desired.release, version: '3.5.30' } }
-    const { plan } = planRun(asked, world, { now: w.now })
+    const { plan } = planRun(asked, observed, { now: w.now })
     expect(JSON.stringify(findingsOf(plan))).not.toContain('downgrade cancel')
   })
 })

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { planOf, running } from '../change/worlds.js'
+import { planOf, running } from '../change/fixtures.js'
 import { mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const to = (version: string) => ({ ...w.desired, release: { ...w.desired.release, version } })
 const warned = (observed: ReturnType<typeof running>, version: string): readonly string[] =>

@@ -17,9 +17,9 @@ import {
   runs,
   statuses,
   unit,
-} from '../change/worlds.js'
+} from '../change/fixtures.js'
 import { advice, expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const OLD = '3.5.33'
@@ -129,7 +129,7 @@ const withoutTool: Change = (host) => ({
   ...unit('--snapshot-count=50000', '--snapshot-count=7')(host),
   binaries: { etcd: host.binaries.etcd!, etcdctl: host.binaries.etcdctl! },
 })
-const world = () => changed({ 0: withoutTool, 1: withoutTool, 2: withoutTool })
+const withoutTools = () => changed({ 0: withoutTool, 1: withoutTool, 2: withoutTool })
 const asking = (version: string, when: 'auto' | 'always' | 'never') => ({
   ...w.desired,
   release: { ...w.desired.release, version },
@@ -138,7 +138,7 @@ const asking = (version: string, when: 'auto' | 'always' | 'never') => ({
 
 describe('a missing tool for verifying the snapshot before a change', () => {
   it('blocks the plan unless version is set, which installs the tool', async () => {
-    const plan = makePlan(asking('', 'always'), world(), { now: w.now })
+    const plan = makePlan(asking('', 'always'), withoutTools(), { now: w.now })
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toEqual([finding('snapshot-tool-missing', two, '/opt/kube/bin/etcdutl')])
     expect(findingsOf(plan)[0]?.next).toEqual(mentioning('version', '3.6.14', 'snapshot', 'never'))
@@ -150,7 +150,7 @@ describe('a missing tool for verifying the snapshot before a change', () => {
     ['no snapshot is taken because the version stays', '', 'auto'],
     ['snapshot is never', '', 'never'],
   ])('does not matter if %s', (_, version, when) =>
-    expect(planKind(makePlan(asking(version, when), world(), { now: w.now }))).toBe('change'),
+    expect(planKind(makePlan(asking(version, when), withoutTools(), { now: w.now }))).toBe('change'),
   )
 
   it('does not matter on 3.4, where etcdctl verifies snapshots', () => {

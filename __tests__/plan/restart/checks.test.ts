@@ -3,10 +3,10 @@ import type { Desired } from '../../../src/cluster/desired.js'
 import type { BootFacts, NonPersistentPath } from '../../../src/cluster/roll/restarts.js'
 import { membersWithNewCertificate } from '../../../src/plan/stages/planners.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
-import { type Change, changed, cluster, down, service, statuses, unit } from '../change/worlds.js'
+import { type Change, changed, cluster, down, service, statuses, unit } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import {
   one,
   two,
@@ -276,7 +276,7 @@ describe('the checks before a restart or reboot', () => {
 
   it('refuse a single member unless allow-downtime is set', () => {
     const members = w.members.slice(0, 1)
-    const alone = w.world(changed({}).hosts.slice(0, 1), {
+    const alone = w.observedState(changed({}).hosts.slice(0, 1), {
       cluster: { ...cluster, members: cluster.members.slice(0, 1), statuses: statuses().slice(0, 1) },
     })
     const allowed = { ...ALWAYS, members, roll: { ...ALWAYS.roll, allowDowntime: true } }

@@ -5,8 +5,8 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { readyOf } from '../acts.js'
-import { changed } from '../change/worlds.js'
-import * as w from '../world.js'
+import { changed } from '../change/fixtures.js'
+import * as w from '../fixtures.js'
 
 export const [one, two, three] = w.names as [string, string, string]
 export const HOUR_MS = 3_600_000

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import { planLines } from '../../../src/report/lines.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
-import { type Change, changed, cluster, runs, service, statuses } from '../change/worlds.js'
+import { type Change, changed, cluster, runs, service, statuses } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { mentioning } from '../findings.js'
 import {

@@ -5,9 +5,9 @@ import type { BootFacts } from '../../../src/cluster/roll/restarts.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
-import { type Change, changed, cluster, down, service, statuses } from '../change/worlds.js'
+import { type Change, changed, cluster, down, service, statuses } from '../change/fixtures.js'
 import { advice, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const DATABASE = '/var/lib/etcd/member/snap/db'

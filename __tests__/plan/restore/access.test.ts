@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { lockedOutFindings } from '../../../src/plan/restore/access.js'
 import type { RestoreSituation } from '../../../src/plan/restore/old-cluster.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 it.each([
   ['etcd', []],
@@ -12,7 +12,7 @@ it.each([
     ...w.desired,
     certificates: { ...w.desired.certificates, subject: [['CN', name]] },
   }
-  const situation = { desired, observed: w.convergedWorld } as RestoreSituation
+  const situation = { desired, observed: w.convergedState } as RestoreSituation
   const access = {
     isOn: true,
     users: new Map([

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { chooseBinariesForSnapshot } from '../../../src/plan/restore/binaries.js'
-import { running } from '../change/worlds.js'
-import * as w from '../world.js'
+import { running } from '../change/fixtures.js'
+import * as w from '../fixtures.js'
 
 it.each<[runs: string, minor: string, taken: string, asked: string, opens: string]>([
   ['3.6.14', '3.6', '3.6.15', '', 'installed'],

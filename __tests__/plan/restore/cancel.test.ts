@@ -3,7 +3,7 @@ import type { RestorePhase } from '../../../src/cluster/data/restore-record.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import { findingsIn, holding, OLD_ID, record, shared } from './fixtures.js'
 
 type Host = typeof w.bareHost
@@ -21,7 +21,7 @@ const BLANK = w.bareHost
 const planFor = (hosts: readonly Host[], inputs: Partial<Desired> = { cancelRestore: true }): Plan => {
   const desired = { ...w.desired, members: w.members.slice(0, hosts.length), ...inputs }
   const seen = hosts.map((host, index) => host(w.members[index]!))
-  return makePlan(desired, w.world(seen), { now: w.now })
+  return makePlan(desired, w.observedState(seen), { now: w.now })
 }
 
 describe('cancel-restore', () => {
@@ -122,7 +122,7 @@ describe('cancel-restore', () => {
         cancelRestore: true,
         members: [...w.members.slice(0, 2), spare],
       }
-      expect(findingsIn(makePlan(desired, w.world(seen), { now: w.now }))).toMatchObject([
+      expect(findingsIn(makePlan(desired, w.observedState(seen), { now: w.now }))).toMatchObject([
         { kind: 'restore-host-unseen' },
       ])
     })
@@ -159,7 +159,7 @@ describe('cancel-restore', () => {
   })
 
   it('changes no plan if there is nothing to cancel', () => {
-    const plan = (desired: Desired) => makePlan(desired, w.convergedWorld, { now: w.now })
+    const plan = (desired: Desired) => makePlan(desired, w.convergedState, { now: w.now })
     expect(plan({ ...w.desired, cancelRestore: true })).toEqual(plan(w.desired))
   })
 

@@ -6,7 +6,7 @@ import { newRestoreRecord, planRestore } from '../../../src/plan/restore/restore
 import { planResumedRestore } from '../../../src/plan/restore/resume.js'
 import { readyOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import { findingsIn, interrupted, proven, record, situation } from './fixtures.js'
 
 type Leases = RestoreRequest['leases']
@@ -17,10 +17,8 @@ const clientsOf = (...keys: readonly string[]): Clients => {
   for (const key of keys) counter.add(key.replace(/\*$/, ''), key.endsWith('*'))
   return counter.result()
 }
-const patroniIn = (folder: string): string[] =>
-  ['config', 'initialize', 'leader*', 'members/a*', 'optime/leader', 'status'].map(
-    (name) => `${folder}/${name}`,
-  )
+const patroniIn = (dir: string): string[] =>
+  ['config', 'initialize', 'leader*', 'members/a*', 'optime/leader', 'status'].map((name) => `${dir}/${name}`)
 const PATRONI = patroniIn('/service/pg')
 
 const asking = (leases: Leases, seen: RestoreSituation = situation()): RestoreSituation => ({

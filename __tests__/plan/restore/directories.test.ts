@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { planRestoredHost, restoreHostFindings } from '../../../src/plan/restore/hosts.js'
 import { mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import { situation, snapshot } from './fixtures.js'
 
 describe('a restore while one unit has another data-dir', () => {

@@ -12,7 +12,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
 import type { RestoreSituation } from '../../../src/plan/restore/old-cluster.js'
 import { newRestoreRecord } from '../../../src/plan/restore/restore.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 export const OLD_ID = w.cluster.clusterId
 export const snapshot: ChosenSnapshot = {
@@ -70,7 +70,7 @@ export const situation = ({
   },
   asked: { from: { kind: 'latest' }, confirm, gone: [], allowUnhashed: false, keys: [], overwrite: false },
   from: 'latest',
-  observed: w.world(w.hostsOf(w.but(all, first), all, all)),
+  observed: w.observedState(w.hostsOf(w.but(all, first), all, all)),
   traces: w.names.map((member, index) => ({
     member,
     unrenamable: [],

@@ -8,10 +8,10 @@ import type { Plan } from '../../../src/plan/plan.js'
 import { type KeyComparison, planRestoreKeys, refusalOfWrites } from '../../../src/plan/restore/keys.js'
 import { planLines } from '../../../src/report/lines.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { running } from '../change/worlds.js'
+import { running } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const seen = running('3.5.30', '3.5.30', '3.5.30')
 const statuses = w.names.map((member) => ({

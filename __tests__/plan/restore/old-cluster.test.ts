@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { asksForSameRestore, identityFindings, oldRevision } from '../../../src/plan/restore/old-cluster.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import { OLD_ID, record, situation } from './fixtures.js'
 
 it('a restore is refused if a single host holds the data of another cluster', () => {

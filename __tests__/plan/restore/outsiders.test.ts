@@ -3,7 +3,7 @@ import type { MemberListed } from '../../../src/cluster/status/answers.js'
 import { oldMembersNotInHosts, outsiderFindings } from '../../../src/plan/restore/outsiders.js'
 import { planRestore } from '../../../src/plan/restore/restore.js'
 import { readyOf } from '../acts.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import { type Changes, contents, interrupted, OLD_ID, proven, situation } from './fixtures.js'
 
 describe("a restore's check for old members that are not in hosts", () => {

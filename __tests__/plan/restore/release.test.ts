@@ -5,10 +5,10 @@ import { releaseFindings, restoreVersion } from '../../../src/plan/restore/relea
 import { planRestore, preflightFindings, withRestoreTarget } from '../../../src/plan/restore/restore.js'
 import { irreversibleChanges } from '../../../src/report/overview.js'
 import { readyOf } from '../acts.js'
-import { runs } from '../change/worlds.js'
+import { runs } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import { proven, situation, snapshot } from './fixtures.js'
 
 const [OLD, NEW, LOST] = ['3.5.33', '3.6.14', 'lost']

@@ -17,7 +17,7 @@ import { planRestore, preflightFindings } from '../../../src/plan/restore/restor
 import { planResumedRestore } from '../../../src/plan/restore/resume.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { readyOf } from '../acts.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import {
   type Changes,
   contents,

@@ -21,7 +21,7 @@ import {
 import { planResumedRestore } from '../../../src/plan/restore/resume.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import {
   type Changes,
   contents,

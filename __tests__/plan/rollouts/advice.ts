@@ -60,7 +60,7 @@ const inputsNamedIn = (clause: string): RunInputs => ({
   ...(clause.includes('allow-downtime') && { 'allow-downtime': 'true' }),
 })
 
-const adviceInWords = (change: Change, { inputs, before }: RunRecord, { text }: Message): readonly Advice[] =>
+const adviceInText = (change: Change, { inputs, before }: RunRecord, { text }: Message): readonly Advice[] =>
   PHRASES.flatMap(({ pattern, goal, set }) => {
     const match = pattern.exec(text)
     if (!match) return []
@@ -93,7 +93,7 @@ const adviceToUninstall = ({ inputs }: RunRecord, { text }: Message): readonly A
 export const adviceOf = (change: Change, run: RunRecord): readonly Advice[] => {
   const all = run.messages.flatMap((message) => [
     ...adviceAsData(change, run, message),
-    ...adviceInWords(change, run, message),
+    ...adviceInText(change, run, message),
     ...adviceToUninstall(run, message),
   ])
   const keyOf = ({ inputs, isFirst, reinstall }: Advice): string =>

@@ -12,7 +12,7 @@ import { describeAdopted, filesToCheckForAdopted } from '../../../src/plan/locat
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf, memberAt } from '../../pki/members.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import {
   type Cluster,
   compareVersions,

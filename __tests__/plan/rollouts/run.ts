@@ -17,7 +17,7 @@ import {
 import { overviewLines } from '../../../src/report/lines.js'
 import { withHistories } from '../../../src/run/deploy/upgrade-evidence.js'
 import { proven } from '../restore/fixtures.js'
-import { now } from '../world.js'
+import { now } from '../fixtures.js'
 import type { Cluster } from './cluster.js'
 import { memoized } from './memoized.js'
 import { describeInputs, numberOf, type RunInputs } from './inputs.js'

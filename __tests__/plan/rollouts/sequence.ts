@@ -155,15 +155,18 @@ export const tryMove = async (before: State, move: Move): Promise<Outcome> => {
   const outcome = await makeMove(before, move)
   if (!('run' in move)) return outcome
   const intent = { pending: [], goal: goalOf(before, move.run), advice: '', runs: 0 }
-  return { ...outcome, violations: [...outcome.violations, ...(await carryOn(outcome, intent))] }
+  return { ...outcome, violations: [...outcome.violations, ...(await continueRollout(outcome, intent))] }
 }
 
 const pursue = async (state: State, { pending: [run, ...pending], ...intent }: Intent) => {
   const outcome = await makeMove(state, { run: run! })
-  return [...outcome.violations, ...(await carryOn(outcome, { ...intent, pending, runs: intent.runs + 1 }))]
+  return [
+    ...outcome.violations,
+    ...(await continueRollout(outcome, { ...intent, pending, runs: intent.runs + 1 })),
+  ]
 }
 
-const carryOn = async (outcome: Outcome, intent: Intent): Promise<readonly Violation[]> => {
+const continueRollout = async (outcome: Outcome, intent: Intent): Promise<readonly Violation[]> => {
   const { state } = outcome
   const run = outcome.run!
   const { change } = state.rollout

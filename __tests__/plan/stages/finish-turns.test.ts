@@ -9,8 +9,8 @@ import { planDigest } from '../../../src/plan/steps/digest.js'
 import { observedAfter } from '../../../src/plan/steps/forecast.js'
 import { withHostNotices } from '../../../src/plan/warnings/host-notices.js'
 import { readyOf } from '../acts.js'
-import { changed, cluster, unit } from '../change/worlds.js'
-import * as w from '../world.js'
+import { changed, cluster, unit } from '../change/fixtures.js'
+import * as w from '../fixtures.js'
 
 const [, two, three] = w.names as [string, string, string]
 const HOOKS: Desired = { ...w.desired, roll: { ...w.desired.roll, beforeMember: 'out', afterMember: 'in' } }

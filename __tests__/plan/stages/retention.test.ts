@@ -7,10 +7,10 @@ import { ownSnapshotsNewestFirst } from '../../../src/plan/restore/choose-snapsh
 import { otherClustersNotes, planRetention } from '../../../src/plan/stages/retention.js'
 import { planLines } from '../../../src/report/lines.js'
 import { readyOf } from '../acts.js'
-import { running } from '../change/worlds.js'
+import { running } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const seen = running('3.5.30', '3.5.30', '3.5.30')
 const cluster = seen.cluster!

@@ -6,7 +6,7 @@ import {
   describeMarker,
   sameMarker,
 } from '../../../src/plan/state/bootstrap-marker.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const withToken = (clusterToken: string) => ({ ...w.desired, etcd: { ...w.desired.etcd, clusterToken } })
 const withVersion = (version: string) => ({ ...w.desired, release: { ...w.desired.release, version } })

@@ -5,7 +5,7 @@ import { subjectName } from '../../../src/plan/plan.js'
 import { membershipDifferences } from '../../../src/plan/state/member-list.js'
 import { findingsOf } from '../acts.js'
 import { expectWording, finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 describe('the comparison of the member list with hosts', () => {
   const rows = w.cluster.members
@@ -58,7 +58,7 @@ describe('the comparison of the member list with hosts', () => {
 
   const findingsWith = (members: ClusterObserved['members']) =>
     findingsOf(
-      makePlan(w.desired, { ...w.convergedWorld, cluster: { ...w.cluster, members } }, { now: w.now }),
+      makePlan(w.desired, { ...w.convergedState, cluster: { ...w.cluster, members } }, { now: w.now }),
     )
 
   it.each(cases)('%s', (_, members, member, kind, ...facts) => {

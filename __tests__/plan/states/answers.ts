@@ -2,9 +2,9 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan, ReadyPlan } from '../../../src/plan/plan.js'
 import { membersIn, type StageKind } from '../../../src/plan/stage.js'
 import { requireNoAlarms } from '../../../src/run/deploy/requirements.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import { members } from './hosts.js'
-import { type Hosts, worldOf } from './worlds.js'
+import { type Hosts, buildFixture } from './fixtures.js'
 
 /** What `deploy` does in a given state: the plans that it applies in order, and how it ends. */
 export interface Answer {
@@ -43,7 +43,7 @@ export const answerTo = (states: Hosts, alarm = false): Answer => {
 const ask = (states: Hosts, alarm: boolean): Answer => {
   const plans: ReadyPlan[] = []
   for (let now = states; plans.length < MAX_LEGS; now = after(now, plans.at(-1)!)) {
-    const { desired, observed } = worldOf(now, alarm)
+    const { desired, observed } = buildFixture(now, alarm)
     const plan = makePlan(desired, observed, { now: w.now })
     if (plan.kind === 'blocked') return { plans, stops: plan.summary, blocked: plan }
     if (plan.stages.length === 0) return { plans, ...whyUnhealthy(() => requireNoAlarms(observed, plan)) }
@@ -52,9 +52,9 @@ const ask = (states: Hosts, alarm: boolean): Answer => {
   throw new Error(`no end with ${states.join(', ')}: ${plans.map(({ summary }) => summary).join('; ')}`)
 }
 
-const whyUnhealthy = (judge: () => void): Pick<Answer, 'stops'> => {
+const whyUnhealthy = (evaluate: () => void): Pick<Answer, 'stops'> => {
   try {
-    judge()
+    evaluate()
     return {}
   } catch {
     return { stops: 'the cluster is not healthy, and would not be after a deploy' }
@@ -72,7 +72,7 @@ const after = (states: Hosts, { stages }: ReadyPlan): Hosts => {
   })
 }
 
-const WORDS: ReadonlyMap<StageKind, string> = new Map([
+const STAGE_LABELS: ReadonlyMap<StageKind, string> = new Map([
   ['bootstrap', 'creates the cluster'],
   ['certificates', 'renews a certificate'],
   ['start', 'starts the cluster'],
@@ -83,8 +83,8 @@ const WORDS: ReadonlyMap<StageKind, string> = new Map([
 ])
 
 /** Summarizes the answer, such as "removes a member, adds a member". */
-export const inWords = ({ plans, stops }: Answer): string => {
+export const summarizeAnswer = ({ plans, stops }: Answer): string => {
   const kinds = plans.flatMap(({ stages }) => stages.map(({ kind }) => kind))
-  const done = kinds.flatMap((kind) => WORDS.get(kind) ?? [])
+  const done = kinds.flatMap((kind) => STAGE_LABELS.get(kind) ?? [])
   return [...new Set(done), ...(stops === undefined ? [] : [`stops: ${stops}`])].join(', ') || 'nothing'
 }

@@ -3,7 +3,7 @@ import type { DataIdentity, HostObserved } from '../../../src/cluster/observed-h
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf, desiredCertificates, memberAt } from '../../pki/members.js'
 import type { TestCa } from '../../pki/openssl.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 /** Enough members for the largest of these clusters. */
 export const members: readonly Member[] = [1, 2, 3, 4, 5].map((number) => memberAt(`10.0.0.${number}`))

@@ -1,8 +1,8 @@
 import { table } from '../../../script/generators/between.js'
 import { quorumOf } from '../../../src/cluster/member.js'
-import { type Answer, answerTo, inWords } from './answers.js'
+import { type Answer, answerTo, summarizeAnswer } from './answers.js'
 import { HOST_STATES, REAL, STATE_NAMES, type StateName } from './hosts.js'
-import { type Hosts, isPossible } from './worlds.js'
+import { type Hosts, isPossible } from './fixtures.js'
 
 type Fits = (kinds: readonly string[]) => boolean
 const anyOf =
@@ -87,7 +87,7 @@ const ALONE: readonly StateName[] = [
 const cell = (states: Hosts, alarm = false): string => {
   if (!isPossible(states)) return ''
   const answer = answerTo(states, alarm)
-  return answer.stops === undefined ? inWords(answer) : `stops (${reasonOf(answer)})`
+  return answer.stops === undefined ? summarizeAnswer(answer) : `stops (${reasonOf(answer)})`
 }
 
 const mark = (states: Hosts): string => {

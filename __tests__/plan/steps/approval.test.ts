@@ -17,8 +17,8 @@ import { type Decision, decideNextStep } from '../../../src/run/deploy/decide.js
 import type { Run } from '../../../src/run/run.js'
 import { outcome } from '../../report/samples.js'
 import { readyOf } from '../acts.js'
-import { running } from '../change/worlds.js'
-import * as w from '../world.js'
+import { running } from '../change/fixtures.js'
+import * as w from '../fixtures.js'
 import { backup, clusterWith, type Housekeeping, upgrade, withoutCa } from './housekeeping.fixture.js'
 
 const decide = (desired: Desired, observed: Observed, given = desired, previous?: Decision) => {

@@ -13,9 +13,9 @@ import type { Run } from '../../../src/run/run.js'
 import { IS_LONG_RUN } from '../../long.js'
 import { blockedOf, findingsOf, readyOf } from '../acts.js'
 import { expectWording, mentioning } from '../findings.js'
-import { worldOf } from '../states/worlds.js'
-import * as w from '../world.js'
-import { carryOut, clusterBefore, inputsFor, look, type Wishes } from './model.js'
+import { buildFixture } from '../states/fixtures.js'
+import * as w from '../fixtures.js'
+import { applyFirstStep, clusterBefore, inputsFor, observeModel, type RequestedChanges } from './model.js'
 
 const runWith = (desired: Desired) => {
   const lines: string[] = []
@@ -33,8 +33,8 @@ const digestOf = (asked: Desired, observed: Observed): string => {
   return run.progress.planDigest!
 }
 
-const planOf = async (wishes: Wishes, asked = inputsFor(wishes)): Promise<Plan> =>
-  makePlan(asked, look(await clusterBefore(wishes), asked), { now: w.now })
+const planOf = async (requested: RequestedChanges, asked = inputsFor(requested)): Promise<Plan> =>
+  makePlan(asked, observeModel(await clusterBefore(requested), asked), { now: w.now })
 
 const MAIN_STAGES = ['start', 'relocate', 'join', 'remove', 'certificates', 'roll']
 const outline = (plan: Plan): string =>
@@ -42,10 +42,10 @@ const outline = (plan: Plan): string =>
     .map(({ stages }) => stages.flatMap(({ kind }) => (MAIN_STAGES.includes(kind) ? kind : [])).join('+'))
     .join(', ')
 
-const GROWING: Wishes = { size: [1, 3], runs: '3.6.13', directory: true }
+const GROWING: RequestedChanges = { size: [1, 3], runs: '3.6.13', directory: true }
 
 describe('the plan of a whole run', () => {
-  it.each<[Wishes, string]>([
+  it.each<[RequestedChanges, string]>([
     [{ size: [1, 3] }, 'join'],
     [GROWING, 'relocate, join, roll'],
     [{ size: [1, 3], port: true }, 'roll, join'],
@@ -53,8 +53,8 @@ describe('the plan of a whole run', () => {
     [{ size: [3, 3], directory: true, port: true }, 'relocate, roll'],
     [{ size: [3, 5], runs: '3.4.23' }, 'join, roll, roll'],
     [{ size: [5, 3], ca: true }, 'remove, roll, certificates, roll'],
-  ])('for the requested changes %j has the steps: %s', async (wishes, steps) => {
-    const plan = await planOf(wishes)
+  ])('for the requested changes %j has the steps: %s', async (requested, steps) => {
+    const plan = await planOf(requested)
     expect(outline(plan)).toBe(steps)
     expect(readyOf(plan).openEnd).toBeUndefined()
   })
@@ -75,9 +75,9 @@ describe('the plan of a whole run', () => {
   })
 
   it('has a different digest if only a later step differs', async () => {
-    const wishes: Wishes = { size: [1, 3], runs: '3.6.12' }
-    const asked = inputsFor(wishes)
-    const observed = look(await clusterBefore(wishes), asked)
+    const requested: RequestedChanges = { size: [1, 3], runs: '3.6.12' }
+    const asked = inputsFor(requested)
+    const observed = observeModel(await clusterBefore(requested), asked)
     const digests = ['3.6.12', '3.6.13', '3.6.14'].map((version) =>
       digestOf({ ...asked, release: { ...asked.release, version } }, observed),
     )
@@ -85,8 +85,8 @@ describe('the plan of a whole run', () => {
   })
 
   it('is refused if a later step would be', async () => {
-    const wishes: Wishes = { size: [3, 1], flag: true }
-    const plan = await planOf(wishes, { ...inputsFor(wishes), roll: w.desired.roll })
+    const requested: RequestedChanges = { size: [3, 1], flag: true }
+    const plan = await planOf(requested, { ...inputsFor(requested), roll: w.desired.roll })
     expect(blockedOf(plan).summary).toMatch(/^step 2 of this run would be refused: /)
     expect(findingsOf(plan)).toMatchObject([
       { kind: 'downtime-not-allowed', next: mentioning('allow-downtime') },
@@ -99,7 +99,7 @@ describe('the plan of a whole run', () => {
   ] as const)(
     'repairs members that are %j even if later steps are impossible, and says that it is partial',
     (states, steps) => {
-      const { desired, observed } = worldOf(states)
+      const { desired, observed } = buildFixture(states)
       const plan = makePlan({ ...desired, release: { ...desired.release, version: '3.4.23' } }, observed, {
         now: w.now,
       })
@@ -112,12 +112,12 @@ describe('the plan of a whole run', () => {
 })
 
 describe('two requested changes in one run', () => {
-  it.each<Wishes>([{ size: [5, 3] }, { size: [1, 3] }, { size: [3, 3], port: true }])(
+  it.each<RequestedChanges>([{ size: [5, 3] }, { size: [1, 3] }, { size: [3, 3], port: true }])(
     '%j together with a new data directory is refused only because move-data is missing',
-    async (wishes) => {
-      const { moveData, ...asked } = inputsFor({ ...wishes, directory: true })
-      const findings = findingsOf(await planOf(wishes, asked))
-      expect(findings.map(({ member }) => member)).toEqual(w.names.slice(0, wishes.size[0]))
+    async (requested) => {
+      const { moveData, ...asked } = inputsFor({ ...requested, directory: true })
+      const findings = findingsOf(await planOf(requested, asked))
+      expect(findings.map(({ member }) => member)).toEqual(w.names.slice(0, requested.size[0]))
       for (const { next } of findings) expect(next).toContain('move-data')
     },
   )
@@ -131,8 +131,8 @@ describe('two requested changes in one run', () => {
   })
 
   it('prune and another directory need two runs', async () => {
-    const wishes: Wishes = { size: [4, 3], directory: true }
-    const plan = await planOf(wishes, { ...inputsFor(wishes), leaving: [], prune: true })
+    const requested: RequestedChanges = { size: [4, 3], directory: true }
+    const plan = await planOf(requested, { ...inputsFor(requested), leaving: [], prune: true })
     expect(findingsOf(plan).map(({ kind }) => kind)).toEqual(['unreached-during-move'])
     await expectWording('two-runs-prune', findingsOf(plan))
   })
@@ -150,10 +150,10 @@ describe('two requested changes in one run', () => {
   })
 
   it('new members and an upgrade need the archives of both releases', async () => {
-    const wishes: Wishes = { size: [1, 3], runs: '3.6.13' }
-    const asked = inputsFor(wishes)
+    const requested: RequestedChanges = { size: [1, 3], runs: '3.6.13' }
+    const asked = inputsFor(requested)
     const withArchive = (archive: string) =>
-      planOf(wishes, { ...asked, release: { ...asked.release, archive } })
+      planOf(requested, { ...asked, release: { ...asked.release, archive } })
     expect(findingsOf(await withArchive('etcd.tar.gz'))).toMatchObject([
       { kind: 'archive-of-other-release', problem: mentioning('3.6.14', '3.6.13') },
     ])
@@ -162,15 +162,15 @@ describe('two requested changes in one run', () => {
   })
 
   it('an interrupted move of data-dir is completed before the peer port changes', async () => {
-    const wishes: Wishes = { size: [3, 3], directory: true, port: true }
-    const asked = inputsFor(wishes)
+    const requested: RequestedChanges = { size: [3, 3], directory: true, port: true }
+    const asked = inputsFor(requested)
     const {
       hosts: [host, ...others],
       cluster,
-    } = look(await clusterBefore(wishes), asked, 1)
+    } = observeModel(await clusterBefore(requested), asked, 1)
     const service = { ...host!.service, activeState: 'inactive' }
     const stopped = { ...host!, service, process: undefined, unitHolds: ['/var/lib/etcd'] }
-    const observed = w.world([stopped, ...others], {
+    const observed = w.observedState([stopped, ...others], {
       cluster: { ...cluster!, statuses: cluster!.statuses!.slice(1) },
     })
     const plan = readyOf(makePlan(asked, observed, { now: w.now }))
@@ -198,15 +198,15 @@ describe('an approved plan digest limits what a run may change', () => {
     { timeout: 300_000 },
     async () => {
       await fc.assert(
-        fc.asyncProperty(anyWishes, fc.nat(4), async (wishes, leader) => {
-          const asked = inputsFor(wishes)
-          let model = await clusterBefore(wishes)
-          const { run } = runWith({ ...asked, expectPlan: digestOf(asked, look(model, asked)) })
+        fc.asyncProperty(anyWishes, fc.nat(4), async (requested, leader) => {
+          const asked = inputsFor(requested)
+          let model = await clusterBefore(requested)
+          const { run } = runWith({ ...asked, expectPlan: digestOf(asked, observeModel(model, asked)) })
           const done: Decision[] = []
           while (done.at(-1)?.target.isFinal !== true) {
             expect(done.length).toBeLessThan(10)
-            done.push(decideNextStep(run, look(model, asked, leader + done.length), done.at(-1)))
-            model = await carryOut(model, done.at(-1)!)
+            done.push(decideNextStep(run, observeModel(model, asked, leader + done.length), done.at(-1)))
+            model = await applyFirstStep(model, done.at(-1)!)
           }
           const real = done.map(({ plan, target }) => firstStep(plan, target))
           const work = (steps: typeof real) =>
@@ -218,7 +218,7 @@ describe('an approved plan digest limits what a run may change', () => {
               )
               .filter(({ length }) => length > 0)
           expect(work(real)).toEqual(work([real[0]!, ...done[0]!.remaining]))
-          expect(makePlan(asked, look(model, asked), { now: w.now })).toMatchObject({ stages: [] })
+          expect(makePlan(asked, observeModel(model, asked), { now: w.now })).toMatchObject({ stages: [] })
         }),
         { numRuns: IS_LONG_RUN ? 20 : 5 },
       )
@@ -230,17 +230,18 @@ describe('an approved plan digest limits what a run may change', () => {
     approved: boolean,
     change: (unit: string) => { unit?: string; version?: string },
   ) => {
-    const wishes: Wishes = { size: [1, 3], runs: '3.6.13' }
-    const [asked, before] = [inputsFor(wishes), await clusterBefore(wishes)]
+    const requested: RequestedChanges = { size: [1, 3], runs: '3.6.13' }
+    const [asked, before] = [inputsFor(requested), await clusterBefore(requested)]
     const { run, lines } = runWith({
       ...asked,
-      expectPlan: approved ? digestOf(asked, look(before, asked)) : '',
+      expectPlan: approved ? digestOf(asked, observeModel(before, asked)) : '',
     })
-    const done = decideNextStep(run, look(before, asked))
-    const [host, ...others] = await carryOut(before, done)
+    const done = decideNextStep(run, observeModel(before, asked))
+    const [host, ...others] = await applyFirstStep(before, done)
     return {
       lines,
-      next: () => decideNextStep(run, look([{ ...host!, ...change(host!.unit) }, ...others], asked), done),
+      next: () =>
+        decideNextStep(run, observeModel([{ ...host!, ...change(host!.unit) }, ...others], asked), done),
     }
   }
   const editUnit = (unit: string) => ({ unit: unit.replace('snapshot-count=50000', 'snapshot-count=7') })

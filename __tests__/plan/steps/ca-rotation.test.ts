@@ -11,7 +11,7 @@ import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
 import { mentioning } from '../findings.js'
 import { asking, begun, old, planned, young } from './rotation.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import * as r from './rotation.js'
 
 const both = young + old
@@ -201,7 +201,7 @@ describe('a CA rotation with random interruptions and host order', () => {
               // The approval of the first step covers this step too.
               if (shown)
                 expect(compareWithShown(firstStep(ready, desired), shown)).toMatchObject({ kind: 'as-shown' })
-              for (const now of r.carriedOut(ready, desired, states)) {
+              for (const now of r.statesWhileApplying(ready, desired, states)) {
                 states = now
                 expect(r.refusalsIn(states)).toEqual([])
                 // A prepared client trusts both CAs, and uses its new certificate once every member accepts

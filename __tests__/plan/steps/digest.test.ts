@@ -7,15 +7,15 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { approvedDeletions } from '../../../src/plan/steps/approval.js'
 import { settingsDigest } from '../../../src/plan/steps/digest.js'
 import { actsOf, readyOf, shortly } from '../acts.js'
-import { situation } from '../adopted/plain-world.js'
-import { changed, cluster, down, running, service, statuses, unit } from '../change/worlds.js'
+import { situation } from '../adopted/plain-cluster.js'
+import { changed, cluster, down, running, service, statuses, unit } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const digestOf = (observed: Observed, desired: Desired = w.desired, now = w.now): string =>
   digestFor(planChange(desired, observed, { now }), desired)
 
-const WORLDS: readonly [name: string, world: Observed][] = [
+const OBSERVED_STATES: readonly [name: string, world: Observed][] = [
   ['nothing', changed({})],
   ['a version', running('3.6.13', '3.6.13', '3.6.13')],
   ['another version', running('3.6.12', '3.6.12', '3.6.12')],
@@ -32,9 +32,9 @@ const WORLDS: readonly [name: string, world: Observed][] = [
 
 describe('the digest of a plan', () => {
   it('has 64 hexadecimal digits, and differs for each plan', () => {
-    const digests = WORLDS.map(([, world]) => digestOf(world))
+    const digests = OBSERVED_STATES.map(([, observed]) => digestOf(observed))
     for (const digest of digests) expect(digest).toMatch(/^[0-9a-f]{64}$/)
-    expect(new Set(digests).size).toBe(WORLDS.length)
+    expect(new Set(digests).size).toBe(OBSERVED_STATES.length)
   })
 
   it('changes if and only if the planned work changes', () => {
@@ -48,9 +48,9 @@ describe('the digest of a plan', () => {
       ])
     }
     // Each state is planned twice.
-    const seen = [...WORLDS, ...WORLDS].map(([, world]) => ({
-      digest: digestOf(world),
-      essence: essence(world),
+    const seen = [...OBSERVED_STATES, ...OBSERVED_STATES].map(([, observed]) => ({
+      digest: digestOf(observed),
+      essence: essence(observed),
     }))
     fc.assert(
       fc.property(fc.constantFrom(...seen), fc.constantFrom(...seen), (a, b) => {
@@ -60,7 +60,7 @@ describe('the digest of a plan', () => {
   })
 
   it('does not depend on the leader, the time, clock offsets or restart counts', () => {
-    const world = (leader: number, restarts: number): Observed => {
+    const observed = (leader: number, restarts: number): Observed => {
       const versions = ['3.6.13', '3.6.13', '3.6.13']
       const base = running(...versions)
       return {
@@ -73,10 +73,10 @@ describe('the digest of a plan', () => {
         cluster: { ...cluster, statuses: statuses(leader, versions) },
       }
     }
-    const first = digestOf(world(0, 0))
+    const first = digestOf(observed(0, 0))
     fc.assert(
       fc.property(fc.nat(2), fc.nat(999), fc.nat(86_400_000), (leader, restarts, ms) => {
-        expect(digestOf(world(leader, restarts), w.desired, new Date(w.now.getTime() + ms))).toBe(first)
+        expect(digestOf(observed(leader, restarts), w.desired, new Date(w.now.getTime() + ms))).toBe(first)
       }),
       { numRuns: 20 },
     )
@@ -98,18 +98,18 @@ describe('the digest of a plan', () => {
   })
 
   it('changes with the inputs', () => {
-    const world = running('3.6.13')
+    const observed = running('3.6.13')
     const digests = [
       w.desired,
       { ...w.desired, release: { ...w.desired.release, version: '3.6.12' } },
       { ...w.desired, etcd: { ...w.desired.etcd, args: [{ name: 'pre-vote', value: 'true' }] } },
       { ...w.desired, snapshot: { ...w.desired.snapshot, when: 'never' as const } },
-    ].map((desired) => digestOf(world, desired))
+    ].map((desired) => digestOf(observed, desired))
     expect(new Set(digests).size).toBe(digests.length)
   })
 
   it('exists for a bootstrap, and is empty for a blocked plan', () => {
-    const plan = makePlan(w.desired, w.freshWorld, { now: w.now })
+    const plan = makePlan(w.desired, w.freshState, { now: w.now })
     expect(digestFor(plan, w.desired)).toMatch(/^[0-9a-f]{64}$/)
     expect(digestOf(running('3.5.16'))).toBe('')
   })
@@ -161,9 +161,9 @@ it('plan digests from release 1.0.0 still approve an empty plan, an upgrade and 
     '268ef58db7e2a98e83fcc3f5ec3c39bdb4c28b7ed91ca28072dc080ece3fa976',
     'd9e664ee93a70b2d2a5e8184d25125a38fbea6fe9082254d3cb8882e00ad422c',
   ]
-  for (const [index, world] of worlds.entries()) {
-    const planned = { plan: readyOf(makePlan(desired, world, { now: w.now })), target: withoutCa }
-    expect(approvedDeletions(digests[index]!, planned, withoutCa, world)).toBeDefined()
+  for (const [index, observed] of worlds.entries()) {
+    const planned = { plan: readyOf(makePlan(desired, observed, { now: w.now })), target: withoutCa }
+    expect(approvedDeletions(digests[index]!, planned, withoutCa, observed)).toBeDefined()
   }
 })
 

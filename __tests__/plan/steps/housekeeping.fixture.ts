@@ -2,8 +2,8 @@
 import type { StoredSnapshot } from '../../../src/cluster/data/snapshots.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { cluster, running } from '../change/worlds.js'
-import * as w from '../world.js'
+import { cluster, running } from '../change/fixtures.js'
+import * as w from '../fixtures.js'
 
 const DAY_MS = 86_400_000
 const timeOf = (day: number): string => new Date(Date.UTC(2020, 0, day)).toISOString()

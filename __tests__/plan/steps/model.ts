@@ -12,7 +12,7 @@ import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import type { Decision } from '../../../src/run/deploy/decide.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf, memberAt } from '../../pki/members.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 interface Installed {
   readonly member: Member
@@ -27,7 +27,7 @@ interface Installed {
 export type Model = readonly Installed[]
 
 /** A cluster, and everything that one run is to change about it. */
-export interface Wishes {
+export interface RequestedChanges {
   /** The number of members before and after. */
   readonly size: readonly [from: number, to: number]
   /** The release before the run, which requests 3.6.14. */
@@ -48,7 +48,7 @@ export const inputsFor = ({
   flag,
   ca,
   sharedCertificate,
-}: Wishes): Desired => {
+}: RequestedChanges): Desired => {
   const { layout, etcd, certificates, roll } = w.desired
   const peerPort = port ? 2390 : 2380
   const members = MEMBERS.map((member) => ({ ...member, peerUrl: `https://${member.address}:${peerPort}` }))
@@ -90,7 +90,7 @@ export const clusterBefore = ({
   size: [size],
   runs = '3.6.14',
   sharedCertificate = false,
-}: Wishes): Promise<Model> => {
+}: RequestedChanges): Promise<Model> => {
   const target = {
     ...inputsFor({ size: [size, size], sharedCertificate }),
     release: { ...w.desired.release, version: runs },
@@ -108,7 +108,7 @@ export const clusterBefore = ({
 }
 
 /** Returns the cluster after the first step of a plan. */
-export const carryOut = async (model: Model, { plan, target }: Decision): Promise<Model> => {
+export const applyFirstStep = async (model: Model, { plan, target }: Decision): Promise<Model> => {
   const hosts = new Map(model.map((host) => [host.member.name, host]))
   for (const { kind, items } of plan.stages) {
     for (const item of items) {
@@ -132,11 +132,11 @@ export const carryOut = async (model: Model, { plan, target }: Decision): Promis
 }
 
 /** Returns what a run with these inputs sees. */
-export const look = (model: Model, asked: Desired, leader = 0): Observed => ({
+export const observeModel = (model: Model, asked: Desired, leader = 0): Observed => ({
   links: [],
   hosts: [...asked.members, ...(asked.leaving ?? [])].map((member) => {
     const installed = model.find((host) => host.member.name === member.name)
-    return installed ? lookAtHost(installed, asked) : w.bareHost(member)
+    return installed ? observeModelHost(installed, asked) : w.bareHost(member)
   }),
   cluster: {
     clusterId: w.cluster.clusterId,
@@ -156,7 +156,7 @@ export const look = (model: Model, asked: Desired, leader = 0): Observed => ({
   },
 })
 
-const lookAtHost = (
+const observeModelHost = (
   { member, id, version, unit, ca, certificate, dataDir }: Installed,
   asked: Desired,
 ): HostObserved => {

@@ -8,8 +8,8 @@ import { membersWithNewCertificate } from '../../../src/plan/stages/planners.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf } from '../../pki/members.js'
 import { makeCa } from '../../pki/openssl.js'
-import { changed, cluster, runs, statuses } from '../change/worlds.js'
-import * as w from '../world.js'
+import { changed, cluster, runs, statuses } from '../change/fixtures.js'
+import * as w from '../fixtures.js'
 
 export const old = w.desired.certificates.caPem
 export const young = w.otherCa.certPem
@@ -92,7 +92,7 @@ export const planned = (desired: Desired, states: readonly State[], leader = 0) 
   plannedFrom(desired, observedOf(states, leader))
 
 /** Yields every state of the members while a plan is applied, one member change at a time. */
-export function* carriedOut(
+export function* statesWhileApplying(
   { stages }: ReadyPlan,
   desired: Desired,
   states: readonly State[],

@@ -15,7 +15,7 @@ import { hostOf } from '../../../src/plan/state/hosts.js'
 import { observedAfter } from '../../../src/plan/steps/forecast.js'
 import { inputsAfterTlsStep } from '../../../src/plan/tls/steps.js'
 import { readyOf } from '../acts.js'
-import { now } from '../world.js'
+import { now } from '../fixtures.js'
 
 const writesOfStep = ({ stages, units }: ReadyPlan, target: Desired, observed: Observed) => {
   const { certificates, release, snapshot, members } = target

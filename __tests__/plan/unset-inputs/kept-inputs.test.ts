@@ -17,7 +17,7 @@ import {
 } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { deploy, readWith, type Texts } from '../../inputs/setting.js'
 import { authorityOf } from '../../pki/members.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const asked = (texts: Texts = {}) =>
   readWith({ ...deploy, hosts: '10.0.0.1,10.0.0.2,10.0.0.3', ...texts }).desired
@@ -47,7 +47,7 @@ const deployed = async (texts: Texts): Promise<HostObserved[]> => {
 }
 
 const expectKept = (hosts: readonly HostObserved[], given: Texts, expected: Texts): void =>
-  expect({ ...fillUnsetInputs(asked(given), w.world(hosts)), leftOut: [] }).toEqual({
+  expect({ ...fillUnsetInputs(asked(given), w.observedState(hosts)), leftOut: [] }).toEqual({
     ...asked({ ...QUICK, ...expected }),
     leftOut: [],
   })
@@ -70,12 +70,12 @@ describe('inputs that a deploy omits', () => {
     expectKept(hosts, {}, texts)
     expectKept(hosts.with(2, w.bareHost(w.members[2]!)), {}, texts)
     const given = asked(texts)
-    expect(needsAnotherObservation(given, fillUnsetInputs(given, w.world(hosts)))).toBe(false)
+    expect(needsAnotherObservation(given, fillUnsetInputs(given, w.observedState(hosts)))).toBe(false)
     const guess = guessUnsetInputs(
       asked(),
       hosts.map(({ service }) => service.unit!.text),
     )
-    expect(needsAnotherObservation(guess, fillUnsetInputs(asked(), w.world(hosts)))).toBe(false)
+    expect(needsAnotherObservation(guess, fillUnsetInputs(asked(), w.observedState(hosts)))).toBe(false)
   })
 
   it.each([
@@ -92,7 +92,7 @@ describe('inputs that a deploy omits', () => {
   )
 
   it('give a new cluster the defaults', () =>
-    expect(fillUnsetInputs(asked(), w.freshWorld)).toEqual({
+    expect(fillUnsetInputs(asked(), w.freshState)).toEqual({
       ...asked(),
       etcd: { ...asked().etcd, membersOnly: true },
     }))
@@ -145,13 +145,13 @@ describe('inputs that a deploy omits', () => {
     })
     expectKept(hosts, {}, texts)
     const leaving = asked({ hosts: '10.0.0.1\n10.0.0.2\n10.0.0.3 leave', 'allow-even-members': 'true' })
-    expect(fillUnsetInputs(leaving, w.world(hosts)).certificates.sans).toEqual([])
+    expect(fillUnsetInputs(leaving, w.observedState(hosts)).certificates.sans).toEqual([])
   })
 
   it('keep the name of a member that is being replaced for the rest of the run', async () => {
     const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
-    const settled = withPinnedInputs(asked(), fillUnsetInputs(asked(), w.world(hosts)))
-    const later = w.world(hosts.with(0, w.bareHost(w.members[0]!)))
+    const settled = withPinnedInputs(asked(), fillUnsetInputs(asked(), w.observedState(hosts)))
+    const later = w.observedState(hosts.with(0, w.bareHost(w.members[0]!)))
     expect(fillUnsetInputs(settled, later).members[0]?.name).toBe('a')
   })
 
@@ -159,7 +159,7 @@ describe('inputs that a deploy omits', () => {
     const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
     const inherited = [{ member: w.names[0]!, flags: [], urls: [], lines: [] }]
     const settled = { ...asked(), etcd: { ...asked().etcd, inherited } }
-    expect(fillUnsetInputs(settled, w.world(hosts)).etcd.inherited).toMatchObject([{ member: 'a' }])
+    expect(fillUnsetInputs(settled, w.observedState(hosts)).etcd.inherited).toMatchObject([{ member: 'a' }])
   })
 
   it('follow the majority of members, and ignore the units of removed members', async () => {
@@ -182,10 +182,10 @@ describe('a line in hosts with leave and a different address', () => {
   const LINE = '10.9.9.9 name=etcd-10.0.0.3 leave'
   const leavingAt = (hosts: string, third: HostObserved) =>
     fillUnsetInputs(asked({ hosts, 'allow-even-members': 'true' }), {
-      ...w.convergedWorld,
-      hosts: w.convergedWorld.hosts.with(2, third),
+      ...w.convergedState,
+      hosts: w.convergedState.hosts.with(2, third),
     }).leaving?.[0]
-  const third = w.convergedWorld.hosts[2]!
+  const third = w.convergedState.hosts[2]!
 
   it('selects the listed member with that name, and connects to the given host', () =>
     expect(leavingAt(STAYING + LINE, third)).toEqual({
@@ -238,7 +238,7 @@ describe('other clusters of this action on the same hosts', () => {
   })
 
   it('continue a partial rename at the port of the first host, whatever ports are requested', () => {
-    const hosts = running({ 'service-name': 'old' }).with(0, w.convergedWorld.hosts[0]!)
+    const hosts = running({ 'service-name': 'old' }).with(0, w.convergedState.hosts[0]!)
     expect(peerPortOfServiceToRename(asked({ ...THIRD, 'service-name': 'etcd' }), hosts)).toBe(2380)
   })
 
@@ -255,7 +255,7 @@ describe('other clusters of this action on the same hosts', () => {
 
   it('make a new cluster use separate paths and ports', () => {
     const hosts = running({})
-    expect(fillUnsetInputs(asked(SECOND), w.world(hosts))).toMatchObject({
+    expect(fillUnsetInputs(asked(SECOND), w.observedState(hosts))).toMatchObject({
       layout: { binDir: '/opt/etcd-deploy/b/bin', caDir: '/etc/etcd-deploy/b', dataDir: '/var/lib/etcd-b' },
       etcd: { metricsPort: 12381 },
     })
@@ -283,6 +283,6 @@ describe("a certificate on a host that the cluster's CA did not issue", () => {
       ...host,
       ...(index < 2 && w.files({ certificate: w.publicFile(certificatePem) })(host)),
     }))
-    expect(fillUnsetInputs(asked(), w.world(hosts)).certificates).toEqual(asked(QUICK).certificates)
+    expect(fillUnsetInputs(asked(), w.observedState(hosts)).certificates).toEqual(asked(QUICK).certificates)
   })
 })

@@ -11,10 +11,10 @@ import { makePlan, planRun } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { IS_LONG_RUN } from '../../long.js'
 import { actsOf, findingsOf, readyOf } from '../acts.js'
-import { statuses } from '../change/worlds.js'
+import { statuses } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording, advice, finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const leftOut: Desired = {
   ...w.desired,
@@ -81,7 +81,9 @@ const anyCluster: fc.Arbitrary<Observed> = fc
     const told = statuses(0, same === undefined ? versions : [same, same, same]).filter(
       (_, index) => tells[index] && seen[index]?.process !== undefined,
     )
-    return w.world(seen, { cluster: { ...w.cluster, ...(told.length > 0 ? { statuses: told } : {}) } })
+    return w.observedState(seen, {
+      cluster: { ...w.cluster, ...(told.length > 0 ? { statuses: told } : {}) },
+    })
   })
 
 describe('with version and cluster-token omitted', () => {
@@ -109,14 +111,14 @@ describe('with version and cluster-token omitted', () => {
           expect(binaries.etcd?.version).toBe(desired.release.version)
       }),
       // Random clusters are rarely converged, so one converged cluster is always included.
-      { numRuns: IS_LONG_RUN ? 150 : 60, examples: [[w.convergedWorld]] },
+      { numRuns: IS_LONG_RUN ? 150 : 60, examples: [[w.convergedState]] },
     )
     // Otherwise the property might hold only because some kind of plan never occurs.
     for (const kind of ['none', 'change', 'blocked']) expect(kinds.get(kind) ?? 0, kind).toBeGreaterThan(0)
   })
 
   it('the same observation gives the same plan and the same digest', () => {
-    const anyWorld = fc.oneof(anyCluster, fc.constant(w.freshWorld))
+    const anyWorld = fc.oneof(anyCluster, fc.constant(w.freshState))
     fc.assert(
       fc.property(anyWorld, (observed) => {
         const [one, other] = [
@@ -141,8 +143,8 @@ const KEPT: readonly EtcdFlag[] = [
 ]
 
 const asking = (...args: readonly EtcdFlag[]) => ({ ...w.desired, etcd: { ...w.desired.etcd, args } })
-const plan = (world: Observed, ...args: readonly EtcdFlag[]) =>
-  makePlan(asking(...args), world, { now: w.now })
+const plan = (observed: Observed, ...args: readonly EtcdFlag[]) =>
+  makePlan(asking(...args), observed, { now: w.now })
 
 const runningWith = (args: readonly EtcdFlag[], member: Member): HostObserved => {
   const host = w.runningHost(member)
@@ -156,7 +158,7 @@ const runningWith = (args: readonly EtcdFlag[], member: Member): HostObserved =>
 
 /** A cluster in which the members at these indexes were deployed with the flags. */
 const clusterWith = (args: readonly EtcdFlag[], holders = [0, 1, 2]): Observed =>
-  w.world(
+  w.observedState(
     w.members.map((member, index) => runningWith(holders.includes(index) ? args : [], member)),
     { cluster: w.cluster },
   )
@@ -173,7 +175,7 @@ describe('an unsafe flag that may be kept but not added', () => {
   it.each(KEPT)(
     '--$name is refused for a new cluster, and if any member would newly get it',
     async (flag) => {
-      const fresh = plan(w.freshWorld, flag)
+      const fresh = plan(w.freshState, flag)
       expect(planKind(fresh)).toBe('blocked')
       expect(findingsOf(fresh)[0]).toEqual(finding('flag-unsafe', 'etcd-args', `--${flag.name}`))
       await expectWording(`unsafe-${flag.name}`, findingsOf(fresh))
@@ -187,7 +189,7 @@ describe('an unsafe flag that may be kept but not added', () => {
   )
 
   it('is refused with the advice to leave it out, or to use a safe value', () => {
-    const plans = KEPT.flatMap((flag) => [plan(w.freshWorld, flag), plan(clusterWith([flag], [0, 1]), flag)])
+    const plans = KEPT.flatMap((flag) => [plan(w.freshState, flag), plan(clusterWith([flag], [0, 1]), flag)])
     expect(new Set(plans.map((refused) => findingsOf(refused)[0]?.next))).toMatchInlineSnapshot(`
   Set {
     "leave it out: only a cluster that already runs with it may keep it",
@@ -200,10 +202,10 @@ describe('an unsafe flag that may be kept but not added', () => {
 
   it('is reported together with the other problems that block a bootstrap', () => {
     const [first, ...others] = w.members.map(w.readyHost)
-    const world = w.world([{ ...first!, init: 'openrc' }, ...others])
-    const alone = findingsOf(plan(world)).length
+    const observed = w.observedState([{ ...first!, init: 'openrc' }, ...others])
+    const alone = findingsOf(plan(observed)).length
     expect(alone).toBeGreaterThan(0)
-    expect(findingsOf(plan(world, ...KEPT))).toHaveLength(alone + KEPT.length)
+    expect(findingsOf(plan(observed, ...KEPT))).toHaveLength(alone + KEPT.length)
   })
 
   it('is recognized under its name in the running release', () => {

@@ -7,7 +7,7 @@ import { planKind } from '../../../src/plan/plan-kind.js'
 import { bootstrapMarker } from '../../../src/plan/state/bootstrap-marker.js'
 import { findingsOf } from '../acts.js'
 import { expectWording, finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const asking = (version: string): Desired => ({ ...w.desired, release: { ...w.desired.release, version } })
 const planned = (observed: Observed, desired = asking('')) => planRun(desired, observed, { now: w.now })
@@ -27,40 +27,40 @@ describe('a bootstrap without version', () => {
   const recommended = `version is not set: using etcd ${RECOMMENDED}, the default for a new cluster`
 
   it.each<[string, Observed, string, string]>([
-    ['uses the recommended release on blank hosts', w.freshWorld, RECOMMENDED, recommended],
+    ['uses the recommended release on blank hosts', w.freshState, RECOMMENDED, recommended],
     [
       'uses the recommended release even if bin-dir has an older one',
-      w.world(w.hostsOf(onDisk('3.4.23'), onDisk('3.4.23'), onDisk('3.4.23'))),
+      w.observedState(w.hostsOf(onDisk('3.4.23'), onDisk('3.4.23'), onDisk('3.4.23'))),
       RECOMMENDED,
       recommended,
     ],
     [
       'uses the version in the marker file if nothing else exists yet',
-      w.world(w.hostsOf(marked('3.5.33'), w.bareHost, w.bareHost)),
+      w.observedState(w.hostsOf(marked('3.5.33'), w.bareHost, w.bareHost)),
       '3.5.33',
       begun('3.5.33'),
     ],
     [
       'uses the version in the marker file if members are waiting',
-      w.world(w.hostsOf(waiting('3.5.33'), marked('3.5.33'), marked('3.5.33'))),
+      w.observedState(w.hostsOf(waiting('3.5.33'), marked('3.5.33'), marked('3.5.33'))),
       '3.5.33',
       begun('3.5.33'),
     ],
     [
       'uses the version in the marker file if some hosts still have an older release',
-      w.world(w.hostsOf(waiting('3.5.33'), waiting('3.5.33', '3.4.23'), waiting('3.5.33', '3.4.23'))),
+      w.observedState(w.hostsOf(waiting('3.5.33'), waiting('3.5.33', '3.4.23'), waiting('3.5.33', '3.4.23'))),
       '3.5.33',
       begun('3.5.33'),
     ],
     [
       'uses the running version if an older release of the action recorded none',
-      w.world(w.hostsOf(waiting('', '3.5.30'), waiting('', '3.5.30'), marked(''))),
+      w.observedState(w.hostsOf(waiting('', '3.5.30'), waiting('', '3.5.30'), marked(''))),
       '3.5.30',
       begun('3.5.30'),
     ],
     [
       'uses the recommended release if no version was recorded and no member runs',
-      w.world(w.hostsOf(marked(''), marked(''), marked(''))),
+      w.observedState(w.hostsOf(marked(''), marked(''), marked(''))),
       RECOMMENDED,
       recommended,
     ],
@@ -74,7 +74,9 @@ describe('a bootstrap without version', () => {
   })
 
   it("is refused if the hosts' bootstrap marker files have different versions", async () => {
-    const { plan } = planned(w.world(w.hostsOf(waiting('3.5.33'), waiting('3.5.30'), marked('3.5.30'))))
+    const { plan } = planned(
+      w.observedState(w.hostsOf(waiting('3.5.33'), waiting('3.5.30'), marked('3.5.30'))),
+    )
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toEqual(
       ['3.5.33', '3.5.30', '3.5.30'].map((version, at) =>
@@ -85,7 +87,7 @@ describe('a bootstrap without version', () => {
   })
 
   it.each(['3.5.33', '3.6.14', '3.9.99'])('is not assumed if version is set to %s', (version) => {
-    const { target: desired, logLines } = planned(w.freshWorld, asking(version))
+    const { target: desired, logLines } = planned(w.freshState, asking(version))
     expect(desired.release).toEqual({ ...w.desired.release, version })
     expect(logLines).toEqual([])
   })

@@ -6,9 +6,9 @@ import { RECOMMENDED } from '../../../src/etcd/releases/release.js'
 import { makePlan, planRun } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, findingsOf } from '../acts.js'
-import { type Change, changed, cluster, down, running, statuses } from '../change/worlds.js'
+import { type Change, changed, cluster, down, running, statuses } from '../change/fixtures.js'
 import { expectWording, finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const asking = (version: string): Desired => ({ ...w.desired, release: { ...w.desired.release, version } })
 const leftOut = asking('')

@@ -12,9 +12,9 @@ import {
   withToken,
 } from '../../../src/plan/unset-inputs/release-and-token.js'
 import { actsOf, findingsOf, readyOf } from '../acts.js'
-import { type Change, changed, unit } from '../change/worlds.js'
+import { type Change, changed, unit } from '../change/fixtures.js'
 import { advice, finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const leftOut = withToken(w.desired, '')
 const planned = (observed: Observed, desired: Desired = leftOut) => planRun(desired, observed, { now: w.now })
@@ -34,20 +34,20 @@ describe('an omitted cluster-token', () => {
   const marked = w.but(w.bareHost, { bootstrapMarker: marker })
   const waiting = w.but(w.waitingHost, { bootstrapMarker: marker })
   it.each<[string, Observed, string]>([
-    ['becomes a unique token at a bootstrap', w.freshWorld, TOKEN_PLACEHOLDER],
+    ['becomes a unique token at a bootstrap', w.freshState, TOKEN_PLACEHOLDER],
     [
       'comes from the marker file of an unfinished bootstrap without members',
-      w.world(w.hostsOf(marked, w.bareHost, w.bareHost)),
+      w.observedState(w.hostsOf(marked, w.bareHost, w.bareHost)),
       'begun',
     ],
     [
       'comes from the marker file of an unfinished bootstrap with waiting members',
-      w.world(w.hostsOf(waiting, waiting, marked)),
+      w.observedState(w.hostsOf(waiting, waiting, marked)),
       'begun',
     ],
     [
       'becomes a unique token if the marker file lists other members',
-      w.world(w.hostsOf(w.but(w.bareHost, { bootstrapMarker: w.otherMarker }))),
+      w.observedState(w.hostsOf(w.but(w.bareHost, { bootstrapMarker: w.otherMarker }))),
       TOKEN_PLACEHOLDER,
     ],
   ])('%s', (_, observed, expected) => {
@@ -57,7 +57,7 @@ describe('an omitted cluster-token', () => {
   })
 
   it('makes a bootstrap rewrite the unit of an earlier cluster', () => {
-    const steps = actsOf(planned(w.world(w.hostsOf(w.readyHost, w.readyHost, w.readyHost))).plan)
+    const steps = actsOf(planned(w.observedState(w.hostsOf(w.readyHost, w.readyHost, w.readyHost))).plan)
     expect(steps.filter(({ kind }) => kind === 'write-unit').map(({ reason }) => reason)).toEqual(
       w.members.map(
         () => expect.stringContaining('--initial-cluster-token: etcd-cluster-0 -> (unique)') as unknown,
@@ -67,7 +67,7 @@ describe('an omitted cluster-token', () => {
 
   it('refuses data from a bootstrap with another token than the first host with data', () => {
     const other = w.but(w.waitingHost, { bootstrapMarker: bootstrapMarker(withToken(w.desired, 'x')) })
-    const { plan } = planned(w.world(w.hostsOf(waiting, other, marked)))
+    const { plan } = planned(w.observedState(w.hostsOf(waiting, other, marked)))
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)[1]).toEqual(
       finding('data-of-other-bootstrap', w.names[1]!, 'initial-cluster-token=x'),
@@ -75,7 +75,10 @@ describe('an omitted cluster-token', () => {
   })
 
   it('does not change the advice for a given token that differs from the marker file', () => {
-    const { plan } = planned(w.world(w.hostsOf(waiting, waiting, marked)), withToken(w.desired, 'other'))
+    const { plan } = planned(
+      w.observedState(w.hostsOf(waiting, waiting, marked)),
+      withToken(w.desired, 'other'),
+    )
     expect(findingsOf(plan)[0]).toEqual(advice('data-of-other-bootstrap', w.names[0]!, 'cluster-token'))
   })
 })

@@ -4,8 +4,8 @@ import type { Desired } from '../../../src/cluster/desired.js'
 import { type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { planLines } from '../../../src/report/lines.js'
 import { readyOf } from '../acts.js'
-import { changed } from '../change/worlds.js'
-import * as w from '../world.js'
+import { changed } from '../change/fixtures.js'
+import * as w from '../fixtures.js'
 import {
   APP,
   asking,
@@ -20,8 +20,8 @@ import {
   withApp,
   withCertificates,
   withoutMembersUser,
-  world,
-} from './worlds.js'
+  observedWithUsers,
+} from './fixtures.js'
 
 const refusalsOf = (plan: Plan) =>
   plan.kind === 'blocked' ? [...new Set(plan.findings.map(({ kind }) => kind))] : []
@@ -88,12 +88,17 @@ describe.each([
       [],
     ],
   ])('%s', (_, more, users, kinds) =>
-    expect(refusalsOf(planOf(world(users), asking('', { ...input, ...more })))).toEqual(kinds),
+    expect(refusalsOf(planOf(observedWithUsers(users), asking('', { ...input, ...more })))).toEqual(kinds),
   )
 
   it('cause a warning about a missing user, which mentions denied access only if the CN is the login', () => {
     const warnings = (more: Partial<Desired>) =>
-      warningsOf(planOf(world(withoutMembersUser(seen(true))), asking('', { ...input, ...LOGIN, ...more })))
+      warningsOf(
+        planOf(
+          observedWithUsers(withoutMembersUser(seen(true))),
+          asking('', { ...input, ...LOGIN, ...more }),
+        ),
+      )
     expect(warnings(withCertificates({ clients: [{ name: 'app', folder: '/run/app' }] }))).toContain(
       'no such user, so the certificate gives access to no keys',
     )
@@ -108,7 +113,7 @@ describe('a deploy that does not manage users', () => {
     const expected = planOf(changed({}), asking('', more))
     expect(
       planOf(
-        world(withApp(true), () => ({ unprovenUsers: true })),
+        observedWithUsers(withApp(true), () => ({ unprovenUsers: true })),
         asking('', more),
       ),
     ).toEqual(expected)
@@ -116,7 +121,7 @@ describe('a deploy that does not manage users', () => {
   })
 
   it('issues a certificate without a CN only if the authentication status is known', () => {
-    const plans = [unread, world(seen(false)), changed({}), w.freshWorld].map((one) =>
+    const plans = [unread, observedWithUsers(seen(false)), changed({}), w.freshState].map((one) =>
       planOf(one, asking('', NAMELESS)),
     )
     expect(plans.map(refusalsOf)).toEqual([['users-unread'], [], [], []])
@@ -140,13 +145,17 @@ describe("the plan's warnings about connected clients", () => {
     ['read: /b/', withApp(false), false],
   ])('cover open watches only if read access is lost (%#: %s)', (rights, users, warns) =>
     expect(
-      /from app, but watches.*restart/.test(warningsOf(planOf(world(users), asking(`app: { ${rights} }`)))),
+      /from app, but watches.*restart/.test(
+        warningsOf(planOf(observedWithUsers(users), asking(`app: { ${rights} }`))),
+      ),
     ).toBe(warns),
   )
 
   it('cover open watches when authentication is enabled, unless the cluster is new', () => {
-    expect(warningsOf(planOf(world(NOBODY), asking(APP, ON)))).toContain('watches that were opened')
-    expect(warningsOf(planOf(w.freshWorld, asking(APP, ON)))).not.toContain('watches that were opened')
+    expect(warningsOf(planOf(observedWithUsers(NOBODY), asking(APP, ON)))).toContain(
+      'watches that were opened',
+    )
+    expect(warningsOf(planOf(w.freshState, asking(APP, ON)))).not.toContain('watches that were opened')
   })
 
   it.each([
@@ -154,7 +163,7 @@ describe("the plan's warnings about connected clients", () => {
     ['write: /app/', 'write on /app/, and loses read on /app/'],
     ['read: /app/, write: /', 'write on /, read on /app/'],
   ])('list the lost permissions when readwrite becomes %s', (rights, text) =>
-    expect(planLines(planOf(world(withApp(true)), asking(`app: { ${rights} }`)))).toContain(
+    expect(planLines(planOf(observedWithUsers(withApp(true)), asking(`app: { ${rights} }`)))).toContain(
       `  ~ change the user app: it gets ${text}`,
     ),
   )
@@ -166,7 +175,7 @@ describe("the plan's warnings about connected clients", () => {
     ['simple', seen(true), false],
   ])('say that a new user invalidates tokens only if they are JWT (%#)', (value, users, isInvalidated) => {
     const etcd = { ...w.desired.etcd, args: [{ name: 'auth-token', value }] }
-    const text = planLines(planOf(world(users), asking(APP, { etcd }))).join('\n')
+    const text = planLines(planOf(observedWithUsers(users), asking(APP, { etcd }))).join('\n')
     expect(/clients will notice: .*tokens of all users/.test(text)).toBe(isInvalidated)
   })
 })

@@ -10,9 +10,9 @@ import { planLines } from '../../../src/report/lines.js'
 import { decideNextStep } from '../../../src/run/deploy/decide.js'
 import type { Run } from '../../../src/run/run.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { changed, running } from '../change/worlds.js'
+import { changed, running } from '../change/fixtures.js'
 import { expectWording } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 import {
   APP,
   asking,
@@ -29,8 +29,8 @@ import {
   WITH_PASSWORD,
   withApp,
   withoutMembersUser,
-  world,
-} from './worlds.js'
+  observedWithUsers,
+} from './fixtures.js'
 
 /** The stages of each step, with the stage `users` replaced by its etcdctl calls. */
 const workOf = (plan: Plan): readonly string[] =>
@@ -165,7 +165,9 @@ describe('the planned changes to users and authentication', () => {
       withApp(true),
       ['authentication'],
     ],
-  ])('%s', (_, desired, users, work) => expect(workOf(planOf(world(users), desired))).toEqual(work))
+  ])('%s', (_, desired, users, work) =>
+    expect(workOf(planOf(observedWithUsers(users), desired))).toEqual(work),
+  )
 
   it('have the expected wording', () => {
     const users = seen(false, [
@@ -173,7 +175,8 @@ describe('the planned changes to users and authentication', () => {
       { name: 'other', roles: [] },
     ])
     const desired = asking(`${WITH_PASSWORD}\napi: { read: '*' }`, { ...ON, ...LOGIN })
-    expect(planLines(planOf(world(withoutMembersUser(users)), desired)).join('\n')).toMatchInlineSnapshot(`
+    expect(planLines(planOf(observedWithUsers(withoutMembersUser(users)), desired)).join('\n'))
+      .toMatchInlineSnapshot(`
       "change cluster cdf818194e3a8c32: add 1 user, change 2 users, enable authentication
         Restarts: none
         clients will notice: once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once
@@ -257,7 +260,7 @@ describe("the members' certificate CN as an etcd user, whose permissions JSON ga
     ['is harmless if the gateway is disabled', asking(WITH_PASSWORD, noGateway), NOBODY, /^$/],
     ['is harmless if all users log in with certificates', asking(APP, ON), NOBODY, /^$/],
   ])('%s', (_, desired, users, expected) => {
-    const plan = planOf(world(users), desired)
+    const plan = planOf(observedWithUsers(users), desired)
     const said =
       plan.kind === 'blocked'
         ? plan.findings.map(({ next }) => `refused: ${next}`)
@@ -272,7 +275,8 @@ it.each(['Patroni from before', 'a gRPC client'])(
   'the warning that starts with "%s" appears only when authentication is being enabled with password users',
   (start) => {
     const warns = (desired: Desired, users: UsersSeen) =>
-      readyOf(planOf(world(users), desired)).warnings?.some((one) => one.startsWith(start)) === true
+      readyOf(planOf(observedWithUsers(users), desired)).warnings?.some((one) => one.startsWith(start)) ===
+      true
     expect(warns(asking(WITH_PASSWORD, { ...ON, ...LOGIN }), NOBODY)).toBe(true)
     expect(warns(asking(WITH_PASSWORD, ON), withApp(true))).toBe(false)
     expect(warns(asking(APP, ON), NOBODY)).toBe(false)
@@ -284,12 +288,14 @@ describe('a run that manages users', () => {
     stepsIn(readyOf(plan)).map(({ stages }) => stages.map(({ kind }) => kind).join(' '))
 
   it('sets up users after all restarts, and as part of a bootstrap', () => {
-    expect(kindsIn(planOf(world(NOBODY), asking(APP, { ...ON, ...RESTART })))).toEqual([
+    expect(kindsIn(planOf(observedWithUsers(NOBODY), asking(APP, { ...ON, ...RESTART })))).toEqual([
       'staging roll verify',
       'verify users authentication logins',
     ])
-    expect(kindsIn(planOf(world(withApp(true)), asking(APP, RESTART)))).toEqual(['staging roll verify'])
-    expect(kindsIn(planOf(w.freshWorld, asking(APP, ON)))).toEqual([
+    expect(kindsIn(planOf(observedWithUsers(withApp(true)), asking(APP, RESTART)))).toEqual([
+      'staging roll verify',
+    ])
+    expect(kindsIn(planOf(w.freshState, asking(APP, ON)))).toEqual([
       expect.stringMatching(/bootstrap.*verify confirm users authentication logins$/),
     ])
   })
@@ -298,7 +304,7 @@ describe('a run that manages users', () => {
     ['the same inputs', asking(APP, ON), ['revert-authentication', 'verify authentication logins']],
     ['no user inputs', w.desired, ['revert-authentication']],
   ])('first rolls back an unverified enabling of authentication, with %s', (_, desired, kinds) => {
-    const observed = world(withApp(true), () => ({ unprovenSwitch: w.cluster.clusterId }))
+    const observed = observedWithUsers(withApp(true), () => ({ unprovenSwitch: w.cluster.clusterId }))
     expect(kindsIn(planOf(observed, desired))).toEqual(kinds)
   })
 
@@ -316,7 +322,7 @@ describe('a run that manages users', () => {
     expect(
       kindsIn(
         planOf(
-          world(withApp(true), () => ({ unprovenUsers: true })),
+          observedWithUsers(withApp(true), () => ({ unprovenUsers: true })),
           asking(APP),
         ),
       ),
@@ -330,7 +336,7 @@ describe('the approval of a plan with users', () => {
     decideNextStep(run, observed)
     return run.progress.planDigest!
   }
-  const closed = (more: Partial<UserSeen> = {}) => world(withoutMembersUser(withApp(true, more)))
+  const closed = (more: Partial<UserSeen> = {}) => observedWithUsers(withoutMembersUser(withApp(true, more)))
   const blind = decide(asking(WITH_PASSWORD, { ...LOGIN, mode: 'plan' }), closed())
 
   it.each(['same', 'different', 'none'] as const)(
@@ -343,8 +349,8 @@ describe('the approval of a plan with users', () => {
   )
 
   it('does not cover a password that was the same at planning time, or other permissions', () => {
-    const expectPlan = decide(asking(WITH_PASSWORD), world(withApp(true, { password: 'same' })))
-    const differs = world(withApp(true, { password: 'different' }))
+    const expectPlan = decide(asking(WITH_PASSWORD), observedWithUsers(withApp(true, { password: 'same' })))
+    const differs = observedWithUsers(withApp(true, { password: 'different' }))
     expect(() => decide(asking(WITH_PASSWORD, { expectPlan }), differs)).toThrow('expect-plan')
     const wider = asking('app: { readwrite: /, login: password }', { ...LOGIN, expectPlan: blind })
     expect(() => decide(wider, differs)).toThrow('expect-plan')
@@ -352,7 +358,7 @@ describe('the approval of a plan with users', () => {
 
   it('covers the users of a later step', () => {
     const digests = [APP, 'app: { read: /app/ }'].map((users) =>
-      decide(asking(users, RESTART), world(NOBODY)),
+      decide(asking(users, RESTART), observedWithUsers(NOBODY)),
     )
     expect(new Set(digests).size).toBe(2)
   })
@@ -361,21 +367,21 @@ describe('the approval of a plan with users', () => {
 describe('a change of users', () => {
   const subject = { ...w.desired.certificates, subject: [['CN', 'other']] as const }
   const CASES: [string, Desired, Observed][] = [
-    ['user-is-the-action', asking('etcd: { read: /a/ }'), world(seen(true))],
-    ['no-login-of-action', asking('', ON), world({ ...NOBODY, withOtherPair: [w.names[0]!] })],
-    ['new-name-without-root', asking('', { ...ON, certificates: subject }), world(seen(true))],
+    ['user-is-the-action', asking('etcd: { read: /a/ }'), observedWithUsers(seen(true))],
+    ['no-login-of-action', asking('', ON), observedWithUsers({ ...NOBODY, withOtherPair: [w.names[0]!] })],
+    ['new-name-without-root', asking('', { ...ON, certificates: subject }), observedWithUsers(seen(true))],
     [
       'user-takes-no-password',
       asking('root: { root: true, login: password }'),
-      world({ ...seen(true), users: [{ ...OWN[0]!, password: 'none' }, OWN[1]!] }),
+      observedWithUsers({ ...seen(true), users: [{ ...OWN[0]!, password: 'none' }, OWN[1]!] }),
     ],
     [
       'release-before-users',
       asking(APP, { release: { ...w.desired.release, version: '3.5.5' } }),
       { ...running('3.5.5', '3.5.5', '3.5.5'), users: NOBODY },
     ],
-    ['members-name-lent', asking(WITH_PASSWORD, ON), world(NOBODY)],
-    ['members-name-lent', asking('', NAMELESS), world(seen(true))],
+    ['members-name-lent', asking(WITH_PASSWORD, ON), observedWithUsers(NOBODY)],
+    ['members-name-lent', asking('', NAMELESS), observedWithUsers(seen(true))],
     ['users-unread', asking(APP), changed({}, { usersUnread: 'no answer within 20 s' })],
   ]
 
@@ -393,7 +399,7 @@ describe('a change of users', () => {
 
   it('is not refused for a new CN that has the root role', () => {
     const users = seen(true, [{ name: 'other', roles: ['root'] }])
-    expect(planOf(world(users), asking('', { ...ON, certificates: subject })).kind).toBe('ready')
+    expect(planOf(observedWithUsers(users), asking('', { ...ON, certificates: subject })).kind).toBe('ready')
   })
 })
 

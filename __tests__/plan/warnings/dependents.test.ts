@@ -9,9 +9,9 @@ import {
   withDependentEffects,
 } from '../../../src/plan/warnings/dependents.js'
 import { planLines } from '../../../src/report/lines.js'
-import { changed, running, service } from '../change/worlds.js'
+import { changed, running, service } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const shown = (observed: Observed) => {
   const plan = withDependentEffects(makePlan(w.desired, observed, { now: w.now }), observed.hosts)

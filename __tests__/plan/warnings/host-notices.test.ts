@@ -4,10 +4,10 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Stage } from '../../../src/plan/stage.js'
 import { healthBaselineWarnings, withHostNotices } from '../../../src/plan/warnings/host-notices.js'
 import { readyOf } from '../acts.js'
-import { running, service } from '../change/worlds.js'
+import { running, service } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 describe("a host's health from before a restart, saved by an interrupted run,", () => {
   const healthBaselineFile = '/var/lib/etcd-deploy/etcd/health-before'

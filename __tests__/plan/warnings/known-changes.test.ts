@@ -5,10 +5,10 @@ import { knownChangesBetween, type MemberFacts } from '../../../src/etcd/release
 import { makePlan, planRun } from '../../../src/plan/make-plan.js'
 import { stepsIn } from '../../../src/plan/plan.js'
 import { readyOf } from '../acts.js'
-import { type Made, planOf } from '../adopted/plain-world.js'
-import { running } from '../change/worlds.js'
+import { type Made, planOf } from '../adopted/plain-cluster.js'
+import { running } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const to = (version: string) => ({ release: { ...w.desired.release, version } })
 const LOGIN = /refuses the member list and lease renewals without a login.*Patroni before 4\.1\.1/

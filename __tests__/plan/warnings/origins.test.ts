@@ -6,9 +6,9 @@ import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { withOriginNotes } from '../../../src/plan/warnings/origins.js'
 import { readyOf } from '../acts.js'
-import { changed, running } from '../change/worlds.js'
+import { changed, running } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const ALL = Object.fromEntries(
   ['hosts', 'version', 'ca-cert', 'etcd-args', 'keep-proxy', ...KEPT_INPUTS].map((name) => [name, 'f:1']),
@@ -55,7 +55,7 @@ describe("the plan's note on which file and line an input came from", () => {
 
   it('is a single note for a new cluster', () => {
     const origins = { hosts: 'f:1', 'ca-cert': 'f:12', soak: 'S', version: 'V' }
-    expect(named(w.desired, w.freshWorld, origins)).toEqual(['the settings come from f and V'])
+    expect(named(w.desired, w.freshState, origins)).toEqual(['the settings come from f and V'])
   })
 
   it('says that an input is not set', () =>

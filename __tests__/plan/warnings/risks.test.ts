@@ -6,9 +6,9 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { membersNearQuota } from '../../../src/plan/warnings/risks.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { changed, planOf } from '../change/worlds.js'
+import { changed, planOf } from '../change/fixtures.js'
 import { finding } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const DROP_IN = '/etc/systemd/system/etcd.service.d/10.conf'
 const [, second] = w.names
@@ -72,8 +72,8 @@ describe('a risky setting that was added to a member by hand', () => {
 
   it('causes a warning before a bootstrap too', () => {
     const host = { ...w.readyHost(w.members[1]!), ...given('ETCD_UNSAFE_NO_FSYNC=true')() }
-    const world = w.world([w.readyHost(w.members[0]!), host, w.readyHost(w.members[2]!)])
-    const plan = makePlan(w.desired, world, { now: w.now })
+    const observed = w.observedState([w.readyHost(w.members[0]!), host, w.readyHost(w.members[2]!)])
+    const plan = makePlan(w.desired, observed, { now: w.now })
     expect(planKind(plan)).toBe('bootstrap')
     expect(readyOf(plan).warnings?.join('\n')).toContain(
       `${second}: ETCD_UNSAFE_NO_FSYNC=true (${DROP_IN}, line 2) loses`,
@@ -88,16 +88,16 @@ describe('a flag that the release does not know, with version omitted', () => {
     etcd: { ...w.desired.etcd, args: [{ name, value: '1' }] },
   })
   it.each([
-    ['a bootstrap', w.freshWorld],
+    ['a bootstrap', w.freshState],
     ['a change', changed({})],
-  ])('blocks %s', (_, world) => {
-    const plan = makePlan(asking('enable-v2'), world, { now: w.now })
+  ])('blocks %s', (_, observed) => {
+    const plan = makePlan(asking('enable-v2'), observed, { now: w.now })
     expect(planKind(plan)).toBe('blocked')
     expect(plan.summary).toMatch(/^etcd 3\.6\.\d+ would not start with etcd-args$/)
     expect(findingsOf(plan)[0]).toEqual(
       finding('flag-unknown-to-release', 'etcd-args', '--enable-v2', 'removed in 3.6'),
     )
-    expect(planKind(makePlan(asking('max-wals'), world, { now: w.now }))).not.toBe('blocked')
+    expect(planKind(makePlan(asking('max-wals'), observed, { now: w.now }))).not.toBe('blocked')
   })
 })
 

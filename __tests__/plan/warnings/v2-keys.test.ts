@@ -9,10 +9,10 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { planRestore, preflightFindings } from '../../../src/plan/restore/restore.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { running } from '../change/worlds.js'
+import { running } from '../change/fixtures.js'
 import { expectWording, finding, mentioning } from '../findings.js'
 import { interrupted, proven, situation, snapshot } from '../restore/fixtures.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const RUNS = '3.5.30'
 const TALLY = { keys: 3, names: ['/flag', '/service'], moreNames: 0 }
@@ -40,7 +40,7 @@ const serving = (v2Keys: V2Keys): Observed => {
     const process = { ...host.process!, argv: parseExecStart(text)! }
     return { ...host, process, service: { ...host.service, unit: w.publicFile(text) } }
   })
-  return w.world(withApi, { cluster: { ...cluster!, statuses }, v2Keys })
+  return w.observedState(withApi, { cluster: { ...cluster!, statuses }, v2Keys })
 }
 const planOf = (desired: Desired, observed: Observed) => makePlan(desired, observed, { now: w.now })
 const aboutV2 = (sentences: readonly string[] = []) =>
@@ -70,7 +70,7 @@ describe('the warning that a snapshot omits v2 keys', () => {
 
 describe('a restore that drops v2 keys', () => {
   const { cluster } = serving(LISTED)
-  const judge = (v2Keys: V2Keys, base = situation(), isUp = true) => {
+  const evaluate = (v2Keys: V2Keys, base = situation(), isUp = true) => {
     const seen = { ...base, observed: { ...base.observed, v2Keys, cluster: isUp ? cluster : undefined } }
     return {
       findings: preflightFindings(seen, snapshot, w.now).filter(({ kind }) => kind === 'v2-keys-dropped'),
@@ -79,23 +79,23 @@ describe('a restore that drops v2 keys', () => {
   }
 
   it('is refused for keys that were listed or may exist behind a login', async () => {
-    const findings = [LISTED, DENIED].flatMap((v2Keys) => judge(v2Keys).findings)
+    const findings = [LISTED, DENIED].flatMap((v2Keys) => evaluate(v2Keys).findings)
     expect(findings).toHaveLength(2)
     await expectWording('v2-restore', findings)
   })
 
-  it.each<[string, Parameters<typeof judge>, string]>([
+  it.each<[string, Parameters<typeof evaluate>, string]>([
     ['with allow-v2-loss', [LISTED, situation({ desired: { allowV2Loss: true } })], KEYS],
     ['after an interruption', [LISTED, interrupted(['begun'], { all: w.runningHost })], KEYS],
     ['for a cluster that is down', [{ enabledOn: w.names }, situation(), false], 'could not be listed'],
     ['for a cluster without a quorum', [DENIED, situation(), false], 'could not be listed'],
     ['for a cluster whose v2 API is disabled', [OFF], KEYS],
   ])('only warns %s', (_, given, fact) => {
-    expect(judge(...given)).toEqual({ findings: [], warnings: [mentioning(fact, 'member.removed-')] })
+    expect(evaluate(...given)).toEqual({ findings: [], warnings: [mentioning(fact, 'member.removed-')] })
   })
 
   it.each([EMPTY, IN_DATABASE])('causes no refusal or warning if no key is lost', (v2Keys) => {
-    expect(judge(v2Keys)).toEqual({ findings: [], warnings: [] })
+    expect(evaluate(v2Keys)).toEqual({ findings: [], warnings: [] })
   })
 })
 

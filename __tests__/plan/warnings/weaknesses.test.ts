@@ -9,7 +9,7 @@ import { settingWarnings } from '../../../src/plan/warnings/weak-settings.js'
 import { withWeaknessWarnings } from '../../../src/plan/warnings/weaknesses.js'
 import { mergeSentences } from '../../../src/report/plan-steps.js'
 import { mentioning } from '../findings.js'
-import * as w from '../world.js'
+import * as w from '../fixtures.js'
 
 const PLAN: ReadyPlan = { kind: 'ready', summary: '', stages: [], units: [] }
 const withEtcd = (etcd: Partial<Desired['etcd']>): Desired => ({
@@ -20,7 +20,7 @@ const SAFE = withEtcd({ hardening: true, localHttpListener: false })
 
 /** Returns the warnings of a deploy with `asked`, on a cluster that was deployed with `before`. */
 const warnings = (before: Desired, asked: Desired): readonly string[] => {
-  const observed = w.world(
+  const observed = w.observedState(
     w.members.map((member) => {
       const text = renderUnit(before, member, { requiresWal: true })
       const host = w.butService(w.runningHost, { unit: w.publicFile(text) })(member)
