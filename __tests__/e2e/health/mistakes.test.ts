@@ -142,12 +142,13 @@ testFaults(MISTAKES, {
 
   clustersWithEqualIds: async ({ lab, hosts, name, onAll, etcdctl }) => {
     await onAll(`systemctl stop etcd; cp ${UNIT} /run/saved.service; mv /var/lib/etcd/member /var/lib/saved`)
-    // etcd derives both IDs from the peer URL, which is the same on every host by default.
+    // etcd derives both IDs from the peer URL and the token, which are the same on every host by default.
     const peerUrl = 'https://localhost:2380'
     for (const host of hosts) {
       await lab.on(
         host,
         `set -e; sed -i -E -e s/state=existing/state=new/ -e /^AssertPath/d \
+          -e 's#(--initial-cluster-token=)[^ "]+#\\1etcd-cluster#' \
           -e 's#(--initial-advertise-peer-urls=)[^ "]+#\\1${peerUrl}#' ${UNIT}
         ${restartWith('initial-cluster', `${name(host)}=${peerUrl}`)}`,
       )
