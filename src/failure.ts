@@ -1,15 +1,15 @@
 /** `Failure`, the error type for expected failures, and the structured advice that it carries. */
 import { endsWithCommand, punctuate } from './advised-command.js'
 
-/** A machine-readable run that a refusal advises. It has the refused run's inputs, with these changes. */
+/** A run that a refusal advises, for programs. Its inputs are those of the refused run, but for these. */
 export interface AdvisedRun {
-  /** Inputs with their new values. An empty value means that the input is omitted. */
+  /** Inputs with their new values. An empty one is left out. */
   readonly set?: Readonly<Record<string, string>>
-  /** Inputs that must get the values of an earlier run, which etcd-deploy does not know. */
+  /** Inputs that get the values of an earlier run, which only its workflow knows. */
   readonly asBefore?: readonly string[]
   /** The addresses whose lines stay in `hosts`, without `leave`. */
   readonly onlyHosts?: readonly string[]
-  /** True if this run only removes an obstacle, and the refused run must be repeated afterwards. */
+  /** True if it only clears the way, so that the refused run is repeated after it. */
   readonly isFirst?: true
 }
 
@@ -41,11 +41,11 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
   readonly next?: string | undefined
   /** The items, if several things failed. Each gets its own line. */
   readonly each?: readonly string[] | undefined
-  /** The distinct kinds of the findings or health problems behind it. Unlike the texts, they are stable. */
+  /** The kinds of the findings or health problems behind it, each once. They stay when sentences change. */
   readonly kinds?: readonly string[] | undefined
-  /** The distinct runs that the advice asks for. Absent if there are none, or manual work is needed. */
+  /** The runs that the advice asks for, each once. Absent if it asks for none, or takes a person. */
   readonly advice?: readonly AdvisedRun[] | undefined
-  /** The name of the member whose service status and journal help to explain the failure. */
+  /** Name of the member whose service status and journal help to understand it. */
   readonly member?: string | undefined
   /** True if the failure already describes the whole cluster, so that no diagnosis needs to be added. */
   readonly isDiagnosed?: boolean
