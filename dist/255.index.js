@@ -4944,9 +4944,9 @@ const preloadDatabase = (site) => site
 
 ;// CONCATENATED MODULE: ./src/observe/snapshot-source.ts
 /*
- * Compares the member that gives a snapshot with the others, at any size. A member applies nothing while it
- * hashes (cluster/status/divergence.ts, FAST_HASH_BYTES). So only one hashes at a time, no more are asked
- * than the answer needs, and the leader is asked last. The others hold the quorum meanwhile.
+ * Compares the data of the member that provides a snapshot with that of the other members, at any database
+ * size. A member applies nothing while it hashes (cluster/status/divergence.ts, FAST_HASH_BYTES). To keep the
+ * quorum, members hash one at a time, only as many as necessary, and the leader last.
  */
 
 
@@ -6771,7 +6771,7 @@ const parseOldDirectories = (stdout) => `\n${stdout}`
 		lastKeys: rows('last').map((hex) => Buffer.from(hex, 'hex')),
 	};
 });
-const listOldDirectories = async (session, { serviceName, folders: directories, }, stateDir = cluster_paths/* STATE_DIR */.e$) => {
+const listOldDirectories = async (session, { serviceName, directories }, stateDir = cluster_paths/* STATE_DIR */.e$) => {
 	const label = 'list the old data directories';
 	const { stdout } = await (0,run_script/* runScript */.j3)(session, {
 		label,
@@ -8331,13 +8331,13 @@ const testLogins = async (target, credentials, caPem) => {
 	const all = credentials.map(({ user }) => user);
 	const checks = credentials.map((credential) => ({
 		...credential,
-		trials: accessChecksFor(credential.user, all),
+		checks: accessChecksFor(credential.user, all),
 	}));
 	const problems = await testOverGrpc(target, checks).catch((error) => [(0,src_failure/* errorClause */.Y7)(error)]);
 	return problems.length > 0 ? { problems } : testOverGateway(target, checks, caPem);
 };
 const testOverGrpc = async ({ member, site }, users) => {
-	const calls = users.flatMap(({ user, password, pair, trials: checks }) => checks.map(({ keys }) => ({
+	const calls = users.flatMap(({ user, password, pair, checks }) => checks.map(({ keys }) => ({
 		args: keys ? ['txn'] : ['user', 'list'],
 		input: keys ? permissionTestTransaction(keys) : '',
 		...(password ? { login: { user: user.name, password } } : { pair }),
@@ -8352,7 +8352,7 @@ const testOverGrpc = async ({ member, site }, users) => {
 	const isOn = (0,replies/* toAnswer */.Gl)(status, api_users/* parseAuthStatus */.Ih);
 	if (!isOn.ok || !isOn.value)
 		return [isOn.ok ? 'authentication is off' : isOn.reason];
-	return users.flatMap(({ user, password, trials: checks }) => {
+	return users.flatMap(({ user, password, checks }) => {
 		const problems = checks.flatMap((check) => {
 			const result = rest.shift();
 			const error = result === undefined ? 'etcdctl did not run' : result.code === 0 ? undefined : (0,replies/* etcdctlError */.W3)(result);
@@ -8376,7 +8376,7 @@ const toGatewayRequest = ({ keys }) => {
 const testOverGateway = async ({ member, site }, users, ca) => {
 	const problems = [];
 	let servesWithoutLogin = false;
-	for (const { user, password, pair, trials: checks } of users) {
+	for (const { user, password, pair, checks } of users) {
 		if (!password)
 			continue;
 		const tls = { ca, ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }) };
@@ -10072,7 +10072,10 @@ const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, start
 		const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName);
 		const own = choice.kind === 'found' ? choice.etcds[index] : named;
 		const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, own, all);
-		const listed = await listOldData(session, { serviceName, folders: [...locations.folders, ...dataDirs] });
+		const listed = await listOldData(session, {
+			serviceName,
+			directories: [...locations.folders, ...dataDirs],
+		});
 		const found = listed.map((one) => foreign.includes((0,old_data/* formerPath */.n2)(one.path)) ? { ...one, isShared: true } : one);
 		// Only old data of the service that the run has locked may be deleted.
 		const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName);
@@ -13310,4 +13313,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd327408ec3aaf2ec3fddcd282584906a353e6c798ab4468beee45575d1638ebd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'dd39bad0a5bfc267b0ea2187e13b4e9a2d9bf698da45c5f16a29e73f2c402b36') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -8454,7 +8454,7 @@ const healthNextStep = (verdict, { queriedFrom }) => {
 	const rootCauseStep = rootCauseAdvice(verdict);
 	if (rootCauseStep.next !== '')
 		return rootCauseStep;
-	const context = { queriedFrom: queriedFrom, endpoints: verdict.endpoints };
+	const context = { queriedFrom, endpoints: verdict.endpoints };
 	if (hasProblem('tls'))
 		return { next: tlsAdvice(context) };
 	if (hasProblem('down'))
@@ -8941,9 +8941,9 @@ const strayMembers = (ids, { members, expected }) => {
 		return [];
 	return members.flatMap(({ name }, index) => (ids[index] && ids[index] !== majorityId ? name : []));
 };
-const strayMemberAdvice = (members, { from: endpoint }) => ({
+const strayMemberAdvice = (members, { from }) => ({
 	members,
-	next: `if ${members.join(', ')} should be in another cluster, correct ${endpoint === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
+	next: `if ${members.join(', ')} should be in another cluster, correct ${from === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
 	nextRun: (0,failure/* advisedRun */.oF)('plan'),
 	explains: { kinds: ['members', 'peer-link'], members: [] },
 });
@@ -10812,13 +10812,13 @@ const WARNING = {
 	next: `unless this was planned, check the journals of the members and their hosts for that time; this warning ends ${_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .RECENT_OUTAGE_MINUTES */ .mx} minutes after the outage`,
 };
 const recentOutages = (input) => {
-	const members = input.members.map((member) => ({ name: member.name, absences: memberDowntimes(member) }));
-	const outages = clusterOutages(members.map(({ absences: downtimes }) => downtimes));
+	const members = input.members.map((member) => ({ name: member.name, downtimes: memberDowntimes(member) }));
+	const outages = clusterOutages(members.map(({ downtimes }) => downtimes));
 	const clusterWarning = (cause, texts) => texts.length > 0 ? [{ ...WARNING, members: [], cause, evidence: latestThree(texts) }] : [];
 	return [
 		...clusterWarning('the cluster had no leader in the last hour, so it accepted no writes', outages.map(describeSpan)),
 		...clusterWarning('an alarm blocked writes in the last hour', clearedAlarms(input)),
-		...(0,_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .combinedFinding */ .XC)(members, ({ absences: downtimes }) => latestThree(reportedDowntimes(downtimes, outages).map((downtime) => `${DESCRIPTIONS[downtime.reason]} ${describeSpan(downtime)}`)), (names) => ({
+		...(0,_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .combinedFinding */ .XC)(members, ({ downtimes }) => latestThree(reportedDowntimes(downtimes, outages).map((downtime) => `${DESCRIPTIONS[downtime.reason]} ${describeSpan(downtime)}`)), (names) => ({
 			...WARNING,
 			cause: `etcd on ${names} was out of service in the last hour, and no run of etcd-deploy recorded that`,
 		})),
@@ -14287,7 +14287,7 @@ const CONNECTION_FLAGS = [
 	'--dial-timeout=30s',
 	'--write-out=json',
 ];
-const scratchCommands = ({ path, clientTools: { process, programs }, pair, bump = '0', skipHash }, { folder: dir, kind, stepS, }) => {
+const scratchCommands = ({ path, clientTools: { process, programs }, pair, bump = '0', skipHash }, { dir, kind, stepS }) => {
 	const flags = [
 		...(bump === '0' ? [] : [`--bump-revision=${BigInt(bump)}`, '--mark-compacted']),
 		...(skipHash ? ['--skip-hash-check'] : []),
@@ -14305,7 +14305,7 @@ const scratchCommands = ({ path, clientTools: { process, programs }, pair, bump 
 };
 const withScratchEtcd = (session, request, work) => {
 	const dir = newScratchPath(SCRATCH_PARENT);
-	const { command, client } = scratchCommands(request, { folder: dir, kind: 'stored', stepS: STEP_TIMEOUT_S });
+	const { command, client } = scratchCommands(request, { dir, kind: 'stored', stepS: STEP_TIMEOUT_S });
 	return whileScriptRuns(session, command, async () => {
 		const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_7__/* .runScript */ .j3)(session, {
 			label: 'read the snapshot',
@@ -14327,7 +14327,7 @@ const withScratchEtcd = (session, request, work) => {
 const withNewSnapshotRestored = (site, { stepMs, explain, ...snapshot }, work) => {
 	const [dir, stepS] = [newScratchPath((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .parentOf */ .gN)(snapshot.path)), Math.ceil(stepMs / 1000)];
 	const request = { ...snapshot, clientTools: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .clientToolsOf */ .KS)(site) ?? unprivilegedTools(site.layout.binDir) };
-	const { command, client } = scratchCommands(request, { folder: dir, kind: 'new', stepS });
+	const { command, client } = scratchCommands(request, { dir, kind: 'new', stepS });
 	return whileScriptRuns(site, command, () => work(dataEtcdctl(site, client, stepS)), explain);
 };
 
@@ -21745,8 +21745,8 @@ const toMetricsReading = (reply) => {
 	const now = (Date.parse(reply.date ?? '') || Date.now()) / 1000;
 	return { ok: true, value: { text: reply.body, now, receivedAt: performance.now() } };
 };
-const readMetricsAsRoot = async (site, { clientUrl }, ask) => {
-	const reply = await ask(ALL_METRICS);
+const readMetricsAsRoot = async (site, { clientUrl }, get) => {
+	const reply = await get(ALL_METRICS);
 	const forwarded = toMetricsReading(reply);
 	// A second attempt would only wait for a silent member again.
 	if (forwarded.ok || reply.kind === 'failed')
@@ -21902,10 +21902,10 @@ const formatRequest = ({ url, headers = {}, body }) => [
 
 
 const probeHealth = async (probe, attempt = 0) => {
-	const { endpoints, runners: from, prefetch } = probe;
-	if (from.length === 0)
+	const { endpoints, runners, prefetch } = probe;
+	if (runners.length === 0)
 		return noAnswers(endpoints);
-	const prefetching = from.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run);
+	const prefetching = runners.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run);
 	const checks = endpoints.map((target) => checkEndpoint({ ...probe, runners: prefetching }, target, attempt));
 	const collectAnswers = async ({ endpoint, name, ownRunner }, index) => {
 		const check = await checks[index];
@@ -40451,7 +40451,7 @@ const handshake = async (request, sock, readyTimeout, { onlyKey, hasChaCha }) =>
 			ending,
 			banner: login.banner(),
 		});
-		throw new failure_kinds/* ConnectError */.T$(await classifyHandshakeError(error, { stage, first: greeting.parse() }, request.timeoutMs, refused, login.banner()));
+		throw new failure_kinds/* ConnectError */.T$(await classifyHandshakeError(error, { stage, greeting: greeting.parse() }, request.timeoutMs, refused, login.banner()));
 	}
 	const lost = connection?.lost();
 	if (!connection || lost !== undefined) {
@@ -40459,7 +40459,7 @@ const handshake = async (request, sock, readyTimeout, { onlyKey, hasChaCha }) =>
 	}
 	return connection;
 };
-const classifyHandshakeError = async (error, { stage, first: greeting }, timeoutMs, refused, banner) => {
+const classifyHandshakeError = async (error, { stage, greeting }, timeoutMs, refused, banner) => {
 	if (error instanceof failure_kinds/* ConnectError */.T$)
 		return error.problem;
 	const { message, level, code } = error;
@@ -42388,4 +42388,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd327408ec3aaf2ec3fddcd282584906a353e6c798ab4468beee45575d1638ebd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'dd39bad0a5bfc267b0ea2187e13b4e9a2d9bf698da45c5f16a29e73f2c402b36') throw new Error('etcd-deploy was updated during this run; run it again');

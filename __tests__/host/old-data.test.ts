@@ -32,7 +32,7 @@ describe.each(SHELLS)('old data directories under $name', ({ argv }) => {
 
   it('are listed if etcd-deploy set them aside, including in former locations, unless they are symlinks', async () => {
     for (const service of ['etcd', 'events']) put(`state/${service}/data-folders`, `${root}/former/member\n`)
-    const where = { serviceName: 'etcd', folders: [`${root}/data/member`] }
+    const where = { serviceName: 'etcd', directories: [`${root}/data/member`] }
     const found = await listOldData(session, where, `${root}/state`)
     expect(found.map(({ name, time, revision, isShared }) => [name, time, revision, isShared])).toEqual([
       [OLD, '2026-12-01T03:00:00Z', '', undefined],

@@ -149,7 +149,7 @@ export const healthNextStep = (verdict: HealthVerdict, { queriedFrom }: AdviceCo
   if (loginStep !== undefined) return loginStep
   const rootCauseStep = rootCauseAdvice(verdict)
   if (rootCauseStep.next !== '') return rootCauseStep
-  const context = { queriedFrom: queriedFrom, endpoints: verdict.endpoints }
+  const context = { queriedFrom, endpoints: verdict.endpoints }
   if (hasProblem('tls')) return { next: tlsAdvice(context) }
   if (hasProblem('down')) return downMembersAdvice(verdict.problems, context)
   const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name))

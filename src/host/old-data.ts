@@ -42,10 +42,7 @@ export const parseOldDirectories = (stdout: string): readonly OldDirectory[] =>
  */
 export const listOldDirectories = async (
   session: HostSession,
-  {
-    serviceName,
-    folders: directories,
-  }: { readonly serviceName: string; readonly folders: readonly string[] },
+  { serviceName, directories }: { readonly serviceName: string; readonly directories: readonly string[] },
   stateDir = STATE_DIR,
 ): Promise<readonly OldDirectory[]> => {
   const label = 'list the old data directories'

@@ -29,9 +29,9 @@ const newScratchPath = (parent: string): string =>
   `${parent}/.etcd-deploy-scratch-${randomBytes(8).toString('hex')}`
 
 /**
- * Starts a script on a host, runs `work` once it is ready, then ends it. It gets `stdin` as a line, then
- * heartbeats, and cleans up after a minute without one (sh/lib/scratch-directory.sh). If it does not get
- * ready, `explain` words the Failure.
+ * Starts a script on a host, runs `work` once the script is ready, and then ends it. The script receives
+ * `stdin` as one line, followed by heartbeats, and cleans up after a minute without any
+ * (sh/lib/scratch-directory.sh). If the script does not become ready, `explain` builds the Failure.
  */
 export const whileScriptRuns = async <T>(
   session: HostSession,
@@ -204,16 +204,12 @@ const CONNECTION_FLAGS = [
 ]
 
 /**
- * Returns the command that restores a snapshot into a temporary etcd in `folder`, with its key and
+ * Returns the command that restores a snapshot into a temporary etcd in `dir`, with its key and
  * certificate on stdin. Also returns the start of an etcdctl command line for that etcd.
  */
 const scratchCommands = (
   { path, clientTools: { process, programs }, pair, bump = '0', skipHash }: ScratchRequest,
-  {
-    folder: dir,
-    kind,
-    stepS,
-  }: { readonly folder: string; readonly kind: 'stored' | 'new'; readonly stepS: number },
+  { dir, kind, stepS }: { readonly dir: string; readonly kind: 'stored' | 'new'; readonly stepS: number },
 ) => {
   const flags = [
     ...(bump === '0' ? [] : [`--bump-revision=${BigInt(bump)}`, '--mark-compacted']),
@@ -241,7 +237,7 @@ export const withScratchEtcd = <T>(
   work: (scratch: ScratchEtcd) => Promise<T>,
 ): Promise<T> => {
   const dir = newScratchPath(SCRATCH_PARENT)
-  const { command, client } = scratchCommands(request, { folder: dir, kind: 'stored', stepS: STEP_TIMEOUT_S })
+  const { command, client } = scratchCommands(request, { dir, kind: 'stored', stepS: STEP_TIMEOUT_S })
   return whileScriptRuns(session, command, async () => {
     const { stdout } = await runScript(session, {
       label: 'read the snapshot',
@@ -284,6 +280,6 @@ export const withNewSnapshotRestored = <T>(
 ): Promise<T> => {
   const [dir, stepS] = [newScratchPath(parentOf(snapshot.path)), Math.ceil(stepMs / 1000)]
   const request = { ...snapshot, clientTools: clientToolsOf(site) ?? unprivilegedTools(site.layout.binDir) }
-  const { command, client } = scratchCommands(request, { folder: dir, kind: 'new', stepS })
+  const { command, client } = scratchCommands(request, { dir, kind: 'new', stepS })
   return whileScriptRuns(site, command, () => work(dataEtcdctl(site, client, stepS)), explain)
 }

@@ -146,10 +146,9 @@ export const observeMembersOutsideHosts = async (
 }
 
 /**
- * Compares the members' data. `granted` names the members whose own certificate etcd accepted for a hash
- * request. Each member must have applied its log (see findDivergence). A returned member list verifies that:
- * the list is linearizable since 3.5, and older releases serve no client before they have applied their log
- * (server/embed/serve.go).
+ * Compares the members' data. Each member must have applied its log (see findDivergence), which is certain
+ * once it has returned a member list: the list is linearizable since 3.5, and older releases serve no client
+ * before they have applied their log (server/embed/serve.go).
  */
 export const observeData = async (members: readonly ServingMember[]): Promise<DataObservation> => {
   const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]))

@@ -80,20 +80,20 @@ export const testLogins = async (
   const all = credentials.map(({ user }) => user)
   const checks = credentials.map((credential) => ({
     ...credential,
-    trials: accessChecksFor(credential.user, all),
+    checks: accessChecksFor(credential.user, all),
   }))
   const problems = await testOverGrpc(target, checks).catch((error: unknown) => [errorClause(error)])
   return problems.length > 0 ? { problems } : testOverGateway(target, checks, caPem)
 }
 
-type UserChecks = Credential & { readonly trials: readonly AccessCheck[] }
+type UserChecks = Credential & { readonly checks: readonly AccessCheck[] }
 
 /** Runs the checks with the host's etcdctl, and returns the first problem of each user. */
 const testOverGrpc = async (
   { member, site }: MemberSite,
   users: readonly UserChecks[],
 ): Promise<readonly string[]> => {
-  const calls = users.flatMap(({ user, password, pair, trials: checks }) =>
+  const calls = users.flatMap(({ user, password, pair, checks }) =>
     checks.map(({ keys }): EtcdctlCall => ({
       args: keys ? ['txn'] : ['user', 'list'],
       input: keys ? permissionTestTransaction(keys) : '',
@@ -108,7 +108,7 @@ const testOverGrpc = async (
   if (!status) return [`this action cannot log in: ${listed ? etcdctlError(listed) : 'etcdctl did not run'}`]
   const isOn = toAnswer(status, parseAuthStatus)
   if (!isOn.ok || !isOn.value) return [isOn.ok ? 'authentication is off' : isOn.reason]
-  return users.flatMap(({ user, password, trials: checks }) => {
+  return users.flatMap(({ user, password, checks }) => {
     const problems = checks.flatMap((check) => {
       const result = rest.shift()
       const error =
@@ -142,7 +142,7 @@ const testOverGateway = async (
 ): Promise<LoginResults> => {
   const problems: string[] = []
   let servesWithoutLogin = false
-  for (const { user, password, pair, trials: checks } of users) {
+  for (const { user, password, pair, checks } of users) {
     if (!password) continue
     const tls = { ca, ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }) }
     const { address, clientUrl } = member

@@ -1,7 +1,7 @@
 /*
- * Compares the member that gives a snapshot with the others, at any size. A member applies nothing while it
- * hashes (cluster/status/divergence.ts, FAST_HASH_BYTES). So only one hashes at a time, no more are asked
- * than the answer needs, and the leader is asked last. The others hold the quorum meanwhile.
+ * Compares the data of the member that provides a snapshot with that of the other members, at any database
+ * size. A member applies nothing while it hashes (cluster/status/divergence.ts, FAST_HASH_BYTES). To keep the
+ * quorum, members hash one at a time, only as many as necessary, and the leader last.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { SourceCompared } from '../cluster/data/snapshots.js'

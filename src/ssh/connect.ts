@@ -227,7 +227,7 @@ const handshake = async (
     throw new ConnectError(
       await classifyHandshakeError(
         error,
-        { stage, first: greeting.parse() },
+        { stage, greeting: greeting.parse() },
         request.timeoutMs,
         refused,
         login.banner(),
@@ -247,7 +247,7 @@ const handshake = async (
  */
 const classifyHandshakeError = async (
   error: unknown,
-  { stage, first: greeting }: { readonly stage: ConnectStage; readonly first: Greeting },
+  { stage, greeting }: { readonly stage: ConnectStage; readonly greeting: Greeting },
   timeoutMs: number,
   refused: (ending: LoginEnding) => Promise<ConnectProblem>,
   banner: string,

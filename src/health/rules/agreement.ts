@@ -79,12 +79,9 @@ const strayMembers = (
   return members.flatMap(({ name }, index) => (ids[index] && ids[index] !== majorityId ? name : []))
 }
 
-const strayMemberAdvice = (
-  members: readonly string[],
-  { from: endpoint }: RuleInput,
-): Partial<HealthFinding> => ({
+const strayMemberAdvice = (members: readonly string[], { from }: RuleInput): Partial<HealthFinding> => ({
   members,
-  next: `if ${members.join(', ')} should be in another cluster, correct ${endpoint === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
+  next: `if ${members.join(', ')} should be in another cluster, correct ${from === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
   nextRun: advisedRun('plan'),
   explains: { kinds: ['members', 'peer-link'], members: [] },
 })

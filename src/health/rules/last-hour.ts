@@ -121,8 +121,8 @@ const WARNING = {
 } as const
 
 const recentOutages = (input: RuleInput): readonly Omit<HealthFinding, 'kind'>[] => {
-  const members = input.members.map((member) => ({ name: member.name, absences: memberDowntimes(member) }))
-  const outages = clusterOutages(members.map(({ absences: downtimes }) => downtimes))
+  const members = input.members.map((member) => ({ name: member.name, downtimes: memberDowntimes(member) }))
+  const outages = clusterOutages(members.map(({ downtimes }) => downtimes))
   const clusterWarning = (cause: string, texts: readonly string[]) =>
     texts.length > 0 ? [{ ...WARNING, members: [], cause, evidence: latestThree(texts) }] : []
   return [
@@ -133,7 +133,7 @@ const recentOutages = (input: RuleInput): readonly Omit<HealthFinding, 'kind'>[]
     ...clusterWarning('an alarm blocked writes in the last hour', clearedAlarms(input)),
     ...combinedFinding(
       members,
-      ({ absences: downtimes }) =>
+      ({ downtimes }) =>
         latestThree(
           reportedDowntimes(downtimes, outages).map(
             (downtime) => `${DESCRIPTIONS[downtime.reason]} ${describeSpan(downtime)}`,

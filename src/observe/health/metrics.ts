@@ -42,9 +42,9 @@ export const toMetricsReading = (reply: MetricsReply): Signal<MetricsReading> =>
 export const readMetricsAsRoot = async (
   site: Site,
   { clientUrl }: Member,
-  ask: MetricsGetter,
+  get: MetricsGetter,
 ): Promise<Signal<MetricsReading>> => {
-  const reply = await ask(ALL_METRICS)
+  const reply = await get(ALL_METRICS)
   const forwarded = toMetricsReading(reply)
   // A second attempt would only wait for a silent member again.
   if (forwarded.ok || reply.kind === 'failed') return forwarded

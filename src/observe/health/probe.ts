@@ -57,9 +57,9 @@ export interface HealthProbe {
  * `attempt` counts the earlier probes, so that each probe falls back to a different host.
  */
 export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<ClusterAnswers> => {
-  const { endpoints, runners: from, prefetch } = probe
-  if (from.length === 0) return noAnswers(endpoints)
-  const prefetching = from.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run)
+  const { endpoints, runners, prefetch } = probe
+  if (runners.length === 0) return noAnswers(endpoints)
+  const prefetching = runners.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run)
   const checks = endpoints.map((target) => checkEndpoint({ ...probe, runners: prefetching }, target, attempt))
   const collectAnswers = async (
     { endpoint, name, ownRunner }: ProbedEndpoint,

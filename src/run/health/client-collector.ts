@@ -10,7 +10,7 @@ import type { Collector } from './check.js'
 
 const POLL_INTERVAL_MS = 250
 
-/** Returns a probe that queries each endpoint from its ownRunner host, with the etcdctl and certificate there. */
+/** Returns a probe that queries each endpoint from its own host, with the etcdctl and certificate there. */
 export const probeFromHosts = ({ inputs: { desired } }: Run, sites: readonly Site[]): HealthProbe => {
   const usable = sites.filter(canQuery)
   return {

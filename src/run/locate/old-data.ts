@@ -41,7 +41,10 @@ export const findOldData = async (
     const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName)
     const own = choice.kind === 'found' ? choice.etcds[index] : named
     const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, own, all)
-    const listed = await listOldData(session, { serviceName, folders: [...locations.folders, ...dataDirs] })
+    const listed = await listOldData(session, {
+      serviceName,
+      directories: [...locations.folders, ...dataDirs],
+    })
     const found = listed.map((one) =>
       foreign.includes(formerPath(one.path)) ? { ...one, isShared: true as const } : one,
     )
