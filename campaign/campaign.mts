@@ -16,7 +16,7 @@ import { type Result, tally } from './tally.js'
 import { HOSTS } from './desired-state.js'
 
 const USAGE = `usage: script/campaign [--minutes N] [--seed S | --replay CHAIN] [--only NAME,...] [--mixed]
-                       [--action FOLDER [--ignore JUDGE,...] | --without RULE] [--shorten N]
+                       [--action DIR [--ignore NAME,...] | --without RULE] [--shorten N]
        script/campaign --sum RESULT...`
 const ROOT = resolve(import.meta.dirname, '..')
 const CACHE = join(ROOT, '.cache/campaign')
@@ -89,8 +89,8 @@ const saveShortestChain = async (
   const isOver = deadlineAfter(minutes)
   const reproduces = async (smaller: Chain): Promise<boolean> => {
     context.log(`shortening ${describeChain(smaller)}`)
-    const { harm } = await runChain(context, smaller, { folder: join(dir, 'attempt'), isOver })
-    return harm?.judge === failed.harm?.judge
+    const { violation } = await runChain(context, smaller, { dir: join(dir, 'attempt'), isOver })
+    return violation?.checker === failed.violation?.checker
   }
   const shortest = await shorten(executedChain(chain, failed), reproduces, isOver)
   await rm(join(dir, 'attempt'), { recursive: true, force: true })
@@ -138,13 +138,14 @@ const runCampaign = async (options: ReturnType<typeof readOptions>): Promise<Res
   for (const chain of chains) {
     context.log(describeChain(chain))
     const dir = join(CACHE, seed, chain.name)
-    const outcome = await runChain(context, chain, { folder: dir, isOver })
+    const outcome = await runChain(context, chain, { dir, isOver })
     outcomes.push(outcome)
     await writeJson(join(CACHE, seed, 'result.json'), result)
-    const problem = outcome.harm?.what ?? outcome.error
-    if (problem) context.log(`${outcome.harm ? 'HARM' : 'NOT JUDGED'}: ${problem}\nlogs and journals: ${dir}`)
-    if (outcome.harm && !replay) await saveShortestChain(context, chain, outcome, dir, options)
-    if (isOver() || (without && outcome.harm)) break
+    const problem = outcome.violation?.what ?? outcome.error
+    if (problem)
+      context.log(`${outcome.violation ? 'VIOLATION' : 'NOT CHECKED'}: ${problem}\nlogs and journals: ${dir}`)
+    if (outcome.violation && !replay) await saveShortestChain(context, chain, outcome, dir, options)
+    if (isOver() || (without && outcome.violation)) break
   }
   return result
 }
@@ -161,7 +162,7 @@ const main = async (): Promise<number> => {
     ? await Promise.all(options.files.map(readJson<Result>))
     : [await runCampaign(options)]
   console.log(`\n${tally(results)}`)
-  return results.some(({ outcomes }) => outcomes.some(({ harm, error }) => harm ?? error)) ? 1 : 0
+  return results.some(({ outcomes }) => outcomes.some(({ violation, error }) => violation ?? error)) ? 1 : 0
 }
 
 process.exitCode = await main()

@@ -1,4 +1,4 @@
-/** Checks the invariants, using only the campaign's own clients and commands. Each check throws Harm. */
+/** Checks the invariants with only the campaign's own clients and commands. Checks throw a Violation. */
 import { execFile, execFileSync } from 'node:child_process'
 import { X509Certificate } from 'node:crypto'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
@@ -78,7 +78,7 @@ const checkLinearizable = (binary: string, calls: readonly Call[]): void => {
     )
     const verdict = execFileSync(binary, { input, encoding: 'utf8' }).trim()
     if (verdict === 'Illegal') throw new Violation('linearizable', `${history.length} calls`)
-    if (verdict !== 'Ok') throw new Error(`${history.length} calls could not be judged in time`)
+    if (verdict !== 'Ok') throw new Error(`${history.length} calls could not be checked in time`)
   }
 }
 
@@ -164,7 +164,7 @@ const checkData = async (cluster: Cluster): Promise<void> => {
   // A member of a restored cluster cannot hash the revision at which it was compacted.
   const { revision } = headerOf(
     await cluster.withMember(desired.members[0]!, (member) =>
-      member.call('KV/Put', { 1: 'judged', 2: LOG_BATCH_PADDING }, SLOW_MS),
+      member.call('KV/Put', { 1: 'checked', 2: LOG_BATCH_PADDING }, SLOW_MS),
     ),
   )
   const hashes = await Promise.all(
@@ -184,10 +184,10 @@ const checkData = async (cluster: Cluster): Promise<void> => {
     throw new Violation('equal-data', `${hashes.join(', ')} at revision ${revision}`)
   checkRevisionOrder('revision', clients.written)
   await checkWatch(clients, since)
-  Object.assign(cluster, { id: clusterId, required, judged: checkedWrites, restoring: undefined })
+  Object.assign(cluster, { id: clusterId, required, checkedWrites, restoring: undefined })
 }
 
-/** Returns the user and the command line of a member, followed by the settings of its config file as flags. */
+/** Returns the user and command line of a member, followed by its config file's settings as flags. */
 const describeProcess = async ({ lab, service }: Cluster, host: number): Promise<string> => {
   const line = await lab.on(host, `ps -ww -o user:32=,args= -p $(systemctl show -P MainPID ${service})`)
   const file = /--config-file[= ](\S+)/.exec(line)?.[1]

@@ -159,7 +159,7 @@ const runChecks = async (cluster: Cluster): Promise<readonly HealthCheckResult[]
 /** Several election timeouts, so that the faults have taken effect before the checks start. */
 const SETTLE_MS = 6000
 
-/** Throws Harm if a check vouches for something that clients have lost. Removes the faults in any case. */
+/** Throws a Violation if a check vouches for something that clients have lost. Always removes the faults. */
 export const checkWithFaultPair = async (cluster: Cluster, random: Random): Promise<void> => {
   const { lab, service } = cluster
   const { members } = cluster.desired

@@ -66,9 +66,9 @@ unit=${service}
 systemctl is-active --quiet $unit || unit=$(ps -o unit= -p "$(pgrep -x -P 1 etcd)")
 # A descriptor may close meanwhile, and the readlink of uutils would stop at it.
 files=$(find /proc/$(systemctl show -P MainPID $unit)/fd -type l -printf '%l\\n' || :)
-folders=$(echo "$files" | sed -n 's|/snap/db$||p; s|/[^/]*\\.wal$||p')
-[ -n "$folders" ]
+dirs=$(echo "$files" | sed -n 's|/snap/db$||p; s|/[^/]*\\.wal$||p')
+[ -n "$dirs" ]
 systemctl kill -s KILL $unit
 systemctl stop $unit
-rm -rf $folders`,
+rm -rf $dirs`,
   )

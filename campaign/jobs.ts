@@ -46,7 +46,8 @@ const jobInputs = async (cluster: Cluster, { operation, inputs }: Job): Promise<
 const LONGEST_RUN_MS = 300_000
 
 /**
- * Starts one run of a job, logging to the chain's directory. Throws Harm if it passes wrongly or times out.
+ * Starts one run of a job, logging to the chain's directory. Throws a Violation if the run passes wrongly or
+ * times out.
  */
 export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = {}): Promise<StartedRun> => {
   const inputs = await jobInputs(cluster, job)
@@ -150,7 +151,7 @@ export const advisedFirst = (result: RunResult): AdvisedRun | undefined =>
 const RETRY_DELAYS_S = [3, 10, 20, 40]
 
 /**
- * Runs a job until it passes, following the advice of each refusal. Throws Harm if it cannot succeed.
+ * Runs a job until it passes, following the advice of each refusal. Throws a Violation if it cannot succeed.
  * `followed` is the advice that led to this job: receiving it again means that the advice is circular.
  */
 export const runUntilDone = async (

@@ -20,7 +20,7 @@ export interface Outcome {
   readonly chain: string
   /** If an invariant was violated, that happened in the last step. */
   readonly steps: readonly StepRecord[]
-  readonly harm?: { readonly judge: CheckerName; readonly what: string }
+  readonly violation?: { readonly checker: CheckerName; readonly what: string }
   /** An error of the campaign or its machine that kept a step from being checked. */
   readonly error?: string
 }
@@ -97,12 +97,12 @@ const saveJournals = ({ lab, dir }: Cluster): Promise<unknown> =>
   )
 
 /**
- * Runs a chain until its end, its first failure, or `isOver`. `folder` is kept only if something went wrong.
+ * Runs a chain until its end, its first failure, or `isOver`. `dir` is kept only if something went wrong.
  */
 export const runChain = async (
   context: CampaignContext,
   chain: Chain,
-  { folder: dir, isOver }: { readonly folder: string; readonly isOver: () => boolean },
+  { dir, isOver }: { readonly dir: string; readonly isOver: () => boolean },
 ): Promise<Outcome> => {
   await rm(dir, { recursive: true, force: true })
   await mkdir(dir, { recursive: true })
@@ -151,7 +151,7 @@ export const runChain = async (
   } catch (error) {
     await saveJournals(cluster)
     return error instanceof Violation
-      ? { chain: chain.name, steps, harm: { judge: error.checker, what: error.message } }
+      ? { chain: chain.name, steps, violation: { checker: error.checker, what: error.message } }
       : { chain: chain.name, steps: steps.slice(0, -1), error: (error as Error).stack ?? String(error) }
   } finally {
     await cluster.clients.stop()

@@ -113,9 +113,9 @@ const runInterruptedJob = async (
   cluster: Cluster,
   {
     step,
-    played: record,
+    record,
     earlier,
-  }: { readonly step: Step; readonly played: StepRecord; readonly earlier: DesiredState },
+  }: { readonly step: Step; readonly record: StepRecord; readonly earlier: DesiredState },
   first: Job,
 ): Promise<void> => {
   const injection = { name: step.fault!, random: seededRandom(step.seed), point: step.point }
@@ -148,7 +148,7 @@ const runInterruptedJob = async (
   })
 }
 
-/** Runs a step, and records its progress in `played`. Throws Harm. */
+/** Runs a step, and records its progress in `record`. Throws a Violation. */
 export const runStep = async (cluster: Cluster, step: Step, record: StepRecord): Promise<void> => {
   const [earlier, random] = [cluster.desired, seededRandom(step.seed)]
   const operation = OPERATIONS[(record.operation = applicableOperation(cluster, step.operation))]
@@ -159,7 +159,7 @@ export const runStep = async (cluster: Cluster, step: Step, record: StepRecord):
   for (const job of jobs) {
     await job.before?.()
     if (job === last && random.fraction('plan') < 1 / 3) await planFirst(cluster, job)
-    if (job === last && step.fault) await runInterruptedJob(cluster, { step, played: record, earlier }, job)
+    if (job === last && step.fault) await runInterruptedJob(cluster, { step, record, earlier }, job)
     else await runUntilDone(cluster, job, { isDisrupted: false, earlier })
   }
   const isDisrupted = record.fault !== undefined

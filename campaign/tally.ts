@@ -50,7 +50,7 @@ const listItem = (text: string): string => `- ${text.replaceAll('\n', '\n  ')}`
 const summarizeProduct = (product: string, results: readonly Result[]): readonly string[] => {
   const outcomes = results.flatMap((result) => result.outcomes)
   const steps = outcomes.flatMap((outcome) => outcome.steps)
-  const failures = outcomes.filter(({ harm }) => harm)
+  const failures = outcomes.filter(({ violation }) => violation)
   const pairs = outcomes.flatMap((one) =>
     one.steps.slice(1).map(({ operation }, at) => `${one.steps[at]!.operation} ${operation}`),
   )
@@ -63,9 +63,9 @@ const summarizeProduct = (product: string, results: readonly Result[]): readonly
       `Distinct pairs of consecutive operations: ${new Set(pairs).size}.`,
     `Failures: ${failures.length}. The one-sided 95% upper bound for the failure rate is ${bound}% (Clopper-Pearson).`,
     '',
-    ...outcomes.flatMap(({ chain, steps: { length }, harm, error }) => [
-      ...(harm ? [listItem(`chain ${chain}, step ${length}: ${harm.what}`)] : []),
-      ...(error ? [`- chain ${chain}, step ${length + 1} was not judged: ${error.split('\n')[0]}`] : []),
+    ...outcomes.flatMap(({ chain, steps: { length }, violation, error }) => [
+      ...(violation ? [listItem(`chain ${chain}, step ${length}: ${violation.what}`)] : []),
+      ...(error ? [`- chain ${chain}, step ${length + 1} was not checked: ${error.split('\n')[0]}`] : []),
     ]),
     ...tableBy('operation', steps, ({ operation }) => operation),
     ...tableBy('fault', steps, ({ fault }) => fault ?? 'none'),

@@ -94,10 +94,10 @@ describe('the operation sequences that the fault campaign generates from a seed'
 describe('shrinking a sequence of operations that violates an invariant', () => {
   const chain = { ...first(1)[0]!, ballastMb: 200, hasAuthentication: true }
   const [cause, last] = [chain.steps[2]!, chain.steps.at(-1)!]
-  const doesHarm = ({ steps }: Chain) => Promise.resolve(steps.some(({ seed }) => seed === cause.seed))
+  const reproduces = ({ steps }: Chain) => Promise.resolve(steps.some(({ seed }) => seed === cause.seed))
 
   it('keeps only the steps that reproduce the violation', async () => {
-    const shortest = await shorten(chain, doesHarm, () => false)
+    const shortest = await shorten(chain, reproduces, () => false)
     expect(shortest).toMatchObject({ ballastMb: 0, hasAuthentication: false })
     expect(shortest.steps).toEqual(
       [cause, last].map(({ operation, next, seed }) => ({ operation, next, seed })),
@@ -106,9 +106,9 @@ describe('shrinking a sequence of operations that violates an invariant', () => 
 
   it('keeps the points at which faults hit, and drops the faults that never triggered', () => {
     const step = { operation: 'grow', fault: 'killed', next: 'same', seed: 's' } as const
-    const played = { operation: 'grow', runs: 1, seconds: 1 } as const
+    const record = { operation: 'grow', runs: 1, seconds: 1 } as const
     const hit = { fault: 'killed', point: 'start etcd #2' } as const
-    const steps = [{ ...played, operation: 'bootstrap' } as const, played, { ...played, ...hit }]
+    const steps = [{ ...record, operation: 'bootstrap' } as const, record, { ...record, ...hit }]
     const given = {
       ...chain,
       form: 'own',
@@ -126,7 +126,7 @@ describe('shrinking a sequence of operations that violates an invariant', () => 
   })
 
   it('returns the sequence unchanged once its time limit has passed', async () =>
-    expect(await shorten(chain, doesHarm, () => true)).toBe(chain))
+    expect(await shorten(chain, reproduces, () => true)).toBe(chain))
 })
 
 it("the fault campaign can disable each of the action's safety checks, and the bundle still parses", async () => {

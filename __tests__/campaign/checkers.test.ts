@@ -68,15 +68,15 @@ describe('the summary of campaign results', () => {
     [5, 5, 1],
   ])(
     'gives the upper bound of the failure rate for %i violations in %i operations',
-    (harms, operations, rate) => expect(upperBound(harms, operations)).toBeCloseTo(rate, 4),
+    (failures, operations, rate) => expect(upperBound(failures, operations)).toBeCloseTo(rate, 4),
   )
 
   it('is separate for each product', () => {
     const steps = [{ operation: 'grow', runs: 1, seconds: 5 }] as const
     const faulty = [{ ...steps[0], fault: 'killed' }] as const
-    const harm = { judge: 'watch', what: 'an event' } as const
+    const violation = { checker: 'watch', what: 'an event' } as const
     const text = tally([
-      { product: 'old', seed: '1', outcomes: [{ chain: '1-1', steps, harm }] },
+      { product: 'old', seed: '1', outcomes: [{ chain: '1-1', steps, violation }] },
       { product: 'new', seed: '2', outcomes: [{ chain: '2-1', steps }] },
       { product: 'new', seed: '3', outcomes: [{ chain: '3-1', steps: faulty }] },
     ])

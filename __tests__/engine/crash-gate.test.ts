@@ -38,7 +38,7 @@ const rolling = (version: string) => {
       DEFAULT_RULES,
     )
   const versions = () => cluster.hosts.map(({ process }) => process?.build.version)
-  return { cluster, world: run.driver, task, first, crash, after, go, versions }
+  return { cluster, driver: run.driver, task, first, crash, after, go, versions }
 }
 
 describe('a member that crashes after its upgrade and is running again', () => {
@@ -61,7 +61,7 @@ describe('a member that crashes after its upgrade and is running again', () => {
   })
 
   it('is noticed without metrics too', async () => {
-    const { crash, after, go, world: driver } = rolling('3.5.30')
+    const { crash, after, go, driver } = rolling('3.5.30')
     const observe: ClusterDriver['observe'] = async (closely) => {
       const view = await driver.observe(closely)
       return { ...view, members: view.members.map(({ startedAt, ...member }) => member) }

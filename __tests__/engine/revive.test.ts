@@ -16,8 +16,8 @@ it.each([
   ['blocks the others if it freezes again', [silent('c')], ['c'], { kind: 'blocked', member: 'c' }],
   ['has a normal turn if it has recovered', [], [], { kind: 'next', member: 'b' }],
 ])('a member that was frozen at planning time %s', (_, unhealthy, done, next) => {
-  const sick = unhealthy.map(({ name }) => ({ member: name, reason: 'it is not ready' }))
-  expect(rulesForFrozenMembers(['c']).nextMember(viewOf(unhealthy), taskOf(''), done, sick)).toMatchObject(
-    next,
-  )
+  const notReady = unhealthy.map(({ name }) => ({ member: name, reason: 'it is not ready' }))
+  expect(
+    rulesForFrozenMembers(['c']).nextMember(viewOf(unhealthy), taskOf(''), done, notReady),
+  ).toMatchObject(next)
 })

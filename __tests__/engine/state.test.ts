@@ -9,7 +9,7 @@ import { memberOf, statusOf, taskOf, viewOf } from './views.fixture.js'
 
 const DOWN = { activeState: 'failed', status: undefined, ready: false }
 const LOST = { activeState: '', status: undefined, ready: false }
-const sick = (...names: string[]) => names.map((member) => ({ member, reason: 'it is not ready' }))
+const notReady = (...names: string[]) => names.map((member) => ({ member, reason: 'it is not ready' }))
 const healthy = viewOf()
 const bLeads = viewOf(
   ['a', 'b', 'c'].map((name) => memberOf(name, { status: statusOf(name, { leader: 'b1' }) })),
@@ -36,14 +36,14 @@ describe('the choice of the next member in a rolling change', () => {
     expect(nextMember(healthy, taskOf('3.5.33'), ['a', 'b', 'c'], [])).toEqual({ kind: 'finished' }))
 
   it('selects a member that is down first', () =>
-    expect(nextMember(viewOf([memberOf('c', DOWN)]), taskOf('3.5.33'), [], sick('c'))).toEqual({
+    expect(nextMember(viewOf([memberOf('c', DOWN)]), taskOf('3.5.33'), [], notReady('c'))).toEqual({
       kind: 'next',
       member: 'c',
     }))
 
   it('selects a member that is down even if another member is unhealthy', () => {
     const view = viewOf([memberOf('b', DOWN), memberOf('c', { ready: false })])
-    expect(nextMember(view, taskOf('3.5.33'), [], sick('b', 'c'))).toMatchObject({
+    expect(nextMember(view, taskOf('3.5.33'), [], notReady('b', 'c'))).toMatchObject({
       member: 'b',
     })
   })
@@ -79,7 +79,7 @@ describe('the choice of the next member in a rolling change', () => {
       member: 'b',
     },
   ])('selects no member while $name', ({ view, rolling, unhealthy, member, done = [] }) =>
-    expect(nextMember(view, taskOf('3.5.33', rolling), done, sick(...unhealthy))).toEqual({
+    expect(nextMember(view, taskOf('3.5.33', rolling), done, notReady(...unhealthy))).toEqual({
       kind: 'blocked',
       member,
       reason: 'it is not ready',

@@ -28,7 +28,7 @@ const upgrading = (version = '3.5.30', behaviours: readonly Behaviour[] = ['good
   const events: string[] = []
   const begin = ({ hooks = true, failing, cancelIn, policy, driver }: RunOptions) => {
     events.length = 0
-    const { driver: world, done } = startRun(cluster, { ...QUIET, hooks }, () => 0.5)
+    const { driver: baseDriver, done } = startRun(cluster, { ...QUIET, hooks }, () => 0.5)
     const controller = new AbortController()
     const listener: RolloutListener = {
       began: (member, phase) => {
@@ -40,13 +40,13 @@ const upgrading = (version = '3.5.30', behaviours: readonly Behaviour[] = ['good
       if (hooks) events.push(`${when} ${member}`)
       return failing === `${when} ${member}`
         ? Promise.reject(new Error('exit status 1'))
-        : world.hook(when, member)
+        : baseDriver.hook(when, member)
     }
     const settings = { ...withHooks(POLICY, hooks), ...policy }
     return {
       done,
       listener,
-      args: [settings, { ...world, hook, ...driver?.(world) }, controller.signal] as const,
+      args: [settings, { ...baseDriver, hook, ...driver?.(baseDriver) }, controller.signal] as const,
     }
   }
   const deploy = async (options: RunOptions = {}) => {

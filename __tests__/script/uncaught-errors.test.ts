@@ -6,7 +6,7 @@ const run = (...args: string[]) =>
   spawnSync(process.execPath, ['--import', 'tsx', ...args], { encoding: 'utf8' })
 
 test.each([
-  ['bench/bench.mts --write', /^Error: --write needs --long.*\n +at readWish \(.*\/bench\/options\.ts/m],
+  ['bench/bench.mts --write', /^Error: --write needs --long.*\n +at readOptions \(.*\/bench\/options\.ts/m],
   ['campaign/campaign.mts --sum package.json', /^ +at tally \(.*\/campaign\/tally\.ts/m],
 ])(
   '%s prints its stack without transpiled source',

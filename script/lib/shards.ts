@@ -39,13 +39,13 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^src\/(engine|ssh|host\/sh\/(lib|facts))\//, SHARDS],
   [/^src\/.*(restore|snapshot|keys|scratch|destroy|defrag|backup)/, ['data']],
   [
-    /^src\/(plan\/(adopted|new-layout|unset-inputs|locate)\/|.*(places|old-data-paths|etcds)|etcd\/(drop-in\/|.*-start|settings\/config-))/,
+    /^src\/(plan\/(adopted|new-layout|unset-inputs|locate)\/|.*(cluster\/paths|stages\/new-layout|old-data-paths|etcds)|etcd\/(drop-in\/|.*-start|settings\/config-))/,
     ['adopted', 'data'],
   ],
   [/^src\/(plan\/members\/|apply\/stages\/members\.ts)/, ['members', 'recovery', 'adopted']],
   [/^src\/(plan\/(recovery\/|bootstrap\/(evidence|situation))|apply\/stages\/start\.ts)/, ['recovery']],
   [
-    /^src\/(plan\/(change|certificates|release)\/|(host\/(roll|revert)|apply\/stages\/change)\.ts)/,
+    /^src\/(plan\/(change|certificates|release)\/|(host\/(staged-files|rollback-timer)|apply\/stages\/change)\.ts)/,
     ['roll', 'upgrade', 'tls-health'],
   ],
   [/^src\/(.*(raft|save-snapshots)|etcd\/releases\/upgrade)/, ['upgrade']],
