@@ -52,7 +52,7 @@ const recorded = async (
         Promise.resolve({ path: '/a.tar.gz', sha256: 'ab'.repeat(32), size: 1, arch: 'amd64' }),
     },
     runEngine: ({ members }) => {
-      ran.push(...members.filter(({ roll }) => roll).map(({ name }) => `${name}: engine`))
+      ran.push(...members.filter(({ needsChange }) => needsChange).map(({ name }) => `${name}: engine`))
       return Promise.resolve({ rolled: [], reverted: undefined, untouched: [] } as never)
     },
     ...more,

@@ -14,7 +14,7 @@ const stages: readonly Stage[] = [
 describe('the task that a plan hands to the rolling restart', () => {
   it('marks the members that the plan restarts and the members left unconfirmed', () => {
     const { members, act } = rollingRestartTask({ desired: w.desired, observed, plan: { stages } })
-    expect(members.map(({ name, roll, unconfirmed }) => [name, roll, unconfirmed])).toEqual([
+    expect(members.map(({ name, needsChange, unconfirmed }) => [name, needsChange, unconfirmed])).toEqual([
       [first, false, false],
       [second, false, true],
       [third, true, false],
@@ -61,7 +61,9 @@ it('a certificate renewal does not require the version that members ran before a
     { member: second, reason: 'it is due' },
   ]
   const { members } = renewalTask({ desired: w.desired, observed }, renewals)
-  expect(members.map(({ name, version, roll, cutOff }) => [name, version, roll, cutOff])).toEqual([
+  expect(
+    members.map(({ name, version, needsChange, cutOff }) => [name, version, needsChange, cutOff]),
+  ).toEqual([
     [first, '', true, true],
     [second, '', true, false],
     [third, '', false, false],

@@ -27,7 +27,7 @@ const afterFailedRun = (stateAfterStart: string) => {
     })),
   } as unknown as ApplyContext
   const roll = (...names: readonly string[]) => {
-    const members = task.members.map((member) => ({ ...member, roll: names.includes(member.name) }))
+    const members = task.members.map((member) => ({ ...member, needsChange: names.includes(member.name) }))
     const engine = withDependentUnitChecks(context, rollingRestartEngine)
     return engine({ ...task, members }, POLICY, run.driver, run.signal, DEFAULT_RULES, {})
   }

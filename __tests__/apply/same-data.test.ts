@@ -43,8 +43,8 @@ const rolling = (hashes: readonly (string | CommandResult)[], dbSize = 1) => {
     writeGap: () => undefined,
     say: () => {},
   })
-  const observe: ClusterDriver['observe'] = async (closely) => {
-    const view = await run.driver.observe(closely)
+  const observe: ClusterDriver['observe'] = async (queryHosts) => {
+    const view = await run.driver.observe(queryHosts)
     const sized = view.members.map((member) => ({
       ...member,
       status: member.status && { ...member.status, dbSize, dbSizeInUse: dbSize },

@@ -60,10 +60,12 @@ it.each([
   ],
   ['compares revisions as numbers, not as text', '9', '10', '10', '1', /ends at revision 9/],
 ])('the snapshot revision check %s', async (_, revision, before, after, compacted, expected) => {
-  const age = await checkSnapshotRevision(revision, {
+  const freshness = await checkSnapshotRevision(revision, {
     before,
     after,
     compacted: () => Promise.resolve(compacted),
   })
-  expect(age).toEqual(typeof expected === 'string' ? expected : { wrong: expect.stringMatching(expected) })
+  expect(freshness).toEqual(
+    typeof expected === 'string' ? expected : { wrong: expect.stringMatching(expected) },
+  )
 })

@@ -62,8 +62,8 @@ describe('a member that crashes after its upgrade and is running again', () => {
 
   it('is noticed without metrics too', async () => {
     const { crash, after, go, driver } = rolling('3.5.30')
-    const observe: ClusterDriver['observe'] = async (closely) => {
-      const view = await driver.observe(closely)
+    const observe: ClusterDriver['observe'] = async (queryHosts) => {
+      const view = await driver.observe(queryHosts)
       return { ...view, members: view.members.map(({ startedAt, ...member }) => member) }
     }
     const { result } = await failureOf(go({ ...after('after etcd-2', crash), observe }))
@@ -108,7 +108,7 @@ describe('a member that crashes after its upgrade and is running again', () => {
       crash()
       const members = task.members.map((member) =>
         member.name === first.name
-          ? { ...member, roll: false, processAtPlan: { pid: first.process!.pid, restarts } }
+          ? { ...member, needsChange: false, processAtPlan: { pid: first.process!.pid, restarts } }
           : member,
       )
       return go({}, { members, upgradesFrom: OLD })

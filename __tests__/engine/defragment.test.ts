@@ -14,7 +14,7 @@ const MIB = 1024 ** 2
 const defragmenting = () => {
   const { cluster, run, calls } = setUp(['good', 'good', 'good'])
   const task: RolloutTask = {
-    members: cluster.hosts.map(({ name }) => ({ name, votes: true, version: '', roll: true })),
+    members: cluster.hosts.map(({ name }) => ({ name, votes: true, version: '', needsChange: true })),
     act: 'defragment',
     clusterId: CLUSTER_ID,
     minorUpgrade: false,

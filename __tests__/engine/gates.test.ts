@@ -222,7 +222,7 @@ describe('the cluster health check between restarts', () => {
     expect(checkCluster(silent, { ...WANT, except: ['a', 'b', 'c'] })).toEqual({ ok: true })
     expect(checkCluster(silent, { ...WANT, except: ['a'] }).ok).toBe(false)
     // A learner does not count toward the quorum.
-    const learner = { name: 'd', votes: false, version: '', roll: false }
+    const learner = { name: 'd', votes: false, version: '', needsChange: false }
     const task = { ...WANT.task, members: [...WANT.task.members, learner] }
     expect(checkCluster(silent, { ...WANT, task, except: ['a', 'd'] }).ok).toBe(false)
     expect(checkCluster(silent, { ...WANT, task, except: ['a', 'b'] }).ok).toBe(true)

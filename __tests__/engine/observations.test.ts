@@ -9,7 +9,7 @@ const counted = async (members: number, hooks = false) => {
   // With this poll interval, a restarted member has always started by the second observation.
   await go({}, { soakMs: 0, pollMs: 1_000 })
   const looks = run.done.filter(({ name }) => name === 'observe')
-  return { looks: looks.length, asked: looks.reduce((sum, { closely = 0 }) => sum + closely, 0) }
+  return { looks: looks.length, asked: looks.reduce((sum, { queryHosts = 0 }) => sum + queryHosts, 0) }
 }
 
 describe('health polls during a rolling change', () => {
@@ -57,8 +57,8 @@ describe('health polls during a rolling change', () => {
     const { go, run, cluster } = setUp(['good', 'good', 'good'])
     const [first, second] = cluster.hosts
     let served = 0
-    const observe: ClusterDriver['observe'] = async (closely) => {
-      const view = await run.driver.observe(closely)
+    const observe: ClusterDriver['observe'] = async (queryHosts) => {
+      const view = await run.driver.observe(queryHosts)
       if (view.members.some(({ status }) => status?.version === '3.5.30')) served += 1
       return served > 1 ? withoutLink(run.driver, first!.name, second!.memberId)() : view
     }
@@ -87,8 +87,8 @@ describe('health polls during a rolling change', () => {
 
   it('select the highest revision of any member for the data comparison, since a member may have lost writes', async () => {
     const { go, run } = setUp(['good', 'good', 'good'])
-    const observe: ClusterDriver['observe'] = async (closely) => {
-      const view = await run.driver.observe(closely)
+    const observe: ClusterDriver['observe'] = async (queryHosts) => {
+      const view = await run.driver.observe(queryHosts)
       const revisions = ['100', '99', '1']
       const members = view.members.map(({ status, ...member }, index) => ({
         ...member,
@@ -114,8 +114,8 @@ describe('health polls during a rolling change', () => {
     ],
   ])('are followed by hashing the data %s', async (_name, dbSizeInUse, pace) => {
     const { go, run } = setUp(['good', 'good', 'good'])
-    const observe: ClusterDriver['observe'] = async (closely) => {
-      const view = await run.driver.observe(closely)
+    const observe: ClusterDriver['observe'] = async (queryHosts) => {
+      const view = await run.driver.observe(queryHosts)
       const members = view.members.map(({ status, ...member }, index) => ({
         ...member,
         status: status && { ...status, dbSize: 2 ** 30, dbSizeInUse: index === 1 ? dbSizeInUse : 1 },

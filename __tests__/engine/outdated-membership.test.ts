@@ -29,8 +29,8 @@ describe('a member that uses an outdated member list', () => {
   it('is reported as the cause if it does not become healthy', async () => {
     const { go, run } = setUp(['good', 'deaf', 'good'], '3.6.14')
     // The version does not change in this test.
-    const observe = async (closely?: readonly string[]) => {
-      const view = await run.driver.observe(closely)
+    const observe = async (queryHosts?: readonly string[]) => {
+      const view = await run.driver.observe(queryHosts)
       const members = view.members.map((member) =>
         member.status ? { ...member, status: { ...member.status, version: '3.6.14' } } : member,
       )
@@ -58,8 +58,8 @@ describe('a member that uses an outdated member list', () => {
     const members = task.members.map((member): RolloutTask['members'][number] => ({
       ...member,
       version: '',
-      roll: names.includes(member.name),
-      ...(old.includes(member.name) ? { isOld: true } : {}),
+      needsChange: names.includes(member.name),
+      ...(old.includes(member.name) ? { hasOutdatedMembership: true } : {}),
     }))
     const given: string[] = []
     const moveLeader: typeof run.driver.moveLeader = (from, to) => {

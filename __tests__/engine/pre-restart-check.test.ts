@@ -7,8 +7,8 @@ describe('the final health check before a member is restarted', () => {
     const { go, run, cluster, calls } = setUp(['good', 'good', 'good'])
     const swap = async (member: string) => {
       await run.driver.swap(member)
-      const [, inHand, other] = cluster.hosts
-      if (touch === 'etcd-2 too') cluster.kill(inHand!)
+      const [, current, other] = cluster.hosts
+      if (touch === 'etcd-2 too') cluster.kill(current!)
       cluster.takeDown(other!, 'other', true)
     }
     const failure = await failureOf(go({ swap }))
@@ -28,11 +28,11 @@ describe('the final health check before a member is restarted', () => {
 
   it('does not restart a member that was down but serves again, while another member is still down', async () => {
     const { go, run, cluster, calls } = setUp(['good', 'good', 'good', 'good', 'good'])
-    const [, inHand, other] = cluster.hosts
-    for (const host of [inHand!, other!]) cluster.takeDown(host, 'other', true)
+    const [, current, other] = cluster.hosts
+    for (const host of [current!, other!]) cluster.takeDown(host, 'other', true)
     const swap = async (member: string) => {
       await run.driver.swap(member)
-      cluster.start(inHand!)
+      cluster.start(current!)
       cluster.advance(5_000)
     }
     const { facts } = await failureOf(go({ swap }))

@@ -251,8 +251,8 @@ describe('an error from a cluster-wide health check during a rolling change', ()
   /** Rolls while etcd-3 reports another raft term whenever `differs` holds for etcd-2. */
   const rollWithOtherTerm = (differs: (host: Host, now: number) => boolean) => {
     const { roll, run, cluster } = gated(() => portReading(true))
-    const observe: ClusterDriver['observe'] = async (closely) => {
-      const view = await run.driver.observe(closely)
+    const observe: ClusterDriver['observe'] = async (queryHosts) => {
+      const view = await run.driver.observe(queryHosts)
       const third = view.members[2]!
       if (!third.status || !differs(cluster.hosts[1]!, cluster.now)) return view
       return {

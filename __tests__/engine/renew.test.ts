@@ -21,7 +21,7 @@ const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
       name,
       votes: true,
       version: '',
-      roll: true,
+      needsChange: true,
       ...members[name],
     })),
     act: 'renew',
@@ -110,7 +110,7 @@ describe('a certificate renewal', () => {
   })
 
   it('does not touch a member while another one is unhealthy', async () => {
-    const { go, calls, cluster } = renewing({ 'etcd-3': { roll: false } })
+    const { go, calls, cluster } = renewing({ 'etcd-3': { needsChange: false } })
     cluster.takeDown(cluster.hosts[2]!, 'other', true)
     const failure = await failureOf(go())
     expect(failure.facts).toMatchObject({ where: 'etcd-3', what: wordingFor({ act: 'renew' }).blocked })
@@ -229,8 +229,8 @@ describe('a certificate renewal for members that their peers reject', () => {
   it('starts a member whose process had exited', async () => {
     const driver = renewing({
       'etcd-3': { cutOff: true },
-      'etcd-1': { roll: false },
-      'etcd-2': { roll: false },
+      'etcd-1': { needsChange: false },
+      'etcd-2': { needsChange: false },
     })
     const host = driver.cluster.hosts[2]!
     driver.cluster.takeDown(host, 'other', true)
@@ -241,7 +241,7 @@ describe('a certificate renewal for members that their peers reject', () => {
   })
 
   it('keeps the new certificate of a member that was down, even if a peer link then turns out to be missing', async () => {
-    const driver = renewing({ 'etcd-1': { roll: false }, 'etcd-2': { roll: false } })
+    const driver = renewing({ 'etcd-1': { needsChange: false }, 'etcd-2': { needsChange: false } })
     const host = driver.cluster.hosts[2]!
     driver.cluster.takeDown(host, 'other', true)
     const observe = async () => {

@@ -32,12 +32,12 @@ describe.each(['roll', 'renew'] as const)(
 
     it('goes ahead if that member fails again after it was chosen', async () => {
       const { go, cluster, run, third } = repairing()
-      const observe: ClusterDriver['observe'] = (closely) => {
+      const observe: ClusterDriver['observe'] = (queryHosts) => {
         // Before the gate of a restart comes a hook. The gate of a renewal is the only one to query one host.
         const isAtGate =
-          act === 'roll' ? run.done.some(({ name }) => name === 'hook-before') : closely?.length === 1
+          act === 'roll' ? run.done.some(({ name }) => name === 'hook-before') : queryHosts?.length === 1
         if (isAtGate && third.files.id === 'old' && third.process) cluster.takeDown(third, 'other', true)
-        return run.driver.observe(closely)
+        return run.driver.observe(queryHosts)
       }
       expect((await go({ observe })).rolled).toEqual(['etcd-3', 'etcd-2', 'etcd-1'])
     })

@@ -60,7 +60,7 @@ it('a rollback writes the old peer URL back to the member list', async () => {
   const { run, task } = setUp(['good', 'good', 'good'])
   const moves = { id: 'b1', from: 'https://old:2380', to: 'https://new:2380' }
   const members = task.members.map((one) =>
-    one.name === MEMBER ? { ...one, moves } : { ...one, version: '', roll: false },
+    one.name === MEMBER ? { ...one, moves } : { ...one, version: '', needsChange: false },
   )
   const written: string[] = []
   const driver: ClusterDriver = {
@@ -81,7 +81,7 @@ it("a run stops if a host has rolled back an earlier run's change since the plan
   const members = task.members.map((one) => ({
     ...one,
     version: '',
-    roll: false,
+    needsChange: false,
     unconfirmed: one.name === MEMBER,
   }))
   const failure = await failureOf(rollingRestartEngine({ ...task, members }, POLICY, run.driver, run.signal))

@@ -20,7 +20,7 @@ const killed = async (left: Left | Error, clusterId = CLUSTER_ID, gotPeerTls = f
       name,
       votes: true,
       version: '',
-      roll: false,
+      needsChange: false,
       unconfirmed: name === 'etcd-2',
       gotPeerTls,
     })),

@@ -37,7 +37,7 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
   for (const host of cluster.hosts) host.prepared = true
   const run = startRun(cluster, { ...QUIET, hooks }, () => 0.5)
   const task: RolloutTask = {
-    members: cluster.hosts.map(({ name }) => ({ name, votes: true, version, roll: true })),
+    members: cluster.hosts.map(({ name }) => ({ name, votes: true, version, needsChange: true })),
     clusterId: CLUSTER_ID,
     minorUpgrade: version.startsWith('3.6'),
   }

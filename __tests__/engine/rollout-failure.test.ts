@@ -10,10 +10,10 @@ import {
 import { createState } from '../../src/engine/state.js'
 import { Failure, RETRY, RESUME, retryAfter, advisedRun } from '../../src/failure.js'
 
-const member = (name: string, unconfirmed: boolean, roll = true) => ({
+const member = (name: string, unconfirmed: boolean, needsChange = true) => ({
   name,
   unconfirmed,
-  roll,
+  needsChange,
   votes: true,
   version: '3.5.30',
 })
@@ -52,7 +52,7 @@ describe('the error of a stopped rolling change', () => {
   it('does not list a member as unconfirmed if it was rolled back or is the current member', () => {
     const work = workOn(member('etcd-1', true), member('etcd-2', true))
     work.rolledBackUnconfirmed.push('etcd-1')
-    const { facts, result } = rolloutFailure(work, { what: 'it failed', member: 'etcd-2', inHand: true })
+    const { facts, result } = rolloutFailure(work, { what: 'it failed', member: 'etcd-2', wasTouched: true })
     expect(facts.state?.match(/etcd-\d/g)).toEqual(['etcd-1'])
     expect(facts.state).toMatchInlineSnapshot(
       `"no member was updated; rolled back because an earlier run left it unconfirmed: etcd-1"`,

@@ -9,8 +9,8 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
   const setting = setUp(['good', 'good', 'good'])
   const { run, task, calls } = setting
   let looks = 0
-  const observe: ClusterDriver['observe'] = async (closely) => {
-    const view = await run.driver.observe(closely)
+  const observe: ClusterDriver['observe'] = async (queryHosts) => {
+    const view = await run.driver.observe(queryHosts)
     const ready = !isSlow(calls(), ++looks)
     return {
       ...view,

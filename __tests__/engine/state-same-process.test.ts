@@ -17,8 +17,8 @@ describe('an unexpected restart of a member right after its change', () => {
   ] as const)('stops the $act operation at that member', async ({ act, during, engine, rules }) => {
     const { run, task, calls } = setUp(['good', 'good', 'good'], '')
     // The second member is changed after an observation that queried no host.
-    const observe: ClusterDriver['observe'] = async (closely) => {
-      const view = await run.driver.observe(closely)
+    const observe: ClusterDriver['observe'] = async (queryHosts) => {
+      const view = await run.driver.observe(queryHosts)
       if (!calls().includes(`${during} etcd-3`)) return view
       const members = view.members.map((member) =>
         member.name === 'etcd-3' ? { ...member, mainPid: member.mainPid + 1 } : member,

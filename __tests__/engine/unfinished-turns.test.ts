@@ -53,7 +53,7 @@ const upgrading = (version = '3.5.30', behaviours: readonly Behaviour[] = ['good
     const { args, listener, done } = begin(options)
     const members = whole.members.map((member, index) => ({
       ...member,
-      roll: cluster.hosts[index]!.files.id === 'old',
+      needsChange: cluster.hosts[index]!.files.id === 'old',
     }))
     const task: RolloutTask = { ...whole, members }
     for (const host of cluster.hosts) host.prepared = true
@@ -179,7 +179,7 @@ describe('a member that a killed run upgraded but did not confirm', () => {
     await run.driver.swap('etcd-2')
     await run.driver.restart('etcd-2')
     const disarm = vi.fn(run.driver.disarm)
-    const members = task.members.map((member) => ({ ...member, roll: member.name !== 'etcd-2' }))
+    const members = task.members.map((member) => ({ ...member, needsChange: member.name !== 'etcd-2' }))
     await resolveUnconfirmedEngine(
       { ...task, members },
       withHooks(POLICY, true),

@@ -56,7 +56,7 @@ export const viewOf = (
 })
 
 export const taskOf = (version: string, rolling: readonly string[] = NAMES): RolloutTask => ({
-  members: NAMES.map((name) => ({ name, votes: true, version, roll: rolling.includes(name) })),
+  members: NAMES.map((name) => ({ name, votes: true, version, needsChange: rolling.includes(name) })),
   clusterId: 'c1',
   minorUpgrade: false,
 })

@@ -66,7 +66,9 @@ const markerFiles = (leaves?: string, first: Partial<HostObserved> = {}) => {
     member,
     run: (command) => runOn(member, command),
   }))
-  const task = { members: [{ name: one, votes: true, version: '', roll: true, ...(leaves && { leaves }) }] }
+  const task = {
+    members: [{ name: one, votes: true, version: '', needsChange: true, ...(leaves && { leaves }) }],
+  }
   const observed = changed({ 0: () => first })
   return sshTurnMarkers({ desired: w.desired, observed, sites })({ task, members: w.members })
 }

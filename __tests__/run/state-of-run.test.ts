@@ -53,7 +53,7 @@ it.each([
 
 it('a failure lists what the run has confirmed, rolled back and applied before it', async () => {
   const begunStages = [stage('revert-leftovers', first, second), stage('start', second)]
-  expect(await stateAfter({ begunStages, undone: [second] }, failToFindMember)).toMatchInlineSnapshot(
+  expect(await stateAfter({ begunStages, rolledBack: [second] }, failToFindMember)).toMatchInlineSnapshot(
     `"this run confirmed the change that an earlier run left unconfirmed on etcd-10.0.0.1; this run rolled back the change that an earlier run left unconfirmed on etcd-10.0.0.2; this run has applied: start etcd-10.0.0.2; nothing else was changed"`,
   )
 })

@@ -138,8 +138,8 @@ export class Cluster {
   }
 
   /** Models `systemctl restart`. The resulting downtime is attributed to `blames`. */
-  restart(host: Host, by: 'us' | 'other', blames = by): void {
-    this.takeDown(host, blames, true)
+  restart(host: Host, by: 'us' | 'other', blamedMember = by): void {
+    this.takeDown(host, blamedMember, true)
     if (by === 'us') host.stops++
     host.restarts = 0
     this.start(host)

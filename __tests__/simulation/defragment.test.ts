@@ -11,7 +11,7 @@ import type { Engine } from './simulate.js'
 it('simulated defragmentations hold the invariants in 200 random scenarios', () => playDefragmentations(200))
 
 const waiting = ({ members }: RolloutTask): readonly string[] =>
-  members.filter(({ roll }) => roll).map(({ name }) => name)
+  members.filter(({ needsChange }) => needsChange).map(({ name }) => name)
 const over = (task: RolloutTask): RolloutResult => ({
   rolled: waiting(task),
   reverted: undefined,

@@ -113,7 +113,7 @@ const taskOf = (
           name: host.name,
           votes: true,
           version: '',
-          roll: !isDone(host),
+          needsChange: !isDone(host),
         })),
         act: 'defragment',
         clusterId: CLUSTER_ID,

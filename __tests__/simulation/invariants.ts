@@ -95,7 +95,7 @@ const atSuccess = (cluster: Cluster, { task }: Ended): string[] =>
     const electing =
       !cluster.leader && hosts.some(({ files, process }) => files.behaviour === 'crashes' && !process)
     const bad = host.files.behaviour === 'crashes' || electing
-    const rolled = task.members.some(({ name, roll }) => roll && name === host.name)
+    const rolled = task.members.some(({ name, needsChange }) => needsChange && name === host.name)
     return cluster.isHealthy(host) || bad
       ? []
       : [`convergence: ${host.name} is not healthy after success (rolled: ${rolled})`]
@@ -178,7 +178,7 @@ const rolledBackHasOldFiles = ({ hosts }: Cluster, { result, before }: Ended): s
 const inOrder = ({ done, leader, kind, task, sentence }: Ended): string[] => {
   const restarts = done.filter(({ name }) => name === 'restart')
   const names = restarts.map(({ member }) => member)
-  const expected = task.members.filter(({ roll }) => roll).map(({ name }) => name)
+  const expected = task.members.filter(({ needsChange }) => needsChange).map(({ name }) => name)
   return [
     ...(kind === 'rolled' ? [] : [`an undisturbed roll ended as ${kind}: ${sentence}`]),
     ...(names.length === expected.length && new Set(names).size === names.length

@@ -76,15 +76,15 @@ export const planAndApply = async (
       name: host.name,
       votes: true,
       version,
-      roll: false,
-      ...(worksOf(cluster, host) === 'no' ? { isOld: true as const } : {}),
+      needsChange: false,
+      ...(worksOf(cluster, host) === 'no' ? { hasOutdatedMembership: true as const } : {}),
     })
     const staying = hosts.filter((host) => host.seat === 'voter' && !moving.includes(host))
     const members: RolloutTask['members'] = [
       ...staying.map(taskOf),
       ...moving.map((host) => ({
         ...taskOf(host),
-        roll: true,
+        needsChange: true,
         ...(act === 'join' ? { joins: peerUrlOf(host.name) } : { leaves: host.memberId }),
       })),
     ]
@@ -127,7 +127,12 @@ export const planAndApply = async (
   const finishTurns = (): Promise<void> => {
     const members = hosts
       .filter(({ seat }) => seat === 'voter')
-      .map((host) => ({ name: host.name, votes: true, version, roll: [...down, ...going].includes(host) }))
+      .map((host) => ({
+        name: host.name,
+        votes: true,
+        version,
+        needsChange: [...down, ...going].includes(host),
+      }))
     return finishTurnsStage({ members, clusterId: CLUSTER_ID, minorUpgrade: false }, policy, driver, signal)
   }
   const acts: Readonly<Record<Kind, () => Promise<void>>> = {

@@ -7,12 +7,12 @@ export const CLUSTER_ID = 'c0ffee'
 
 /**
  * Returns what the engine can observe. Host details of a serving member are included only if it is in
- * `closely`. This uses plain literals, because it runs a few hundred times in each scenario.
+ * `queryHosts`. This uses plain literals, because it runs a few hundred times in each scenario.
  */
-export const viewOf = (cluster: Cluster, closely?: readonly string[]): ClusterView => {
+export const viewOf = (cluster: Cluster, queryHosts?: readonly string[]): ClusterView => {
   const members = cluster.hosts.map((host) => {
     const view = memberView(cluster, host)
-    const isAsked = (closely?.includes(host.name) ?? true) || !view.ready
+    const isAsked = (queryHosts?.includes(host.name) ?? true) || !view.ready
     return isAsked ? view : { ...view, ...UNASKED }
   })
   const told = members.some(({ ready }) => ready)

@@ -170,16 +170,16 @@ const deploy = async (
   const members = first.members.map((member, index) => ({
     ...member,
     // This step gets the task of a roll, which starts members that are down if the others have a quorum.
-    roll: first.clusterId !== '' && cluster.hosts[index]!.activeState !== 'active',
+    needsChange: first.clusterId !== '' && cluster.hosts[index]!.activeState !== 'active',
   }))
   const isLeft = members.some(({ unconfirmed }) => unconfirmed)
-  const undone = isLeft ? await settle({ ...first, members }, policy, run) : []
+  const rolledBack = isLeft ? await settle({ ...first, members }, policy, run) : []
   const rolled: string[] = []
   for (let step = 0; step < 2; step++) {
     const task = taskOf(cluster)
-    if (!task.members.some(({ roll }) => roll)) break
+    if (!task.members.some(({ needsChange }) => needsChange)) break
     for (const host of cluster.hosts) host.prepared = true
-    rolled.push(...(await renew({ ...task, undone }, policy, run)).rolled)
+    rolled.push(...(await renew({ ...task, rolledBack }, policy, run)).rolled)
   }
   return { rolled, reverted: undefined, untouched: [] }
 }
@@ -198,7 +198,7 @@ const taskOf = ({ hosts, leader }: Cluster): RolloutTask => {
       name: host.name,
       votes: true,
       version: '',
-      roll: repairs ? isCutOff(host) : host.files !== host.staged,
+      needsChange: repairs ? isCutOff(host) : host.files !== host.staged,
       cutOff: isCutOff(host),
       unconfirmed: host.timerAt !== undefined,
     })),

@@ -62,7 +62,7 @@ export const simulate = async (
       if (!now) return { rolled: [], reverted: undefined, untouched: [] }
       await finishTurnsStage(now, policy, driver, signal)
       for (const host of cluster.hosts) host.prepared = true
-      return engine({ ...now, undone }, policy, driver, signal)
+      return engine({ ...now, rolledBack: undone }, policy, driver, signal)
     })
     endings.push(ended.kind)
     story.push(...storyOf(ended))
@@ -140,9 +140,9 @@ const taskOf = (
     name: host.name,
     votes: true,
     version: stage.held.has(host) ? host.staged.version : to,
-    roll: host.files !== host.staged || host.process?.build !== host.staged,
+    needsChange: host.files !== host.staged || host.process?.build !== host.staged,
   }))
-  const left = cluster.hosts.filter((_, index) => members[index]!.roll)
+  const left = cluster.hosts.filter((_, index) => members[index]!.needsChange)
   const isSettled = cluster.hosts.every(({ timerAt }) => timerAt === undefined)
   if (left.length === 0 && isSettled && !hasTurnsToFinish(cluster.turns, hooks)) return undefined
   const minorUpgrade =

@@ -23,7 +23,7 @@ export interface Done {
   readonly leader: string
   readonly cancelled: boolean
   /** For an observation: the number of hosts whose details it requested. */
-  readonly closely?: number
+  readonly queryHosts?: number
 }
 
 /** One run's view of the model, through connections that can fail and a runner that can die. */
@@ -76,7 +76,7 @@ export const startRun = (
     cluster.advance(Math.max(0, end - cluster.now))
   }
 
-  const call = async <T>(name: string, member: string, effect: () => T, closely?: number): Promise<T> => {
+  const call = async <T>(name: string, member: string, effect: () => T, queryHosts?: number): Promise<T> => {
     const kinds = faults.filter((fault) => fault.call === calls + 1).map(({ kind }) => kind)
     if (++calls > MAX_CALLS) {
       cluster.violations.push('the engine never ends')
@@ -98,7 +98,7 @@ export const startRun = (
       at: cluster.now,
       cancelled: controller.signal.aborted,
       leader: cluster.leader?.name ?? '',
-      ...(closely === undefined ? {} : { closely }),
+      ...(queryHosts === undefined ? {} : { queryHosts }),
     })
     pass(5 + random() * 20)
     if (kinds.includes('die-after')) return dead()
@@ -168,7 +168,7 @@ export const startRun = (
       if (kinds.includes('cancel')) controller.abort()
       pass(kinds.includes('cancel') && wake ? ms / 2 : ms)
     },
-    observe: async (closely) => {
+    observe: async (queryHosts) => {
       let at = 0
       let healthy: readonly string[] = []
       let voting: readonly string[] = []
@@ -178,9 +178,9 @@ export const startRun = (
         led = cluster.leader?.life
         healthy = cluster.hosts.filter((host) => cluster.isHealthy(host)).map(({ name }) => name)
         voting = cluster.hosts.filter(({ process }) => process?.voting).map(({ name }) => name)
-        return viewOf(cluster, closely)
+        return viewOf(cluster, queryHosts)
       }
-      const view = await call('observe', '', see, closely?.length ?? cluster.hosts.length)
+      const view = await call('observe', '', see, queryHosts?.length ?? cluster.hosts.length)
       cluster.turns.observed(healthy, at)
       lookedAt = at
       unsettled = false

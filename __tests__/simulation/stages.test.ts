@@ -30,7 +30,7 @@ it('the simulation catches an engine that restarts more members than stop-after 
     { ...threeMembers('3.6.14', [QUIET]), stages: [1] },
     (task, ...rest) =>
       rollingRestartEngine(
-        { ...task, members: task.members.map((member) => ({ ...member, roll: true })) },
+        { ...task, members: task.members.map((member) => ({ ...member, needsChange: true })) },
         ...rest,
       ),
   )

@@ -95,13 +95,13 @@ export const finishTurnsStage = async (
   driver: ClusterDriver,
   signal: AbortSignal,
 ): Promise<void> => {
-  const staying = task.members.filter(({ roll }) => !roll)
+  const staying = task.members.filter(({ needsChange }) => !needsChange)
   const members = [...driver.turns.unfinished.values()]
     .filter((turn) => canAdvanceTurn(turn, policy.hasAfterHook ?? false))
     .filter(({ member, act }) => act === 'remove' || staying.some(({ name }) => name === member))
     .map(({ member }) => member)
   if (members.length === 0) return
   const engine = defineEngine((work) => finishEarlierTurns(work, members))
-  const idle = task.members.map((member) => ({ ...member, roll: false }))
+  const idle = task.members.map((member) => ({ ...member, needsChange: false }))
   await engine({ ...task, members: idle }, policy, driver, signal, DEFAULT_RULES)
 }

@@ -28,7 +28,7 @@ const closedByReboots = async (fault: Fault, hooks: boolean): Promise<readonly s
   for (const faults of [[fault], [], []]) {
     const { driver, signal, died } = startRun(cluster, { ...QUIET, faults, hooks }, () => 0.5)
     const health = simulatedHealthHosts(driver, markers, (member) => portReading(!isClosed(member)))
-    const members = task.members.map((member) => ({ ...member, roll: !isClosed(member.name) }))
+    const members = task.members.map((member) => ({ ...member, needsChange: !isClosed(member.name) }))
     const engine = restartEngine({
       isDue: () => Promise.resolve(true),
       openTurn: (member) => driver.audit(member, ''),

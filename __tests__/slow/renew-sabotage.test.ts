@@ -22,8 +22,8 @@ const withoutRollback = withCalls(() => ({ rollBack: () => Promise.resolve() }))
 
 const withoutConfirmation = withCalls((driver) => ({
   disarm: () => Promise.resolve('confirmed'),
-  observe: async (closely) => {
-    const view = await driver.observe(closely)
+  observe: async (queryHosts) => {
+    const view = await driver.observe(queryHosts)
     return { ...view, members: view.members.map((member) => ({ ...member, armed: false })) }
   },
 }))
@@ -50,7 +50,10 @@ const withoutStop: Renew = (task, policy, run) =>
   ENGINES.renew(task, policy, run).catch((error: unknown) => {
     if (!(error instanceof RolloutFailure) || error.result.reverted === undefined) throw error
     const { untouched } = error.result
-    const members = task.members.map((member) => ({ ...member, roll: untouched.includes(member.name) }))
+    const members = task.members.map((member) => ({
+      ...member,
+      needsChange: untouched.includes(member.name),
+    }))
     return withoutStop({ ...task, members }, policy, run)
   })
 

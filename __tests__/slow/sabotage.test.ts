@@ -23,7 +23,9 @@ const leaderFirst: Engine = (task, policy, driver, signal) =>
     nextMember: (view, asked, done, unhealthy) => {
       const next = nextMember(view, asked, done, unhealthy)
       const leader = findLeader(view)?.name
-      const waits = asked.members.some(({ name, roll }) => roll && name === leader && !done.includes(name))
+      const waits = asked.members.some(
+        ({ name, needsChange }) => needsChange && name === leader && !done.includes(name),
+      )
       return next.kind === 'next' && waits && leader !== undefined ? { ...next, member: leader } : next
     },
   })
@@ -54,7 +56,9 @@ const withoutStop: Engine = async (task, policy, driver, signal) => {
     const view = await driver.observe()
     const members: RolloutTask['members'] = task.members.map((member) => {
       const version = view.members.find(({ name }) => name === member.name)?.status?.version
-      return member.name === failed ? { ...member, roll: false, version: version ?? member.version } : member
+      return member.name === failed
+        ? { ...member, needsChange: false, version: version ?? member.version }
+        : member
     })
     return withoutStop({ ...task, members }, policy, driver, signal)
   }

@@ -25,13 +25,13 @@ import {
  */
 export const observeOverSsh = async (
   hosts: ObservationTargets,
-  closely?: readonly string[],
+  queryHosts?: readonly string[],
 ): Promise<ClusterView> => {
   const { members } = hosts
   const pending = members.map((member) => startQueries(hosts, member))
   const observing = Promise.all(
     members.map((member, index) => {
-      const queriesHost = closely?.includes(member.name) ?? true
+      const queriesHost = queryHosts?.includes(member.name) ?? true
       return observeMember(hosts, member, pending[index]!, queriesHost)
     }),
   )

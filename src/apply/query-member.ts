@@ -231,11 +231,11 @@ const runEtcdctlFrom = <T>(
 }
 
 /** Waits for an answer, and turns a timeout, an error or a missing session (undefined) into a reason. */
-const answerInTime = async <T>(engine: Promise<Answer<T>> | undefined): Promise<Answer<T>> => {
-  if (!engine) return { ok: false, reason: NO_SESSION }
+const answerInTime = async <T>(pending: Promise<Answer<T>> | undefined): Promise<Answer<T>> => {
+  if (!pending) return { ok: false, reason: NO_SESSION }
   const late = sleep(ANSWER_MS, { ok: false as const, reason: 'its host does not answer' }, UNREF)
   try {
-    return await Promise.race([engine, late])
+    return await Promise.race([pending, late])
   } catch (error) {
     return { ok: false, reason: errorClause(error) }
   }

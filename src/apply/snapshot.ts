@@ -97,7 +97,7 @@ export interface SnapshotToVerify {
   /** The newest revision in the snapshot, in decimal. */
   readonly revision: string
   /** With `unsure`, only the member's current data can show whether the snapshot lacks something. */
-  readonly age: Exclude<Freshness, object>
+  readonly freshness: Exclude<Freshness, object>
   /** The input `snapshot-verify`. With `digest`, the test restore runs only if `freshness` is `unsure`. */
   readonly verify: SnapshotPolicy['verify']
   /** Time limit for each step that reads the whole snapshot. */
@@ -121,7 +121,7 @@ type KeyHash = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
  * data.
  */
 export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Promise<string> => {
-  const { site, access, scratchPair, saved, revision, age, verify, stepMs } = snapshot
+  const { site, access, scratchPair, saved, revision, freshness, verify, stepMs } = snapshot
   const fail = (why: string, step: NextStep, kinds?: readonly string[]): Failure =>
     new TestRestoreFailure({
       kinds,
@@ -138,7 +138,7 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
     )
   // The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
   // it has compacted to (observe/data.ts), but it can always hash its newest one.
-  const known = age === 'right' ? await hashAt(revision) : undefined
+  const known = freshness === 'right' ? await hashAt(revision) : undefined
   const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(LATEST_REVISION)
   const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision)
   const [member, at] = isNewest ? [newest, LATEST_REVISION] : [known, revision]
@@ -201,7 +201,7 @@ export interface AnswersAround {
  * or the revision leaves doubt. Returns the revision of the test restore, if any. Throws Failure.
  */
 export const requireSnapshotMatchesMember = async (
-  snapshot: Omit<SnapshotToVerify, 'age'>,
+  snapshot: Omit<SnapshotToVerify, 'freshness'>,
   { before, after }: AnswersAround,
 ): Promise<string | undefined> => {
   const { site, access, saved, revision, verify, stepMs } = snapshot
@@ -218,19 +218,19 @@ export const requireSnapshotMatchesMember = async (
     )
     return valueOrThrow(hashKvAnswer(result, access.endpoint)).compactRevision
   }
-  const age = await checkSnapshotRevision(revision, {
+  const freshness = await checkSnapshotRevision(revision, {
     before,
     after: valueOrThrow(after).revision,
     compacted,
   })
-  if (typeof age !== 'object') {
-    return verify === 'restore' || age === 'unsure'
-      ? requireTestRestoreMatches({ ...snapshot, age })
+  if (typeof freshness !== 'object') {
+    return verify === 'restore' || freshness === 'unsure'
+      ? requireTestRestoreMatches({ ...snapshot, freshness })
       : undefined
   }
   throw fail(
     'the snapshot does not match the data of its member',
-    age.wrong,
+    freshness.wrong,
     retryAfter(
       `check whether another program writes to ${parentOf(parentOf(saved))} or has replaced etcdctl on that host`,
     ),
@@ -316,9 +316,9 @@ const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/
  * test failed. The user has not asked for the test, so only damage makes it throw Failure.
  */
 const searchForDamage = (
-  snapshot: Omit<SnapshotToVerify, 'age'>,
+  snapshot: Omit<SnapshotToVerify, 'freshness'>,
 ): Promise<{ readonly proven?: string; readonly unchecked?: string }> =>
-  requireTestRestoreMatches({ ...snapshot, age: 'right' }).then(
+  requireTestRestoreMatches({ ...snapshot, freshness: 'right' }).then(
     (proven) => ({ proven }),
     (error: unknown) => {
       if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED_KIND)) throw error

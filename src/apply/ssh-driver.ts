@@ -215,7 +215,7 @@ export interface SshDriverOptions {
   /** Members that are down and being removed. Hooks run for them, but their health is not checked. */
   readonly gone?: readonly Member[]
   /** Members whose address changes, at the old address where they respond until their restart. */
-  readonly places?: readonly Member[]
+  readonly atOldAddresses?: readonly Member[]
   /** The sites, in any order. A member without one cannot be changed, and is observed from other hosts. */
   readonly sites: readonly Site[]
   /** Time that etcd works on a request before it gives up. */
@@ -243,7 +243,7 @@ export interface SshDriverOptions {
 export const sshDriver = ({
   members,
   gone = [],
-  places = [],
+  atOldAddresses = [],
   sites,
   requestMs,
   gatewayOf = () => undefined,
@@ -262,13 +262,13 @@ export const sshDriver = ({
     return site
   }
   /** The old addresses of members that have not been restarted yet. */
-  const oldAddresses = new Map(places.map((member) => [member.name, member]))
+  const oldAddresses = new Map(atOldAddresses.map((member) => [member.name, member]))
   const onRestarted = (name: string): void => {
     oldAddresses.delete(name)
     loopbackOf(name)?.reconnect()
   }
   const onRolledBack = (name: string): void => {
-    const atOldAddress = places.find((member) => member.name === name)
+    const atOldAddress = atOldAddresses.find((member) => member.name === name)
     if (atOldAddress) oldAddresses.set(name, atOldAddress)
     loopbackOf(name)?.reconnect()
   }
@@ -303,7 +303,7 @@ export const sshDriver = ({
   return {
     now: () => performance.now(),
     sleep: (ms, wake) => pause(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
-    observe: (closely) => observeOverSsh({ ...targets, members: currentMembers() }, closely),
+    observe: (queryHosts) => observeOverSsh({ ...targets, members: currentMembers() }, queryHosts),
     hashKv: (revision, pace, queried) => compareHashes(queried, dataQueries, { revision, pace }),
     moveLeader: (from, to) =>
       moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),

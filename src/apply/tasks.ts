@@ -71,7 +71,7 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
       repairedLinks: linksRepairedByRestart(desired, observed, member),
       version: versionAfter({ desired, observed, plan }, member),
       quotaBytes: databaseQuota(desired, member.name),
-      roll: rolling.includes(member.name),
+      needsChange: rolling.includes(member.name),
       unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
       ...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
       ...outdatedListField(observed, member.name),
@@ -84,7 +84,7 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
     // A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
     ...(plan.rollout && { leftOut: otherListedIds(desired.members, observed) }),
     clusterId: cluster?.clusterId ?? '',
-    full: membersNearQuota(observed),
+    nearQuota: membersNearQuota(observed),
     minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
   }
 }
@@ -101,7 +101,7 @@ export const unconfirmedChangesTask = (input: TaskInput): RolloutTask => {
     // A marked member is rolled back. One that is held back must not keep new files for its next start.
     members: task.members.map((member) => ({
       ...member,
-      roll: member.roll || isHeldBack(input.plan, member.name),
+      needsChange: member.needsChange || isHeldBack(input.plan, member.name),
     })),
     ...(bringsMembersBack(input.plan) ? { act: 'renew' as const } : {}),
   }
@@ -126,7 +126,7 @@ export const renewalTask = (
       votes: isVoter(observed, member),
       // Any version will do: the process must only stay the same, and a rollout may have upgraded it.
       version: '',
-      roll: renewal !== undefined,
+      needsChange: renewal !== undefined,
       wasDown: isMemberDown(observed, member),
       cutOff: renewal?.cutOff ?? false,
       unconfirmed: hasUnconfirmedChangeOn(observed, name),
@@ -136,7 +136,7 @@ export const renewalTask = (
   act: 'renew',
   leftOut: otherListedIds(members, observed),
   clusterId: observed.cluster?.clusterId ?? '',
-  full: membersNearQuota(observed),
+  nearQuota: membersNearQuota(observed),
   minorUpgrade: false,
 })
 
@@ -149,12 +149,12 @@ export const defragmentTask = (
     name: member.name,
     votes: isVoter(observed, member),
     version: '',
-    roll: items.some((item) => item.member === member.name),
+    needsChange: items.some((item) => item.member === member.name),
     ...outdatedListField(observed, member.name),
   })),
   act: 'defragment',
   clusterId: observed.cluster?.clusterId ?? '',
-  full: membersNearQuota(observed),
+  nearQuota: membersNearQuota(observed),
   minorUpgrade: false,
 })
 
@@ -183,7 +183,7 @@ export const memberTask = (
         name: member.name,
         votes: isVoter(observed, member),
         version: stayingVersion,
-        roll: false,
+        needsChange: false,
         ...outdatedListField(observed, member.name),
       })),
       ...moving.map(({ member, ...how }) => ({
@@ -191,14 +191,14 @@ export const memberTask = (
         ...how,
         votes: act !== 'join' && isVoter(observed, member),
         version: act === 'join' ? versionAtJoin(hostOf(observed, member), version) : stayingVersion,
-        roll: true,
+        needsChange: true,
         // A joining member starts with empty data, so its member list cannot be outdated.
         ...(act === 'join' ? {} : outdatedListField(observed, member.name)),
       })),
     ],
     act,
     clusterId: observed.cluster?.clusterId ?? '',
-    full: membersNearQuota(observed),
+    nearQuota: membersNearQuota(observed),
     minorUpgrade: false,
   }
 }
@@ -213,8 +213,13 @@ const processField = (
 }
 
 /** A member whose raft uses an outdated member list must not lead. */
-const outdatedListField = (observed: Observed, name: string): Pick<RolloutTask['members'][number], 'isOld'> =>
-  membersWithOutdatedList(observed).some(({ member }) => member === name) ? { isOld: true } : {}
+const outdatedListField = (
+  observed: Observed,
+  name: string,
+): Pick<RolloutTask['members'][number], 'hasOutdatedMembership'> =>
+  membersWithOutdatedList(observed).some(({ member }) => member === name)
+    ? { hasOutdatedMembership: true }
+    : {}
 
 const isVoter = ({ cluster }: ApplyContext['observed'], { peerUrl }: Member): boolean =>
   (cluster && findListedMember(cluster, peerUrl))?.isLearner !== true

@@ -25,7 +25,7 @@ export const findCrashBlocker = (
   engine: EngineState,
   turn: Turn,
 ):
-  | (Pick<StopReason, 'what' | 'blames' | 'kinds' | 'next' | 'nextRun'> & { readonly why: string })
+  | (Pick<StopReason, 'what' | 'blamedMember' | 'kinds' | 'next' | 'nextRun'> & { readonly why: string })
   | undefined => {
   const [member] = engine.crashWatch.crashed
   if (member === undefined || (turn.unhealthy.length > 0 && !engine.task.minorUpgrade)) return undefined
@@ -35,7 +35,7 @@ export const findCrashBlocker = (
   return {
     what: `${turn.member} was not touched`,
     why: `etcd on ${member} has crashed since its ${change}`,
-    blames: member,
+    blamedMember: member,
     kinds: ['crashed-since-change'],
     ...(upgradesFrom === undefined && !stagesSettings
       ? { next: `find the cause in the journal of ${member}, then ${RUN_AGAIN}`, nextRun: {} }

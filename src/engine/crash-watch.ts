@@ -33,8 +33,8 @@ export class CrashWatch {
    * Observes the cluster as `ClusterDriver.observe` does. Also queries the host of a watched member, unless
    * its metrics show that its process is still the same.
    */
-  async observe(driver: ClusterDriver, closely: readonly string[] | undefined): Promise<ClusterView> {
-    const view = await this.#query(driver, closely)
+  async observe(driver: ClusterDriver, queryHosts: readonly string[] | undefined): Promise<ClusterView> {
+    const view = await this.#query(driver, queryHosts)
     // A restart by hand or a reboot resets the counter, so only the journal shows a crash before it.
     for (const { name, status } of view.members) {
       if (!status || !this.#replaced.has(name) || this.crashed.has(name)) continue
@@ -44,12 +44,12 @@ export class CrashWatch {
     return view
   }
 
-  async #query(driver: ClusterDriver, closely: readonly string[] | undefined): Promise<ClusterView> {
-    if (closely === undefined) return this.#record(await driver.observe())
+  async #query(driver: ClusterDriver, queryHosts: readonly string[] | undefined): Promise<ClusterView> {
+    if (queryHosts === undefined) return this.#record(await driver.observe())
     const withoutStartTime = [...this.#watched].filter(
       (name) => this.#known.get(name)?.startedAt === undefined,
     )
-    const hosts = [...new Set([...closely, ...withoutStartTime])]
+    const hosts = [...new Set([...queryHosts, ...withoutStartTime])]
     const view = this.#record(await driver.observe(hosts))
     const restarted = view.members
       .filter(({ name, status }) => status && this.#watched.has(name) && !hosts.includes(name))

@@ -55,7 +55,7 @@ export const defragmentMember: MemberChange = async (engine, { member }, before)
     const what = cancelled
       ? `${describeAbort(engine.signal)} before it was seen to be healthy again`
       : `${member} has not been healthy since it was defragmented`
-    throw rolloutFailure(engine, { what, ...refusalFacts(verdict), member, inHand: true, cancelled })
+    throw rolloutFailure(engine, { what, ...refusalFacts(verdict), member, wasTouched: true, cancelled })
   }
   const sizeAfter = databaseSize(after, member) ?? dbSize
   engine.changed.push(member)
@@ -85,7 +85,7 @@ export const checkBeforeOutage = async (
       ? { ok: false, reason: 'it has become the leader again', member, final: true }
       : checkOthers(view, index)
   }
-  const wait = { until: driver.now() + policy.timeoutMs, closely: [member] }
+  const wait = { until: driver.now() + policy.timeoutMs, queryHosts: [member] }
   const { verdict, view, cancelled } = await waitFor(engine, check, wait)
   if (cancelled) throw cancelledBefore(engine, `${member} was touched`)
   if (verdict.ok) return view ?? before
@@ -139,7 +139,7 @@ const explainInterruption = async (
     member,
     cause,
     cancelled,
-    inHand: true,
+    wasTouched: true,
     state: waited.verdict.ok
       ? `it is healthy${size}`
       : waited.verdict.condition === 'same process'

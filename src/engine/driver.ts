@@ -130,7 +130,7 @@ export interface ClusterDriver {
    *
    * Unreachable members are included with a reason. Throws only if nothing can be queried at all.
    */
-  observe(closely?: readonly string[]): Promise<ClusterView>
+  observe(queryHosts?: readonly string[]): Promise<ClusterView>
   /** Compares the members' key hashes as the health check does. The first try is at `revision`. */
   hashKv(
     revision: string,
@@ -267,7 +267,7 @@ export interface RolloutTask {
     /** The version that it must serve afterwards; empty means any. */
     readonly version: string
     /** True if it needs the change. Other members only take part in the gates. */
-    readonly roll: boolean
+    readonly needsChange: boolean
     /**
      * True if an earlier run's rollback timer was running when the task was built. The timer may fire before
      * the rollout begins, and the host then undoes what this task relies on.
@@ -294,18 +294,18 @@ export interface RolloutTask {
     /** The ID of a member that is to be removed. */
     readonly leaves?: string
     /** Set if its raft has an outdated membership. It must not lead, because it would ignore new members. */
-    readonly isOld?: true
+    readonly hasOutdatedMembership?: true
   }[]
   /** The kind of change; default `roll`. `renew` replaces keys and certificates without a restart. */
   readonly act?: TurnAction | 'renew'
   /** The IDs of members that the plan has left out, such as a learner. The member list may have them. */
   readonly leftOut?: readonly string[]
   /** Members that this run has already rolled back because an earlier run left them unconfirmed. */
-  readonly undone?: readonly string[]
+  readonly rolledBack?: readonly string[]
   /** The cluster ID; empty if it is unknown because there is no quorum. */
   readonly clusterId: string
   /** Members whose database is so near its quota that the action must not write. */
-  readonly full?: readonly string[]
+  readonly nearQuota?: readonly string[]
   /** The version that a rollback of the whole upgrade returns to; absent unless the rollout is an upgrade. */
   readonly upgradesFrom?: string | undefined
   /** True if settings are rolled out in stages. After a crash, the next plan is then refused too. */

@@ -69,7 +69,7 @@ const requireDependents = async (engine: EngineState, member: string): Promise<v
   enterPhase(engine, member, 'other services')
   const down = await engine.driver.dependentsDown(member).catch((cause: unknown) => [errorClause(cause)])
   if (down.length === 0) return
-  throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true })
+  throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, member, why: down.join(', '), skipJournal: true })
 }
 
 /**
@@ -117,6 +117,6 @@ const requireHealthyBeforeHook = async (engine: EngineState, member: string): Pr
     what: `${member} is not healthy, so the turn that an earlier run began cannot be finished`,
     member,
     why: await whyUnhealthy(engine, member, verdict.reason, view),
-    shown: true,
+    skipJournal: true,
   })
 }

@@ -118,7 +118,7 @@ export const startLearnerAndCatchUp = async (
     const busyMs = timeForDatabase(findLeader(before)?.status?.dbSize ?? 0)
     const waited = await waitFor(engine, learnerCheck(engine, member), {
       until: driver.now() + busyMs + policy.timeoutMs,
-      closely: [member],
+      queryHosts: [member],
     })
     if (waited.verdict.ok) return
     if (waited.cancelled) throw cancelledBefore(engine, `${member} had caught up; ${STILL_A_LEARNER}`)
@@ -129,7 +129,7 @@ export const startLearnerAndCatchUp = async (
       what: `${member} did not catch up with the others`,
       member,
       why,
-      shown: true,
+      skipJournal: true,
       state: STILL_A_LEARNER,
       ...(isCopying && waitLongerAdvice(`${member} was still copying the data`)),
     })
@@ -265,7 +265,7 @@ export const createMoveEngine = (move: MoveMember) =>
             what: `${member} could not be moved`,
             member,
             ...causeFacts(cause),
-            inHand: true,
+            wasTouched: true,
             cause,
           })
         }
@@ -315,7 +315,9 @@ const nextChange = (
   done: readonly string[],
   unhealthy: readonly Unhealthy[],
 ): NextMember => {
-  const waiting = members.filter(({ name, roll }) => roll && !done.includes(name)).map(({ name }) => name)
+  const waiting = members
+    .filter(({ name, needsChange }) => needsChange && !done.includes(name))
+    .map(({ name }) => name)
   if (waiting.length === 0) return { kind: 'finished' }
   const taskFor = (name: string) => members.find((member) => member.name === name)!
   const unhealthyInCluster = unhealthy.filter(({ member }) => !isOutsideCluster(taskFor(member), done))

@@ -250,7 +250,7 @@ const regressionFacts = (
   return {
     what: `a new problem appeared after its ${wordingFor(engine.task).noun}`,
     member,
-    shown: true,
+    skipJournal: true,
     why: regressions.map(causeWithEvidence).join('; '),
     kinds: [...new Set(regressions.map(({ kind }) => kind))],
     next: `${next}; if the new state is intended, first run on that host as root: ${shell`rm ${marker}`}`,

@@ -45,7 +45,7 @@ const nextRenewal = (
   done: readonly string[],
   unhealthy: readonly Unhealthy[],
 ): NextMember => {
-  const waiting = task.members.filter(({ name, roll }) => roll && !done.includes(name))
+  const waiting = task.members.filter(({ name, needsChange }) => needsChange && !done.includes(name))
   if (waiting.length === 0) return { kind: 'finished' }
   const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && !isHostUnreachable(view, name))
   if (cutOff) return { kind: 'next', member: cutOff.name }
@@ -116,7 +116,7 @@ const gateBeforeRenewal = async (engine: EngineState, { member, unhealthy }: Tur
   const check = wasCutOff(engine, member)
     ? () => ({ ok: true }) as const
     : preChangeCheck(engine, member, unhealthy)
-  const { verdict, view, cancelled } = await waitFor(engine, check, { until, closely: [member] })
+  const { verdict, view, cancelled } = await waitFor(engine, check, { until, queryHosts: [member] })
   if (cancelled) throw cancelledBefore(engine, `${member} was touched`)
   if (verdict.ok && view) return view
   throw rolloutFailure(engine, {
@@ -205,14 +205,14 @@ const soakOrRollBack = async (
       const verdict = checkItself(latest, index)
       return verdict.ok ? checkOthers(latest, index) : verdict
     },
-    { until, steadyMs: policy.soakMs, closely: [member], onCancel: 'finish' },
+    { until, steadyMs: policy.soakMs, queryHosts: [member], onCancel: 'finish' },
   )
   if (verdict.ok) return
   throw await rollBackAndExplain(engine, pending, {
     what: cancelled
       ? `${describeAbort(engine.signal)} before it was confirmed`
       : `${member} did not stay healthy with its new certificate`,
-    ...(cancelled ? {} : { why: describeRefusal(verdict, member), blames: verdict.member }),
+    ...(cancelled ? {} : { why: describeRefusal(verdict, member), blamedMember: verdict.member }),
     seen: view,
     started: false,
   })

@@ -73,7 +73,8 @@ const callOrStop = async <T>(engine: EngineState, stop: StopReason, call: () => 
   try {
     return await call()
   } catch (cause) {
-    if (engine.signal.aborted && !stop.inHand) throw cancelledBefore(engine, 'the next member was touched')
+    if (engine.signal.aborted && !stop.wasTouched)
+      throw cancelledBefore(engine, 'the next member was touched')
     const kinds = cause instanceof Failure ? cause.facts.kinds : undefined
     const cancelled = engine.signal.aborted
     throw rolloutFailure(engine, { ...stop, ...causeFacts(cause), ...(kinds && { kinds }), cancelled, cause })
@@ -85,14 +86,14 @@ const restartOrReboot =
   async (engine, { member, unhealthy }, before) => {
     const { driver, task, signal } = engine
     const { done } = wordingFor(task)
-    await callOrStop(engine, { what: `${member} was not ${done}`, member, shown: true }, () =>
+    await callOrStop(engine, { what: `${member} was not ${done}`, member, skipJournal: true }, () =>
       hosts.openTurn(member),
     )
     const view = await checkBeforeOutage(engine, member, before, unhealthy)
     const isReboot = task.act === 'reboot'
     const what = isReboot ? 'the reboot of its host is not complete' : `${member} could not be restarted`
     enterPhase(engine, member, isReboot ? 'reboot' : 'restart')
-    await callOrStop(engine, { what, member, inHand: true, shown: isReboot }, () =>
+    await callOrStop(engine, { what, member, wasTouched: true, skipJournal: isReboot }, () =>
       isReboot
         ? hosts.reboot(member, signal).finally(() => driver.noteRestart(member))
         : unhealthy.includes(member)
@@ -120,7 +121,7 @@ const requireHealthyAgain = async (engine: EngineState, member: string, oldPid?:
     return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict
   }
   const { verdict, view, cancelled } = await soakMember(engine, member, { check })
-  const stop = { member, inHand: true, shown: true, cancelled }
+  const stop = { member, wasTouched: true, skipJournal: true, cancelled }
   if (cancelled)
     throw rolloutFailure(engine, {
       ...stop,
@@ -148,7 +149,7 @@ export const closeRestartTurn = async (
   member: string,
 ): Promise<void> => {
   enterPhase(engine, member, 'other services')
-  const stop = { what: 'its progress marker could not be written', member, shown: true }
+  const stop = { what: 'its progress marker could not be written', member, skipJournal: true }
   const down = await callOrStop(engine, stop, () => hosts.closeTurn(member))
   if (down === undefined) return
   throw rolloutFailure(engine, {
@@ -172,7 +173,7 @@ export const restartEngine = (hosts: RestartHosts): Engine<RolloutResult> =>
     await oneByOneWithSameData(engine, `before the first ${noun}`, async (turn) => {
       const { member } = turn
       await beginTurn(engine, member)
-      const stop = { what: `${member} was not ${done} after before-member`, member, shown: true }
+      const stop = { what: `${member} was not ${done} after before-member`, member, skipJournal: true }
       if (await callOrStop(engine, stop, () => hosts.isDue(member)))
         await changeBetweenGates(engine, turn, restartOrReboot(hosts))
       else engine.changed.push(member)

@@ -83,7 +83,7 @@ export interface RollbackReason {
   readonly what: string
   readonly why?: string
   /** Another member that caused the failure. */
-  readonly blames?: string | undefined
+  readonly blamedMember?: string | undefined
   readonly cause?: unknown
   /** The last observation. */
   readonly seen?: ClusterView | undefined
@@ -99,23 +99,23 @@ export interface RollbackReason {
 export const rollBackAndExplain = async (
   engine: EngineState,
   pending: PendingChange,
-  { what, why: reason, blames, cause, seen, started = true }: RollbackReason,
+  { what, why: reason, blamedMember, cause, seen, started = true }: RollbackReason,
 ): Promise<RolloutFailure> => {
   const { member } = pending
   endPhase(engine, false)
   const cancelled = engine.cancelledAt !== undefined
   const isUnreachable = seen !== undefined && isHostUnreachable(seen, member)
   // A cancelled run has no time to read the journal, and before the restart there is nothing new in it.
-  const shown = started && !cancelled && !isUnreachable && reason !== undefined
-  const why = shown ? await whyUnhealthy(engine, member, reason, seen) : reason
+  const skipJournal = started && !cancelled && !isUnreachable && reason !== undefined
+  const why = skipJournal ? await whyUnhealthy(engine, member, reason, seen) : reason
   const stop = {
     what,
     why,
-    blames,
+    blamedMember,
     cause,
     member,
-    inHand: true,
-    shown,
+    wasTouched: true,
+    skipJournal,
     cancelled: cancelled && reason === undefined,
   }
   if (isPastPointOfNoReturn(engine, pending, seen)) {
@@ -137,7 +137,7 @@ export const rollBackAndExplain = async (
     const kept = (await sendConfirmation(engine, pending)) === 'confirmed'
     return rolloutFailure(engine, {
       ...stop,
-      blames: obstacle.member,
+      blamedMember: obstacle.member,
       state: `it is running and was not rolled back, because that would take a second member down while another one is unhealthy (${obstacle.reason})${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
     })
   }
@@ -183,7 +183,7 @@ const findRollbackObstacle = async (
     const isUnhealthy = unhealthy.some((each) => each.member === member) && !isHostUnreachable(view, member)
     return other === undefined || isUnhealthy ? PASSED : { ok: false, ...other, final: false }
   }
-  const wait = { until: armedUntil - RESERVE_MS, closely: [member], onCancel: 'shorten' } as const
+  const wait = { until: armedUntil - RESERVE_MS, queryHosts: [member], onCancel: 'shorten' } as const
   const { verdict, view } = await waitFor(engine, check, wait)
   if (verdict.ok || !view) return undefined
   return {
@@ -208,7 +208,7 @@ export const awaitAndDescribeRollback = async (
   const { verdict, view } = await waitFor(engine, steadyMemberCheck(engine, required), {
     until: driver.now() + policy.timeoutMs + policy.soakMs,
     ...steady,
-    closely: [member],
+    queryHosts: [member],
     onCancel: 'shorten',
   })
   await driver.audit(member, ROLLED_BACK_ENTRY).catch((error: unknown) => driver.say(errorSentence(error)))
@@ -292,7 +292,7 @@ export const resolveUnconfirmedMembers = async (
         what: STILL_UNCONFIRMED,
         why,
         member: name,
-        inHand: true,
+        wasTouched: true,
         reverted: true,
       })
     if (outcome === 'reverted') await recordRollback(engine, pending)
@@ -328,7 +328,7 @@ const resolveEarlierChange = async (
         what: STILL_UNCONFIRMED,
         why: errorClause(cause),
         member,
-        inHand: true,
+        wasTouched: true,
         state,
         cause,
       })
@@ -388,7 +388,7 @@ const confirmEarlierChange = async (
   const outcome = await sendConfirmation(engine, pending, { journalEntry, isSoaked: true })
   if (outcome !== 'unknown') return outcome
   const why = 'its host did not answer'
-  throw rolloutFailure(engine, { what: STILL_UNCONFIRMED, why, member: pending.member, inHand: true })
+  throw rolloutFailure(engine, { what: STILL_UNCONFIRMED, why, member: pending.member, wasTouched: true })
 }
 
 /** A rollback restarts the member, so if the member is serving, all other members must be healthy first. */
@@ -420,7 +420,7 @@ const rollBackEarlierChange = async (engine: EngineState, member: string): Promi
   const error = await tryRollBack(engine, member)
   if (error === undefined) return
   const what = 'an earlier run left it unconfirmed, and it could not be rolled back'
-  throw rolloutFailure(engine, { what, member, inHand: true, why: error })
+  throw rolloutFailure(engine, { what, member, wasTouched: true, why: error })
 }
 
 const recordRollback = async (engine: EngineState, pending: PendingChange): Promise<void> => {

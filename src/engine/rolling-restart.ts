@@ -54,7 +54,7 @@ const swapAndRestart: MemberChange = async (engine, turn, view) => {
       what: `${member} would not start on etcd ${target}`,
       member,
       why,
-      shown: true,
+      skipJournal: true,
       next,
     })
   }
@@ -143,7 +143,7 @@ const checkBeforeRestart = async (engine: EngineState, turn: Turn, pending: Pend
   const what = `${turn.member} was not restarted`
   const restartBy = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS
   const until = Math.min(driver.now() + policy.timeoutMs, restartBy)
-  const wait = { until, closely: [turn.member] }
+  const wait = { until, queryHosts: [turn.member] }
   // A member that was down at the start of its turn may serve again. All others must then be healthy.
   const check = (view: ClusterView, index: string | undefined): Verdict => {
     const serves = findMember(view, turn.member)?.status !== undefined
@@ -161,12 +161,12 @@ const checkBeforeRestart = async (engine: EngineState, turn: Turn, pending: Pend
     throw await rollBackAndExplain(engine, pending, {
       ...notRestarted,
       why: describeRefusal(verdict),
-      blames: verdict.member,
+      blamedMember: verdict.member,
     })
   const crash = findCrashBlocker(engine, turn)
   if (crash) {
-    const { why, blames, kinds, next, nextRun } = crash
-    const failure = await rollBackAndExplain(engine, pending, { ...notRestarted, why, blames })
+    const { why, blamedMember, kinds, next, nextRun } = crash
+    const failure = await rollBackAndExplain(engine, pending, { ...notRestarted, why, blamedMember })
     throw failure.withFacts({ kinds, next, nextRun })
   }
   if (
@@ -209,7 +209,7 @@ const gateAndConfirm = async (
   // confirmed first and soaked afterwards.
   const isLast = task.minorUpgrade && remainingMembers(engine).length === 1
   const steady = isLast ? {} : { steadyMs: policy.soakMs }
-  const common = { closely: [member], onCancel: 'finish', onPass } as const
+  const common = { queryHosts: [member], onCancel: 'finish', onPass } as const
   const waited = await waitFor(engine, check, { ...common, until, ...steady })
   if (!waited.verdict.ok)
     throw await rollBackAndExplain(engine, pending, rollbackReason(engine, member, waited))
@@ -235,9 +235,9 @@ const gateAndConfirm = async (
     throw rolloutFailure(engine, {
       what: `${member} did not stay healthy`,
       member,
-      inHand: true,
+      wasTouched: true,
       why,
-      shown: true,
+      skipJournal: true,
       state: `it was not rolled back and stays on ${required.version}: the cluster moves to ${minorOf(required.version ?? '')} once its last member serves, and rejects the previous version`,
     })
   }

@@ -156,15 +156,15 @@ export interface StopReason extends Omit<NextStep, 'next'> {
   readonly member?: string | undefined
   readonly why?: string | undefined
   /** Another member that caused the failure. Its journal is shown instead. */
-  readonly blames?: string | undefined
+  readonly blamedMember?: string | undefined
   /** The state of `member` now, as one clause. */
   readonly state?: string | undefined
   /** True if `member` was touched and is not confirmed. */
-  readonly inHand?: boolean
+  readonly wasTouched?: boolean
   /** Another member that an earlier run left unconfirmed, and that still is. */
   readonly unsettled?: string
   /** True if the member's journal is in the log already. */
-  readonly shown?: boolean
+  readonly skipJournal?: boolean
   /** True if `member` was rolled back. */
   readonly reverted?: boolean
   readonly next?: string | undefined
@@ -177,9 +177,9 @@ const FIX_AND_RESUME: NextStep = { next: `fix this problem and ${RUN_AGAIN}`, ne
 
 /** Builds the failure to throw, which also lists the members that are done, rolled back and not touched. */
 export const rolloutFailure = (engine: EngineState, stop: StopReason): RolloutFailure => {
-  const { what, member, why, state, inHand = false, reverted = false, cancelled = false, cause } = stop
+  const { what, member, why, state, wasTouched = false, reverted = false, cancelled = false, cause } = stop
   const wording = wordingFor(engine.task)
-  const touched = [...engine.rolledBackUnconfirmed, stop.unsettled, ...(inHand ? [member] : [])]
+  const touched = [...engine.rolledBackUnconfirmed, stop.unsettled, ...(wasTouched ? [member] : [])]
   const remaining = engine.task.members.filter(
     ({ name }) => remainingMembers(engine).includes(name) && !touched.includes(name),
   )
@@ -205,7 +205,7 @@ export const rolloutFailure = (engine: EngineState, stop: StopReason): RolloutFa
       state: states.join('; '),
       cause,
       kinds: stop.kinds,
-      member: stop.blames ?? (stop.shown ? undefined : member),
+      member: stop.blamedMember ?? (stop.skipJournal ? undefined : member),
       ...nextStepAfter(engine, stop),
     },
     { rolled: [...engine.changed], reverted: reverted ? member : undefined, untouched },

@@ -57,7 +57,7 @@ export const nextMember = (
   unhealthy: readonly Unhealthy[],
 ): NextMember => {
   const waiting = task.members
-    .filter(({ name, roll }) => roll && !done.includes(name))
+    .filter(({ name, needsChange }) => needsChange && !done.includes(name))
     .map(({ name }) => name)
   if (waiting.length === 0) return { kind: 'finished' }
   const repairsLinks = (candidate: string): boolean =>
@@ -165,7 +165,7 @@ export const createState = (
     deferredWatches: new Map(),
     crashWatch: new CrashWatch(task),
     changed: [],
-    rolledBackUnconfirmed: [...(task.undone ?? [])],
+    rolledBackUnconfirmed: [...(task.rolledBack ?? [])],
     cancelledAt: signal.aborted ? driver.now() : undefined,
     leaderIndex: undefined,
     cachedView: undefined,
@@ -192,7 +192,7 @@ const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDrive
     say: (line) => driver.say(line),
     writeGap: () => driver.writeGap(),
     noteRestart: (member) => driver.noteRestart(member),
-    observe: (closely) => driver.observe(closely),
+    observe: (queryHosts) => driver.observe(queryHosts),
     hook: (when, member) => driver.hook(when, member),
     ...(driver.hasCrashed && { hasCrashed: driver.hasCrashed.bind(driver) }),
     sleep: action(driver.sleep),
@@ -238,7 +238,7 @@ export interface ViewWithIndex {
   readonly view: ClusterView
   readonly index: string | undefined
   /** The members whose hosts were queried too; undefined means all. */
-  readonly closely: readonly string[] | undefined
+  readonly queryHosts: readonly string[] | undefined
 }
 
 /**
@@ -246,13 +246,16 @@ export interface ViewWithIndex {
  * hosts in `queryHosts`, by default all. Reuses the last observation if it covers those hosts and no action
  * or wait has followed. Throws if nothing can be queried.
  */
-export const observe = async (engine: EngineState, closely?: readonly string[]): Promise<ViewWithIndex> => {
-  if (engine.cachedView && coversHosts(engine.cachedView, closely)) return engine.cachedView
-  const view = await engine.crashWatch.observe(engine.driver, closely)
+export const observe = async (
+  engine: EngineState,
+  queryHosts?: readonly string[],
+): Promise<ViewWithIndex> => {
+  if (engine.cachedView && coversHosts(engine.cachedView, queryHosts)) return engine.cachedView
+  const view = await engine.crashWatch.observe(engine.driver, queryHosts)
   const index = engine.leaderIndex
   engine.leaderIndex = findLeader(view)?.status?.raftIndex ?? index
   engine.listener.observed?.(view)
-  engine.cachedView = { view, index, closely }
+  engine.cachedView = { view, index, queryHosts }
   return engine.cachedView
 }
 
@@ -280,12 +283,16 @@ export const markConfirmedInCache = (engine: EngineState, member: string): void 
   engine.cachedView = { ...engine.cachedView, view: { ...view, members } }
 }
 
-const coversHosts = ({ closely: seen }: ViewWithIndex, closely: readonly string[] | undefined): boolean =>
-  seen === undefined || (closely?.every((name) => seen.includes(name)) ?? false)
+const coversHosts = (
+  { queryHosts: seen }: ViewWithIndex,
+  queryHosts: readonly string[] | undefined,
+): boolean => seen === undefined || (queryHosts?.every((name) => seen.includes(name)) ?? false)
 
 /** Returns the members that need no more work: changed by this run, or up to date already. */
 export const doneMembers = ({ task, changed }: EngineState): readonly string[] =>
-  task.members.filter(({ name, roll }) => !roll || changed.includes(name)).map(({ name }) => name)
+  task.members
+    .filter(({ name, needsChange }) => !needsChange || changed.includes(name))
+    .map(({ name }) => name)
 
 export const remainingMembers = (engine: EngineState): readonly string[] => {
   const done = doneMembers(engine)
@@ -303,8 +310,8 @@ export const successResult = ({ changed }: EngineState): RolloutResult => ({
  * first member's change and after the last, because an earlier run may have left a rollback timer. In between
  * none are, because the locks keep other runs out.
  */
-export const hostsToQuery = (engine: EngineState): { readonly closely?: readonly string[] } =>
-  engine.changed.length > 0 && remainingMembers(engine).length > 0 ? { closely: [] } : {}
+export const hostsToQuery = (engine: EngineState): { readonly queryHosts?: readonly string[] } =>
+  engine.changed.length > 0 && remainingMembers(engine).length > 0 ? { queryHosts: [] } : {}
 
 /** Returns the version that a member must serve afterwards; empty means any. */
 export const targetVersion = ({ task }: EngineState, member: string): string =>

@@ -121,12 +121,12 @@ export const confirmSwap = async (
   if (outcome === 'confirmed') return
   if (outcome === 'reverted') {
     const state = await awaitAndDescribeRollback(engine, pending)
-    throw rolloutFailure(engine, { what: wording.tooLate, member, inHand: true, reverted: true, state })
+    throw rolloutFailure(engine, { what: wording.tooLate, member, wasTouched: true, reverted: true, state })
   }
   throw rolloutFailure(engine, {
     what: wording.notConfirmed(member),
     member,
-    inHand: true,
+    wasTouched: true,
     why: 'its host did not answer',
     state: `unless the confirmation reached it, its host ${wording.timerActs(armedUntil - engine.driver.now())}`,
   })

@@ -40,7 +40,7 @@ const updateMarker = async (
     await callKeepingCachedView(engine, update)
   } catch (cause) {
     const what = 'the progress of its turn could not be recorded'
-    throw rolloutFailure(engine, { what, member, shown: true, ...causeFacts(cause), cause })
+    throw rolloutFailure(engine, { what, member, skipJournal: true, ...causeFacts(cause), cause })
   }
 }
 
@@ -93,7 +93,7 @@ export const soakMember = async (
   const waited = await waitFor(engine, check, {
     until: driver.now() + busyMs + policy.timeoutMs + soakMs,
     steadyMs: soakMs,
-    closely: [member],
+    queryHosts: [member],
     onCancel: 'finish',
     onPass: (at) => enterPhase(engine, member, 'soak', at),
   })

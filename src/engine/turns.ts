@@ -72,7 +72,7 @@ export const transferLeadership = async (
     } catch (error) {
       why = errorClause(error)
     }
-    const wait = { until: driver.now() + policy.timeoutMs, closely: [] }
+    const wait = { until: driver.now() + policy.timeoutMs, queryHosts: [] }
     const waited = await waitFor(engine, (latest) => checkNewLeader(latest, member), wait)
     if (waited.cancelled) throw cancelledBefore(engine, `${member} was touched`)
     view = waited.view ?? view
@@ -90,7 +90,7 @@ export const transferLeadership = async (
 }
 
 const hasOutdatedMembership = ({ task }: EngineState, member: string): boolean =>
-  task.members.some((candidate) => candidate.name === member && candidate.isOld === true)
+  task.members.some((candidate) => candidate.name === member && candidate.hasOutdatedMembership === true)
 
 /**
  * Moves the leadership away from a leader whose raft has an outdated member list. Call this before any health
@@ -303,7 +303,7 @@ const requireEarlierDependents = async (engine: EngineState, member: string): Pr
   if (engine.signal.aborted) throw cancelledBefore(engine, `${member} was touched`)
   if (down === undefined) return
   const what = `${DEPENDENTS_DOWN.what}, so ${member} was not touched`
-  throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, ...down, what, shown: true })
+  throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, ...down, what, skipJournal: true })
 }
 
 const gateBefore = async (engine: EngineState, { member, unhealthy }: Turn): Promise<ClusterView> => {

@@ -12,7 +12,7 @@ export interface WaitOptions {
   /** The time for which the check must keep passing. If set, it must pass at least twice. */
   readonly steadyMs?: number
   /** The members whose hosts are queried too; default all. See `ClusterDriver.observe`. */
-  readonly closely?: readonly string[]
+  readonly queryHosts?: readonly string[]
   /**
    * The effect of a cancel.
    * - `stop` (default): stops observing.
@@ -86,7 +86,7 @@ export const cancelDeadline = ({ cancelledAt, policy }: EngineState, began = -In
 export const waitFor = async (
   engine: EngineState,
   check: (view: ClusterView, index: string | undefined) => Verdict,
-  { until, steadyMs, closely, onCancel = 'stop', onPass }: WaitOptions,
+  { until, steadyMs, queryHosts, onCancel = 'stop', onPass }: WaitOptions,
 ): Promise<WaitResult> => {
   const { driver, policy } = engine
   // Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
@@ -113,7 +113,7 @@ export const waitFor = async (
       return { verdict: verdict.ok ? notYet('its soak was not over') : verdict, view, cancelled }
     const started = driver.now()
     try {
-      const seen = await observe(engine, closely)
+      const seen = await observe(engine, queryHosts)
       view = seen.view
       verdict = check(view, seen.index)
       if (!verdict.ok) slowMember = findSlowMember(view, seen.index, verdict)

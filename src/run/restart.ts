@@ -66,7 +66,7 @@ const restartOrReboot =
       if (target.mode === 'plan') return
       const run = withDesired(seen.run, target)
       const checks = finalChecks(run, { plan, observed, sites })
-      const hosts = { observed, sites, cleanupSites, undone: [], untouched: NOTHING_CHANGED }
+      const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: NOTHING_CHANGED }
       const find = newMemberFinder(initialRun, sites)
       const observeAgain = async () => {
         const { desired, ...found } = await find()

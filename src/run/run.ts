@@ -33,7 +33,7 @@ export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
   /** The stages that change a host and were begun, in order. */
   begunStages?: readonly Stage[]
   /** The members whose unconfirmed change from an earlier run was rolled back. */
-  undone?: readonly string[]
+  rolledBack?: readonly string[]
   /** The checks that were skipped so far. Each later verdict lists them. */
   leftOut?: readonly string[]
   /** The attempts of a health check that reached no host. */

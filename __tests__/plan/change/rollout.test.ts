@@ -184,7 +184,7 @@ describe('the rolling restart of a deploy with stop-after', () => {
   const taskFor = (build: typeof rollingRestartTask, observed: Observed, asked: Desired) => {
     const { plan, target } = planRun(asked, observed, NOW)
     const { members, minorUpgrade } = build({ desired: target, observed, plan: readyOf(plan) })
-    return { minorUpgrade, members: members.map(({ version, roll }) => [version, roll]) }
+    return { minorUpgrade, members: members.map(({ version, needsChange }) => [version, needsChange]) }
   }
 
   it('expects held-back members on their old version, and can still be rolled back', () =>

@@ -103,6 +103,6 @@ export const backup = (initialRun: Run): Promise<void> =>
     ? backupFromRunner(initialRun)
     : withLocatedMembers(initialRun, async (run, sites, cleanupSites) => {
         const { observed, plan } = await decideBackup(initialRun, run, sites)
-        const hosts = { observed, sites, cleanupSites, undone: [], untouched: NOTHING_CHANGED }
+        const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: NOTHING_CHANGED }
         await applyStages('backup', plan.stages, createApplyContext(run, plan, hosts))
       })

@@ -188,13 +188,14 @@ const streamSnapshot = async (
       toAnswer(result, parseSnapshotStatus),
     ),
   )
-  const age = await checkSnapshotRevision(revision, {
+  const freshness = await checkSnapshotRevision(revision, {
     before: cluster.statuses!.find(({ member }) => member === name)!.revision!,
     after: after.revision,
     compacted: async () =>
       (await valueOrThrow(NOT_COMPARED, witness.hash(LATEST_REVISION, after))).compactRevision,
   })
-  if (typeof age === 'object') throw fail('the snapshot does not match the data of its member', age.wrong)
+  if (typeof freshness === 'object')
+    throw fail('the snapshot does not match the data of its member', freshness.wrong)
 
   const copy = await storeSnapshot(run, path, {
     ...facts,
@@ -206,7 +207,7 @@ const streamSnapshot = async (
       ? [`its data was not compared with another member (${compared.reason})`]
       : []),
     ...(comparedWith.length === 0 && compareMinors(version, '3.6.0') < 0 ? [NO_TEST_RESTORE] : []),
-    ...(age === 'unsure'
+    ...(freshness === 'unsure'
       ? [`its revision does not show that it is current, because ${name} has compacted a later deletion`]
       : []),
   ]

@@ -132,13 +132,13 @@ export interface EngineHosts {
   /** Sites whose sessions survive a cancel, because work in progress must be finished or rolled back. */
   readonly cleanupSites: readonly Site[]
   /** Members that this run has already rolled back because an earlier run left them unconfirmed. */
-  readonly undone?: readonly string[]
+  readonly rolledBack?: readonly string[]
   /** PEM of the CA file of each member, as it was when the plan was made. */
   readonly memberCas: readonly string[]
   /** etcd's own request timeout, in milliseconds. */
   readonly requestMs: number
   /** Members at the old addresses where they respond until their restart. */
-  readonly places?: readonly Member[]
+  readonly atOldAddresses?: readonly Member[]
   /** Members of the task that are down and are not queried. */
   readonly gone?: readonly Member[] | undefined
   /** The write probe, if it has been running since the preparation. */
@@ -155,10 +155,10 @@ export const runEngine = async <T>(
     observed,
     turns,
     cleanupSites: all,
-    undone = [],
+    rolledBack = [],
     memberCas,
     requestMs,
-    places = [],
+    atOldAddresses = [],
     gone = [],
     prepared,
   }: EngineHosts,
@@ -171,7 +171,7 @@ export const runEngine = async <T>(
   const tls = await clientTls(run, memberCas, all)
   const gateways = openGateways(desired, cleanupSites, tls)
   const loopbacks = new Map(cleanupSites.map((site) => [site.member, keepAliveClient(site)]))
-  const probe = prepared ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, places }))
+  const probe = prepared ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }))
   const writeProbe = probe?.writeProbe
   const recorder = rolloutListener(run, writeProbe, task)
   // An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
@@ -181,7 +181,7 @@ export const runEngine = async <T>(
     const driver = sshDriver({
       members: desired.members,
       gone,
-      places,
+      atOldAddresses,
       requestMs,
       sites: cleanupSites,
       gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
@@ -199,7 +199,7 @@ export const runEngine = async <T>(
       return driver.swap(member)
     }
     return await engine(
-      { ...task, undone },
+      { ...task, rolledBack },
       rolloutPolicy(run),
       { ...driver, swap },
       run.signal,
@@ -240,9 +240,9 @@ export interface StepContext {
   /** Sites whose sessions survive a cancel. */
   readonly cleanupSites: readonly Site[]
   /** Members that this run rolled back because an earlier run left them unconfirmed. Stages append to it. */
-  readonly undone: string[]
+  readonly rolledBack: string[]
   /** The state to report if this step fails before it changes anything, as one clause. */
-  readonly untouched: StateFacts
+  readonly unchangedState: StateFacts
 }
 
 /** Throws Error for a plan that writes no units. */
@@ -281,7 +281,7 @@ export const createStageContext = (
 export const createApplyContext = (
   run: Run,
   plan: ReadyPlan,
-  { observed, sites, cleanupSites, undone, untouched: unchangedState }: StepContext,
+  { observed, sites, cleanupSites, rolledBack, unchangedState }: StepContext,
 ): ApplyContext => {
   const { progress, inputs } = run
   // The observed address is outdated for a member that this step has restarted or set up again.
@@ -306,7 +306,7 @@ export const createApplyContext = (
       },
     }
   })
-  const atOldAddresses = (members: readonly Member[]): readonly Member[] =>
+  const locateMoving = (members: readonly Member[]): readonly Member[] =>
     members.filter((member) => locate(member) !== member).map(locate)
   const preparation = preparationProbe(async () => {
     const { members } = inputs.desired
@@ -317,7 +317,7 @@ export const createApplyContext = (
     return startRolloutProbe(run, task, {
       sites: serving,
       tls,
-      places: atOldAddresses(members),
+      atOldAddresses: locateMoving(members),
       isEarly: true,
     })
   })
@@ -332,12 +332,12 @@ export const createApplyContext = (
     encrypt: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
     runEngine: (task, engine, rules, { checked: members, gone } = { checked: inputs.desired.members }) => {
       const narrowed = withDesired(run, { ...inputs.desired, members })
-      const places = atOldAddresses(members)
+      const atOldAddresses = locateMoving(members)
       const prepared = preparation.handOver()
       const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] })
       return runEngine(
         narrowed,
-        { observed, turns, cleanupSites, undone, memberCas, requestMs, places, gone, prepared },
+        { observed, turns, cleanupSites, rolledBack, memberCas, requestMs, atOldAddresses, gone, prepared },
         task,
         engine,
         rules,
@@ -353,7 +353,7 @@ export const createApplyContext = (
       },
       joining: (members) => members.forEach((name) => restarted.add(name)),
       downtime: (ms) => void (progress.downtimeMs = ms),
-      rolledBack: (members) => void undone.push(...members),
+      rolledBack: (members) => void rolledBack.push(...members),
     },
   }
 }

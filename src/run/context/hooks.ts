@@ -59,7 +59,7 @@ export interface HookTurn {
 
 /** Returns the values of `ETCD_DEPLOY_STEP` and `ETCD_DEPLOY_VERSION` for a member's turn. */
 export const turnVariables = (name: string, { observed, task, unfinished }: HookTurn): HookVariables => {
-  const planned = task.members.find((member) => member.name === name && member.roll)
+  const planned = task.members.find((member) => member.name === name && member.needsChange)
   // A member that this task does not change finishes an earlier turn, which may be another operation's.
   const act = (planned ? undefined : unfinished.get(name)?.act) ?? task.act
   const step = hookStepOf(act)

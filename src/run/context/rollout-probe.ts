@@ -43,7 +43,7 @@ interface ProbeAccess {
   readonly sites: readonly Site[]
   readonly tls: ForwardedTls | undefined
   /** Members at the old addresses where they respond until their restart. */
-  readonly places: readonly Member[]
+  readonly atOldAddresses: readonly Member[]
   /** Set if the probe starts with the preparation. */
   readonly isEarly?: true
 }
@@ -51,14 +51,14 @@ interface ProbeAccess {
 /** Starts the probe, unless it is off or cannot write, there is no quorum, or a database is nearly full. */
 export const startRolloutProbe = async (
   run: Run,
-  { clusterId, full = [] }: Pick<RolloutTask, 'clusterId' | 'full'>,
-  { sites, tls, places, isEarly }: ProbeAccess,
+  { clusterId, nearQuota = [] }: Pick<RolloutTask, 'clusterId' | 'nearQuota'>,
+  { sites, tls, atOldAddresses, isEarly }: ProbeAccess,
 ): Promise<RolloutProbe | undefined> => {
   if (!run.inputs.desired.roll.canary || clusterId === '') return undefined
   const start =
-    full.length === 0
-      ? await connectWriteProbe(run, sites, tls, places)
-      : `No write probe, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`
+    nearQuota.length === 0
+      ? await connectWriteProbe(run, sites, tls, atOldAddresses)
+      : `No write probe, so the write gap is not measured: the database of ${nearQuota.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`
   if (typeof start === 'string') {
     // The rolling restart tries again, and logs the reason then.
     if (!isEarly) run.ci.info(start)

@@ -21,7 +21,7 @@ export interface StepToApply extends StepContext {
 /** Removes what killed runs have left, and applies a step of `deploy` or `defrag`. Throws Failure. */
 export const applyStep = async (run: Run, step: StepToApply): Promise<void> => {
   const { plan, stages, sitesBefore, verify, ...hosts } = step
-  const credentials = await credentialsFor(run, stages, hosts.untouched)
+  const credentials = await credentialsFor(run, stages, hosts.unchangedState)
   const context = { ...createApplyContext(run, plan, hosts), verify, credentials }
   await removeAbandonedFiles(context)
   await signCertificatesInAdvance(run, stages, context)

@@ -75,14 +75,15 @@ type ApplyStep = (observation: Observation, decision: Decision, previous?: Decis
 /** Returns the function that applies each step of one run. That function throws Failure. */
 export const newStepApplier = (): ApplyStep => {
   const requireProgress = progressGuard()
-  const undone: string[] = []
+  const rolledBack: string[] = []
   return async (observation, { plan, target, isPublished }, previous) => {
     const { observed } = observation
     const stages = stagesBeforeReplan(plan.stages)
-    const untouched = describeStateBeforeStep(previous?.plan)
+    const unchangedState = describeStateBeforeStep(previous?.plan)
     requireProgress(stages)
     requireCaInputs(observation.run, observed, allStages(plan))
-    if (isPublished) await checkReleases(observation.run, plan, { observed, next: stages, state: untouched })
+    if (isPublished)
+      await checkReleases(observation.run, plan, { observed, next: stages, state: unchangedState })
 
     const run = withDesired(observation.run, target)
     const sites = sitesForStep(observation.sites, { target, stages, observed })
@@ -90,10 +91,17 @@ export const newStepApplier = (): ApplyStep => {
     if (stages.length > 0 || hasAbandonedFiles(observed)) {
       const { applyStep } = await loadExecutors()
       const cleanupSites = sitesForStep(observation.cleanupSites, { target, stages, observed })
-      const hosts = { observed, sitesBefore: observation.sites, sites, cleanupSites, undone, untouched }
+      const hosts = {
+        observed,
+        sitesBefore: observation.sites,
+        sites,
+        cleanupSites,
+        rolledBack,
+        unchangedState,
+      }
       await applyStep(run, { ...hosts, plan, stages, verify: checks.verify })
     }
-    run.progress.undone = undone
+    run.progress.rolledBack = rolledBack
     run.progress.applied = [...(run.progress.applied ?? []), ...stages]
     return { run, sites, observed, checks, wasCleanup: stages.length < plan.stages.length }
   }

@@ -7,19 +7,22 @@ import { membersIn, type Stage } from '../../plan/stage.js'
 import { foldHousekeeping, stageLines } from '../../report/plan-steps.js'
 import type { Progress } from '../run.js'
 
-type RunChanges = Pick<Progress, 'begunStages' | 'undone'>
+type RunChanges = Pick<Progress, 'begunStages' | 'rolledBack'>
 
 /** Returns `error`, with the run's changes in place of any claim that there were none. */
-export const withChangesOfRun = (error: unknown, { begunStages = [], undone = [] }: RunChanges): unknown => {
+export const withChangesOfRun = (
+  error: unknown,
+  { begunStages = [], rolledBack = [] }: RunChanges,
+): unknown => {
   if (!(error instanceof Failure) || begunStages.length === 0) return error
   const { state = '', noChangeAt } = error.facts
   if (noChangeAt === undefined) return error
   const [before, after] = [state.slice(0, noChangeAt), state.slice(noChangeAt + NOTHING_CHANGED.state.length)]
-  const changes = describeChanges(begunStages, undone).join('; ')
+  const changes = describeChanges(begunStages, rolledBack).join('; ')
   return error.withFacts({ state: `${before}${changes}; nothing else was changed${after}` })
 }
 
-const describeChanges = (stages: readonly Stage[], undone: readonly string[]): readonly string[] => {
+const describeChanges = (stages: readonly Stage[], rolledBack: readonly string[]): readonly string[] => {
   const unconfirmed = membersIn(stages, 'revert-leftovers')
   const describe = (verb: string, members: readonly string[]): readonly string[] =>
     members.length === 0
@@ -29,9 +32,9 @@ const describeChanges = (stages: readonly Stage[], undone: readonly string[]): r
   return [
     ...describe(
       'confirmed',
-      [...new Set(unconfirmed)].filter((member) => !undone.includes(member)),
+      [...new Set(unconfirmed)].filter((member) => !rolledBack.includes(member)),
     ),
-    ...describe('rolled back', undone),
+    ...describe('rolled back', rolledBack),
     ...(changes.length === 0
       ? []
       : [`this run has applied: ${changes.map(({ title }) => title).join(', ')}`]),

@@ -150,8 +150,8 @@ const planAndWriteKeys = async (
   const { verify, close } = finalChecks(run, { ...hosts, plan })
   const context = createApplyContext(run, plan, {
     ...hosts,
-    undone: [],
-    untouched: NOTHING_CHANGED,
+    rolledBack: [],
+    unchangedState: NOTHING_CHANGED,
   })
   await applyStages('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten })
   if (doAllMembersServe(desired, observed)) await close()

@@ -282,8 +282,8 @@ const applyRestore = async (
   const checks = finalChecks(run, { plan, observed, sites })
   const base = createApplyContext(run, plan, {
     ...situation,
-    undone: [],
-    untouched: unchangedStateOfRestore(situation),
+    rolledBack: [],
+    unchangedState: unchangedStateOfRestore(situation),
   })
   // The restored members have the addresses in `hosts`, whatever the old ones had.
   const context = {
