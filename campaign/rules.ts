@@ -15,7 +15,7 @@ const returning = (name: string, value: string): Edit => [
 
 export const RULES: Readonly<Record<string, readonly Edit[]>> = {
   /** The next member is restarted only once the previous one is healthy. */
-  gate: [returning('judgeMember', '{ ok: true }'), returning('judgeCluster', '{ ok: true }')],
+  gate: [returning('checkMember', '{ ok: true }'), returning('checkCluster', '{ ok: true }')],
   /** A host rolls a change back by itself if the run does not confirm it. */
   'timed-revert': [[/--on-active=\\+"\$seconds\\+"/g, '--on-active=1d']],
   /** A member that has lost its WAL does not start as a new member. */

@@ -39136,4 +39136,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dd39bad0a5bfc267b0ea2187e13b4e9a2d9bf698da45c5f16a29e73f2c402b36') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '00eb26723e72462ae731bb321b544179a3c810397d8730c7a66b7effd9d34299') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -395,8 +395,8 @@ class CrashWatch {
 	watch(member) {
 		this.#watched.add(member);
 	}
-	async observe(driver, closely) {
-		const view = await this.#query(driver, closely);
+	async observe(driver, queryHosts) {
+		const view = await this.#query(driver, queryHosts);
 		// A restart by hand or a reboot resets the counter, so only the journal shows a crash before it.
 		for (const { name, status } of view.members) {
 			if (!status || !this.#replaced.has(name) || this.crashed.has(name))
@@ -407,11 +407,11 @@ class CrashWatch {
 		}
 		return view;
 	}
-	async #query(driver, closely) {
-		if (closely === undefined)
+	async #query(driver, queryHosts) {
+		if (queryHosts === undefined)
 			return this.#record(await driver.observe());
 		const withoutStartTime = [...this.#watched].filter((name) => this.#known.get(name)?.startedAt === undefined);
-		const hosts = [...new Set([...closely, ...withoutStartTime])];
+		const hosts = [...new Set([...queryHosts, ...withoutStartTime])];
 		const view = this.#record(await driver.observe(hosts));
 		const restarted = view.members
 			.filter(({ name, status }) => status && this.#watched.has(name) && !hosts.includes(name))
@@ -449,7 +449,7 @@ class CrashWatch {
 const describeUnhealthy = (unhealthy) => unhealthy.map((one) => describeRefusal(one)).join('; ');
 const nextMember = (view, task, done, unhealthy) => {
 	const waiting = task.members
-		.filter(({ name, roll }) => roll && !done.includes(name))
+		.filter(({ name, needsChange }) => needsChange && !done.includes(name))
 		.map(({ name }) => name);
 	if (waiting.length === 0)
 		return { kind: 'finished' };
@@ -487,7 +487,7 @@ const createState = (task, policy, driver, signal, rules, listener) => {
 		deferredWatches: new Map(),
 		crashWatch: new CrashWatch(task),
 		changed: [],
-		rolledBackUnconfirmed: [...(task.undone ?? [])],
+		rolledBackUnconfirmed: [...(task.rolledBack ?? [])],
 		cancelledAt: signal.aborted ? driver.now() : undefined,
 		leaderIndex: undefined,
 		cachedView: undefined,
@@ -507,7 +507,7 @@ const watchActions = (driver, onAction) => {
 		say: (line) => driver.say(line),
 		writeGap: () => driver.writeGap(),
 		noteRestart: (member) => driver.noteRestart(member),
-		observe: (closely) => driver.observe(closely),
+		observe: (queryHosts) => driver.observe(queryHosts),
 		hook: (when, member) => driver.hook(when, member),
 		...(driver.hasCrashed && { hasCrashed: driver.hasCrashed.bind(driver) }),
 		sleep: action(driver.sleep),
@@ -544,14 +544,14 @@ const watchActions = (driver, onAction) => {
 		}),
 	};
 };
-const observe = async (engine, closely) => {
-	if (engine.cachedView && coversHosts(engine.cachedView, closely))
+const observe = async (engine, queryHosts) => {
+	if (engine.cachedView && coversHosts(engine.cachedView, queryHosts))
 		return engine.cachedView;
-	const view = await engine.crashWatch.observe(engine.driver, closely);
+	const view = await engine.crashWatch.observe(engine.driver, queryHosts);
 	const index = engine.leaderIndex;
 	engine.leaderIndex = findLeader(view)?.status?.raftIndex ?? index;
 	engine.listener.observed?.(view);
-	engine.cachedView = { view, index, closely };
+	engine.cachedView = { view, index, queryHosts };
 	return engine.cachedView;
 };
 const CACHE_VALID_MS = 500;
@@ -570,8 +570,10 @@ const markConfirmedInCache = (engine, member) => {
 	const members = view.members.map((seen) => (seen.name === member ? { ...seen, armed: false } : seen));
 	engine.cachedView = { ...engine.cachedView, view: { ...view, members } };
 };
-const coversHosts = ({ closely: seen }, closely) => seen === undefined || (closely?.every((name) => seen.includes(name)) ?? false);
-const doneMembers = ({ task, changed }) => task.members.filter(({ name, roll }) => !roll || changed.includes(name)).map(({ name }) => name);
+const coversHosts = ({ queryHosts: seen }, queryHosts) => seen === undefined || (queryHosts?.every((name) => seen.includes(name)) ?? false);
+const doneMembers = ({ task, changed }) => task.members
+	.filter(({ name, needsChange }) => !needsChange || changed.includes(name))
+	.map(({ name }) => name);
 const remainingMembers = (engine) => {
 	const done = doneMembers(engine);
 	return engine.task.members.map(({ name }) => name).filter((name) => !done.includes(name));
@@ -581,7 +583,7 @@ const successResult = ({ changed }) => ({
 	reverted: undefined,
 	untouched: [],
 });
-const hostsToQuery = (engine) => engine.changed.length > 0 && remainingMembers(engine).length > 0 ? { closely: [] } : {};
+const hostsToQuery = (engine) => engine.changed.length > 0 && remainingMembers(engine).length > 0 ? { queryHosts: [] } : {};
 const targetVersion = ({ task }, member) => task.members.find(({ name }) => name === member)?.version ?? '';
 const memberRequirements = ({ task, ids }, member) => ({
 	name: member,
@@ -763,9 +765,9 @@ class RolloutFailure extends src_failure/* Failure */.HR {
 }
 const FIX_AND_RESUME = { next: `fix this problem and ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {}, fixFirst: '' };
 const rolloutFailure = (engine, stop) => {
-	const { what, member, why, state, inHand = false, reverted = false, cancelled = false, cause } = stop;
+	const { what, member, why, state, wasTouched = false, reverted = false, cancelled = false, cause } = stop;
 	const wording = wordingFor(engine.task);
-	const touched = [...engine.rolledBackUnconfirmed, stop.unsettled, ...(inHand ? [member] : [])];
+	const touched = [...engine.rolledBackUnconfirmed, stop.unsettled, ...(wasTouched ? [member] : [])];
 	const remaining = engine.task.members.filter(({ name }) => remainingMembers(engine).includes(name) && !touched.includes(name));
 	const names = (unconfirmed) => remaining.filter((member) => (member.unconfirmed ?? false) === unconfirmed).map(({ name }) => name);
 	// An unconfirmed member does not count as untouched: its host may have rolled back it by now.
@@ -787,7 +789,7 @@ const rolloutFailure = (engine, stop) => {
 		state: states.join('; '),
 		cause,
 		kinds: stop.kinds,
-		member: stop.blames ?? (stop.shown ? undefined : member),
+		member: stop.blamedMember ?? (stop.skipJournal ? undefined : member),
 		...nextStepAfter(engine, stop),
 	}, { rolled: [...engine.changed], reverted: reverted ? member : undefined, untouched }, cancelled);
 };
@@ -850,7 +852,7 @@ const findCrashBlocker = (engine, turn) => {
 	return {
 		what: `${turn.member} was not touched`,
 		why: `etcd on ${member} has crashed since its ${change}`,
-		blames: member,
+		blamedMember: member,
 		kinds: ['crashed-since-change'],
 		...(upgradesFrom === undefined && !stagesSettings
 			? { next: `find the cause in the journal of ${member}, then ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {} }
@@ -989,7 +991,7 @@ const findStartingMember = (view, verdict) => {
 const cancelDeadline = ({ cancelledAt, policy }, began = -Infinity) => cancelledAt === undefined
 	? Infinity
 	: Math.min(Math.max(began, cancelledAt) + policy.cancelGraceMs, cancelledAt + (policy.cancelDeadlineMs ?? Infinity));
-const waitFor = async (engine, check, { until, steadyMs, closely, onCancel = 'stop', onPass }) => {
+const waitFor = async (engine, check, { until, steadyMs, queryHosts, onCancel = 'stop', onPass }) => {
 	const { driver, policy } = engine;
 	// Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
 	// seems connected to it until its next dial fails.
@@ -1012,7 +1014,7 @@ const waitFor = async (engine, check, { until, steadyMs, closely, onCancel = 'st
 			return { verdict: verdict.ok ? notYet('its soak was not over') : verdict, view, cancelled };
 		const started = driver.now();
 		try {
-			const seen = await observe(engine, closely);
+			const seen = await observe(engine, queryHosts);
 			view = seen.view;
 			verdict = check(view, seen.index);
 			if (!verdict.ok)
@@ -1118,7 +1120,7 @@ const updateMarker = async (engine, member, update) => {
 	}
 	catch (cause) {
 		const what = 'the progress of its turn could not be recorded';
-		throw rolloutFailure(engine, { what, member, shown: true, ...causeFacts(cause), cause });
+		throw rolloutFailure(engine, { what, member, skipJournal: true, ...causeFacts(cause), cause });
 	}
 };
 const recordTurnBegun = async (engine, member) => {
@@ -1145,7 +1147,7 @@ const soakMember = async (engine, member, { check, busyMs = 0, soakMs = engine.p
 	const waited = await waitFor(engine, check, {
 		until: driver.now() + busyMs + policy.timeoutMs + soakMs,
 		steadyMs: soakMs,
-		closely: [member],
+		queryHosts: [member],
 		onCancel: 'finish',
 		onPass: (at) => enterPhase(engine, member, 'soak', at),
 	});
@@ -1188,22 +1190,22 @@ const sendConfirmation = async (engine, { member, armedUntil }, { journalEntry, 
 };
 const ATTEMPTS = 3;
 const RESERVE_MS = 15_000;
-const rollBackAndExplain = async (engine, pending, { what, why: reason, blames, cause, seen, started = true }) => {
+const rollBackAndExplain = async (engine, pending, { what, why: reason, blamedMember, cause, seen, started = true }) => {
 	const { member } = pending;
 	endPhase(engine, false);
 	const cancelled = engine.cancelledAt !== undefined;
 	const isUnreachable = seen !== undefined && isHostUnreachable(seen, member);
 	// A cancelled run has no time to read the journal, and before the restart there is nothing new in it.
-	const shown = started && !cancelled && !isUnreachable && reason !== undefined;
-	const why = shown ? await whyUnhealthy(engine, member, reason, seen) : reason;
+	const skipJournal = started && !cancelled && !isUnreachable && reason !== undefined;
+	const why = skipJournal ? await whyUnhealthy(engine, member, reason, seen) : reason;
 	const stop = {
 		what,
 		why,
-		blames,
+		blamedMember,
 		cause,
 		member,
-		inHand: true,
-		shown,
+		wasTouched: true,
+		skipJournal,
 		cancelled: cancelled && reason === undefined,
 	};
 	if (isPastPointOfNoReturn(engine, pending, seen)) {
@@ -1225,7 +1227,7 @@ const rollBackAndExplain = async (engine, pending, { what, why: reason, blames, 
 		const kept = (await sendConfirmation(engine, pending)) === 'confirmed';
 		return rolloutFailure(engine, {
 			...stop,
-			blames: obstacle.member,
+			blamedMember: obstacle.member,
 			state: `it is running and was not rolled back, because that would take a second member down while another one is unhealthy (${obstacle.reason})${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
 		});
 	}
@@ -1252,7 +1254,7 @@ const findRollbackObstacle = async (engine, { member, armedUntil, pid }) => {
 		const isUnhealthy = unhealthy.some((each) => each.member === member) && !isHostUnreachable(view, member);
 		return other === undefined || isUnhealthy ? PASSED : { ok: false, ...other, final: false };
 	};
-	const wait = { until: armedUntil - RESERVE_MS, closely: [member], onCancel: 'shorten' };
+	const wait = { until: armedUntil - RESERVE_MS, queryHosts: [member], onCancel: 'shorten' };
 	const { verdict, view } = await waitFor(engine, check, wait);
 	if (verdict.ok || !view)
 		return undefined;
@@ -1269,7 +1271,7 @@ const awaitAndDescribeRollback = async (engine, { member, version }) => {
 	const { verdict, view } = await waitFor(engine, steadyMemberCheck(engine, required), {
 		until: driver.now() + policy.timeoutMs + policy.soakMs,
 		...steady,
-		closely: [member],
+		queryHosts: [member],
 		onCancel: 'shorten',
 	});
 	await driver.audit(member, roll_history/* ROLLED_BACK_ENTRY */.Wq).catch((error) => driver.say((0,src_failure/* errorSentence */.O8)(error)));
@@ -1327,7 +1329,7 @@ const resolveUnconfirmedMembers = async (engine, afterwards) => {
 				what: STILL_UNCONFIRMED,
 				why,
 				member: name,
-				inHand: true,
+				wasTouched: true,
 				reverted: true,
 			});
 		if (outcome === 'reverted')
@@ -1353,7 +1355,7 @@ const resolveEarlierChange = async (engine, pending, { mainPid, subState }) => {
 			what: STILL_UNCONFIRMED,
 			why: (0,src_failure/* errorClause */.Y7)(cause),
 			member,
-			inHand: true,
+			wasTouched: true,
 			state,
 			cause,
 		});
@@ -1404,7 +1406,7 @@ const confirmEarlierChange = async (engine, pending, journalEntry) => {
 	if (outcome !== 'unknown')
 		return outcome;
 	const why = 'its host did not answer';
-	throw rolloutFailure(engine, { what: STILL_UNCONFIRMED, why, member: pending.member, inHand: true });
+	throw rolloutFailure(engine, { what: STILL_UNCONFIRMED, why, member: pending.member, wasTouched: true });
 };
 const rollBackWhenSafe = async (engine, pending) => {
 	const { driver, policy } = engine;
@@ -1434,7 +1436,7 @@ const rollBackEarlierChange = async (engine, member) => {
 	if (error === undefined)
 		return;
 	const what = 'an earlier run left it unconfirmed, and it could not be rolled back';
-	throw rolloutFailure(engine, { what, member, inHand: true, why: error });
+	throw rolloutFailure(engine, { what, member, wasTouched: true, why: error });
 };
 const recordRollback = async (engine, pending) => {
 	engine.rolledBackUnconfirmed.push(pending.member);
@@ -1635,7 +1637,7 @@ const regressionFacts = (engine, { member }, regressions) => {
 	return {
 		what: `a new problem appeared after its ${wordingFor(engine.task).noun}`,
 		member,
-		shown: true,
+		skipJournal: true,
 		why: regressions.map(finding/* causeWithEvidence */.tw).join('; '),
 		kinds: [...new Set(regressions.map(({ kind }) => kind))],
 		next: `${next}; if the new state is intended, first run on that host as root: ${(0,advised_command/* shell */.vf) `rm ${marker}`}`,
@@ -1725,7 +1727,7 @@ const requireDependents = async (engine, member) => {
 	const down = await engine.driver.dependentsDown(member).catch((cause) => [(0,src_failure/* errorClause */.Y7)(cause)]);
 	if (down.length === 0)
 		return;
-	throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true });
+	throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, member, why: down.join(', '), skipJournal: true });
 };
 const earlierTurnsToFinish = (engine) => {
 	const done = doneMembers(engine);
@@ -1762,7 +1764,7 @@ const requireHealthyBeforeHook = async (engine, member) => {
 		what: `${member} is not healthy, so the turn that an earlier run began cannot be finished`,
 		member,
 		why: await whyUnhealthy(engine, member, verdict.reason, view),
-		shown: true,
+		skipJournal: true,
 	});
 };
 
@@ -1853,7 +1855,7 @@ const transferLeadership = async (engine, member, seen) => {
 		catch (error) {
 			why = (0,src_failure/* errorClause */.Y7)(error);
 		}
-		const wait = { until: driver.now() + policy.timeoutMs, closely: [] };
+		const wait = { until: driver.now() + policy.timeoutMs, queryHosts: [] };
 		const waited = await waitFor(engine, (latest) => checkNewLeader(latest, member), wait);
 		if (waited.cancelled)
 			throw cancelledBefore(engine, `${member} was touched`);
@@ -1872,7 +1874,7 @@ const transferLeadership = async (engine, member, seen) => {
 		why,
 	});
 };
-const hasOutdatedMembership = ({ task }, member) => task.members.some((candidate) => candidate.name === member && candidate.isOld === true);
+const hasOutdatedMembership = ({ task }, member) => task.members.some((candidate) => candidate.name === member && candidate.hasOutdatedMembership === true);
 const moveLeadershipIfOutdated = async (engine, view) => {
 	const leader = findLeader(view)?.name;
 	if (leader !== undefined && hasOutdatedMembership(engine, leader))
@@ -2015,7 +2017,7 @@ const requireEarlierDependents = async (engine, member) => {
 	if (down === undefined)
 		return;
 	const what = `${DEPENDENTS_DOWN.what}, so ${member} was not touched`;
-	throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, ...down, what, shown: true });
+	throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, ...down, what, skipJournal: true });
 };
 const gateBefore = async (engine, { member, unhealthy }) => {
 	enterPhase(engine, member, 'gate');
@@ -2206,7 +2208,7 @@ const defragmentMember = async (engine, { member }, before) => {
 		const what = cancelled
 			? `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was seen to be healthy again`
 			: `${member} has not been healthy since it was defragmented`;
-		throw rolloutFailure(engine, { what, ...refusalFacts(verdict), member, inHand: true, cancelled });
+		throw rolloutFailure(engine, { what, ...refusalFacts(verdict), member, wasTouched: true, cancelled });
 	}
 	const sizeAfter = databaseSize(after, member) ?? dbSize;
 	engine.changed.push(member);
@@ -2224,7 +2226,7 @@ const checkBeforeOutage = async (engine, member, before, except = []) => {
 			? { ok: false, reason: 'it has become the leader again', member, final: true }
 			: checkOthers(view, index);
 	};
-	const wait = { until: driver.now() + policy.timeoutMs, closely: [member] };
+	const wait = { until: driver.now() + policy.timeoutMs, queryHosts: [member] };
 	const { verdict, view, cancelled } = await waitFor(engine, check, wait);
 	if (cancelled)
 		throw cancelledBefore(engine, `${member} was touched`);
@@ -2258,7 +2260,7 @@ const explainInterruption = async (engine, { member, dbSize, cause, view }) => {
 		member,
 		cause,
 		cancelled,
-		inHand: true,
+		wasTouched: true,
 		state: waited.verdict.ok
 			? `it is healthy${size}`
 			: waited.verdict.condition === 'same process'
@@ -2477,7 +2479,7 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 			repairedLinks: (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member),
 			version: versionAfter({ desired, observed, plan }, member),
 			quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
-			roll: rolling.includes(member.name),
+			needsChange: rolling.includes(member.name),
 			unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
 			...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
 			...outdatedListField(observed, member.name),
@@ -2490,7 +2492,7 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 		// A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
 		...(plan.rollout && { leftOut: otherListedIds(desired.members, observed) }),
 		clusterId: cluster?.clusterId ?? '',
-		full: (0,risks/* membersNearQuota */.oq)(observed),
+		nearQuota: (0,risks/* membersNearQuota */.oq)(observed),
 		minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
 	};
 };
@@ -2501,7 +2503,7 @@ const unconfirmedChangesTask = (input) => {
 		// A marked member is rolled back. One that is held back must not keep new files for its next start.
 		members: task.members.map((member) => ({
 			...member,
-			roll: member.roll || isHeldBack(input.plan, member.name),
+			needsChange: member.needsChange || isHeldBack(input.plan, member.name),
 		})),
 		...((0,plan/* bringsMembersBack */.U1)(input.plan) ? { act: 'renew' } : {}),
 	};
@@ -2515,7 +2517,7 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
 			votes: isVoter(observed, member),
 			// Any version will do: the process must only stay the same, and a rollout may have upgraded it.
 			version: '',
-			roll: renewal !== undefined,
+			needsChange: renewal !== undefined,
 			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
 			cutOff: renewal?.cutOff ?? false,
 			unconfirmed: hasUnconfirmedChangeOn(observed, name),
@@ -2525,7 +2527,7 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
 	act: 'renew',
 	leftOut: otherListedIds(members, observed),
 	clusterId: observed.cluster?.clusterId ?? '',
-	full: (0,risks/* membersNearQuota */.oq)(observed),
+	nearQuota: (0,risks/* membersNearQuota */.oq)(observed),
 	minorUpgrade: false,
 });
 const defragmentTask = ({ desired: { members }, observed }, items) => ({
@@ -2533,12 +2535,12 @@ const defragmentTask = ({ desired: { members }, observed }, items) => ({
 		name: member.name,
 		votes: isVoter(observed, member),
 		version: '',
-		roll: items.some((item) => item.member === member.name),
+		needsChange: items.some((item) => item.member === member.name),
 		...outdatedListField(observed, member.name),
 	})),
 	act: 'defragment',
 	clusterId: observed.cluster?.clusterId ?? '',
-	full: (0,risks/* membersNearQuota */.oq)(observed),
+	nearQuota: (0,risks/* membersNearQuota */.oq)(observed),
 	minorUpgrade: false,
 });
 const memberTask = ({ desired, observed }, act, { staying, moving }) => {
@@ -2553,7 +2555,7 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 				name: member.name,
 				votes: isVoter(observed, member),
 				version: stayingVersion,
-				roll: false,
+				needsChange: false,
 				...outdatedListField(observed, member.name),
 			})),
 			...moving.map(({ member, ...how }) => ({
@@ -2561,14 +2563,14 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 				...how,
 				votes: act !== 'join' && isVoter(observed, member),
 				version: act === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w4)(observed, member), version) : stayingVersion,
-				roll: true,
+				needsChange: true,
 				// A joining member starts with empty data, so its member list cannot be outdated.
 				...(act === 'join' ? {} : outdatedListField(observed, member.name)),
 			})),
 		],
 		act,
 		clusterId: observed.cluster?.clusterId ?? '',
-		full: (0,risks/* membersNearQuota */.oq)(observed),
+		nearQuota: (0,risks/* membersNearQuota */.oq)(observed),
 		minorUpgrade: false,
 	};
 };
@@ -2576,7 +2578,9 @@ const processField = (observed, name) => {
 	const { mainPid: pid, restarts } = (0,state_hosts/* hostOf */.w4)(observed, { name }).service;
 	return { processAtPlan: { pid, restarts } };
 };
-const outdatedListField = (observed, name) => (0,outdated_list/* membersWithOutdatedList */.Y)(observed).some(({ member }) => member === name) ? { isOld: true } : {};
+const outdatedListField = (observed, name) => (0,outdated_list/* membersWithOutdatedList */.Y)(observed).some(({ member }) => member === name)
+	? { hasOutdatedMembership: true }
+	: {};
 const isVoter = ({ cluster }, { peerUrl }) => (cluster && (0,member_list/* findListedMember */.TB)(cluster, peerUrl))?.isLearner !== true;
 const hasUnconfirmedChangeOn = ({ hosts }, name) => hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true);
 
@@ -3326,12 +3330,12 @@ const runEtcdctlFrom = ({ siteOf }, from, to, { command, parse }) => {
 	const { argv } = command({ endpoint: to.clientUrl, commandTimeoutMs: COMMAND_MS });
 	return answerInTime(site && (0,etcdctl/* etcdctlOn */.z$)(site)(argv, PROCESS_MS).then((result) => parse(result, to.clientUrl)));
 };
-const answerInTime = async (engine) => {
-	if (!engine)
+const answerInTime = async (pending) => {
+	if (!pending)
 		return { ok: false, reason: NO_SESSION };
 	const late = (0,promises_.setTimeout)(ANSWER_MS, { ok: false, reason: 'its host does not answer' }, UNREF);
 	try {
-		return await Promise.race([engine, late]);
+		return await Promise.race([pending, late]);
 	}
 	catch (error) {
 		return { ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) };
@@ -3624,12 +3628,12 @@ const confirmSwap = async (engine, pending, confirmation) => {
 		return;
 	if (outcome === 'reverted') {
 		const state = await awaitAndDescribeRollback(engine, pending);
-		throw rolloutFailure(engine, { what: wording.tooLate, member, inHand: true, reverted: true, state });
+		throw rolloutFailure(engine, { what: wording.tooLate, member, wasTouched: true, reverted: true, state });
 	}
 	throw rolloutFailure(engine, {
 		what: wording.notConfirmed(member),
 		member,
-		inHand: true,
+		wasTouched: true,
 		why: 'its host did not answer',
 		state: `unless the confirmation reached it, its host ${wording.timerActs(armedUntil - engine.driver.now())}`,
 	});
@@ -3650,7 +3654,7 @@ const confirmSwap = async (engine, pending, confirmation) => {
 
 
 const nextRenewal = (view, task, done, unhealthy) => {
-	const waiting = task.members.filter(({ name, roll }) => roll && !done.includes(name));
+	const waiting = task.members.filter(({ name, needsChange }) => needsChange && !done.includes(name));
 	if (waiting.length === 0)
 		return { kind: 'finished' };
 	const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && !isHostUnreachable(view, name));
@@ -3697,7 +3701,7 @@ const gateBeforeRenewal = async (engine, { member, unhealthy }) => {
 	const check = wasCutOff(engine, member)
 		? () => ({ ok: true })
 		: preChangeCheck(engine, member, unhealthy);
-	const { verdict, view, cancelled } = await waitFor(engine, check, { until, closely: [member] });
+	const { verdict, view, cancelled } = await waitFor(engine, check, { until, queryHosts: [member] });
 	if (cancelled)
 		throw cancelledBefore(engine, `${member} was touched`);
 	if (verdict.ok && view)
@@ -3746,14 +3750,14 @@ const soakOrRollBack = async (engine, { member, unhealthy }, pending, before) =>
 	const { verdict, view, cancelled } = await waitFor(engine, (latest, index) => {
 		const verdict = checkItself(latest, index);
 		return verdict.ok ? checkOthers(latest, index) : verdict;
-	}, { until, steadyMs: policy.soakMs, closely: [member], onCancel: 'finish' });
+	}, { until, steadyMs: policy.soakMs, queryHosts: [member], onCancel: 'finish' });
 	if (verdict.ok)
 		return;
 	throw await rollBackAndExplain(engine, pending, {
 		what: cancelled
 			? `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was confirmed`
 			: `${member} did not stay healthy with its new certificate`,
-		...(cancelled ? {} : { why: describeRefusal(verdict, member), blames: verdict.member }),
+		...(cancelled ? {} : { why: describeRefusal(verdict, member), blamedMember: verdict.member }),
 		seen: view,
 		started: false,
 	});
@@ -3860,7 +3864,7 @@ const startLearnerAndCatchUp = async (engine, member, { before, isRunning }) => 
 		const busyMs = (0,cluster_sizes/* timeForDatabase */.eH)(findLeader(before)?.status?.dbSize ?? 0);
 		const waited = await waitFor(engine, learnerCheck(engine, member), {
 			until: driver.now() + busyMs + policy.timeoutMs,
-			closely: [member],
+			queryHosts: [member],
 		});
 		if (waited.verdict.ok)
 			return;
@@ -3874,7 +3878,7 @@ const startLearnerAndCatchUp = async (engine, member, { before, isRunning }) => 
 			what: `${member} did not catch up with the others`,
 			member,
 			why,
-			shown: true,
+			skipJournal: true,
 			state: STILL_A_LEARNER,
 			...(isCopying && waitLongerAdvice(`${member} was still copying the data`)),
 		});
@@ -3960,7 +3964,7 @@ const createMoveEngine = (move) => defineEngine(async (engine) => {
 				what: `${member} could not be moved`,
 				member,
 				...causeFacts(cause),
-				inHand: true,
+				wasTouched: true,
 				cause,
 			});
 		}
@@ -3992,7 +3996,9 @@ const removeMember = async (engine, { member, unhealthy }) => {
 	engine.changed.push(member);
 };
 const nextChange = (view, { members }, done, unhealthy) => {
-	const waiting = members.filter(({ name, roll }) => roll && !done.includes(name)).map(({ name }) => name);
+	const waiting = members
+		.filter(({ name, needsChange }) => needsChange && !done.includes(name))
+		.map(({ name }) => name);
 	if (waiting.length === 0)
 		return { kind: 'finished' };
 	const taskFor = (name) => members.find((member) => member.name === name);
@@ -4038,7 +4044,7 @@ const swapAndRestart = async (engine, turn, view) => {
 			what: `${member} would not start on etcd ${target}`,
 			member,
 			why,
-			shown: true,
+			skipJournal: true,
 			next,
 		});
 	}
@@ -4092,7 +4098,7 @@ const checkBeforeRestart = async (engine, turn, pending) => {
 	const what = `${turn.member} was not restarted`;
 	const restartBy = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS;
 	const until = Math.min(driver.now() + policy.timeoutMs, restartBy);
-	const wait = { until, closely: [turn.member] };
+	const wait = { until, queryHosts: [turn.member] };
 	// A member that was down at the start of its turn may serve again. All others must then be healthy.
 	const check = (view, index) => {
 		const serves = findMember(view, turn.member)?.status !== undefined;
@@ -4110,12 +4116,12 @@ const checkBeforeRestart = async (engine, turn, pending) => {
 		throw await rollBackAndExplain(engine, pending, {
 			...notRestarted,
 			why: describeRefusal(verdict),
-			blames: verdict.member,
+			blamedMember: verdict.member,
 		});
 	const crash = findCrashBlocker(engine, turn);
 	if (crash) {
-		const { why, blames, kinds, next, nextRun } = crash;
-		const failure = await rollBackAndExplain(engine, pending, { ...notRestarted, why, blames });
+		const { why, blamedMember, kinds, next, nextRun } = crash;
+		const failure = await rollBackAndExplain(engine, pending, { ...notRestarted, why, blamedMember });
 		throw failure.withFacts({ kinds, next, nextRun });
 	}
 	if (voterNames(task).length > 1 &&
@@ -4145,7 +4151,7 @@ const gateAndConfirm = async (engine, turn, pending, required) => {
 	// confirmed first and soaked afterwards.
 	const isLast = task.minorUpgrade && remainingMembers(engine).length === 1;
 	const steady = isLast ? {} : { steadyMs: policy.soakMs };
-	const common = { closely: [member], onCancel: 'finish', onPass };
+	const common = { queryHosts: [member], onCancel: 'finish', onPass };
 	const waited = await waitFor(engine, check, { ...common, until, ...steady });
 	if (!waited.verdict.ok)
 		throw await rollBackAndExplain(engine, pending, rollbackReason(engine, member, waited));
@@ -4169,9 +4175,9 @@ const gateAndConfirm = async (engine, turn, pending, required) => {
 		throw rolloutFailure(engine, {
 			what: `${member} did not stay healthy`,
 			member,
-			inHand: true,
+			wasTouched: true,
 			why,
-			shown: true,
+			skipJournal: true,
 			state: `it was not rolled back and stays on ${required.version}: the cluster moves to ${(0,cluster_version/* minorOf */.Hs)(required.version ?? '')} once its last member serves, and rejects the previous version`,
 		});
 	}
@@ -4350,7 +4356,7 @@ class TestRestoreFailure extends src_failure/* Failure */.HR {
 const DAMAGED_KIND = 'snapshot-damaged';
 const DAMAGED_ADVICE = 'the database of that member is damaged, and it would not start again either: replace that member if others are intact, and otherwise restore an earlier snapshot';
 const requireTestRestoreMatches = async (snapshot) => {
-	const { site, access, scratchPair, saved, revision, age, verify, stepMs } = snapshot;
+	const { site, access, scratchPair, saved, revision, freshness, verify, stepMs } = snapshot;
 	const fail = (why, step, kinds) => new TestRestoreFailure({
 		kinds,
 		what: 'the test restore of the snapshot failed',
@@ -4362,7 +4368,7 @@ const requireTestRestoreMatches = async (snapshot) => {
 	const hashAt = async (at) => (0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, at)), access.endpoint);
 	// The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
 	// it has compacted to (observe/data.ts), but it can always hash its newest one.
-	const known = age === 'right' ? await hashAt(revision) : undefined;
+	const known = freshness === 'right' ? await hashAt(revision) : undefined;
 	const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(query/* LATEST_REVISION */.gC);
 	const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision);
 	const [member, at] = isNewest ? [newest, query/* LATEST_REVISION */.gC] : [known, revision];
@@ -4421,17 +4427,17 @@ const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
 		const result = await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, query/* LATEST_REVISION */.gC));
 		return valueOrThrow((0,replies/* hashKvAnswer */.qj)(result, access.endpoint)).compactRevision;
 	};
-	const age = await checkSnapshotRevision(revision, {
+	const freshness = await checkSnapshotRevision(revision, {
 		before,
 		after: valueOrThrow(after).revision,
 		compacted,
 	});
-	if (typeof age !== 'object') {
-		return verify === 'restore' || age === 'unsure'
-			? requireTestRestoreMatches({ ...snapshot, age })
+	if (typeof freshness !== 'object') {
+		return verify === 'restore' || freshness === 'unsure'
+			? requireTestRestoreMatches({ ...snapshot, freshness })
 			: undefined;
 	}
-	throw fail('the snapshot does not match the data of its member', age.wrong, (0,src_failure/* retryAfter */.P9)(`check whether another program writes to ${(0,cluster_paths/* parentOf */.gN)((0,cluster_paths/* parentOf */.gN)(saved))} or has replaced etcdctl on that host`));
+	throw fail('the snapshot does not match the data of its member', freshness.wrong, (0,src_failure/* retryAfter */.P9)(`check whether another program writes to ${(0,cluster_paths/* parentOf */.gN)((0,cluster_paths/* parentOf */.gN)(saved))} or has replaced etcdctl on that host`));
 };
 const readStatusOn = async (site, access) => (0,replies/* statusAnswer */.p6)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointStatus */.WR)(access)), access.endpoint);
 const MIN_SAVE_RATE = 1_000_000;
@@ -4452,7 +4458,7 @@ const requireHealthySource = async (site, access) => {
 	});
 };
 const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/;
-const searchForDamage = (snapshot) => requireTestRestoreMatches({ ...snapshot, age: 'right' }).then((proven) => ({ proven }), (error) => {
+const searchForDamage = (snapshot) => requireTestRestoreMatches({ ...snapshot, freshness: 'right' }).then((proven) => ({ proven }), (error) => {
 	if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED_KIND))
 		throw error;
 	return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` };
@@ -6112,11 +6118,11 @@ var observe_links = __webpack_require__(43405);
 
 
 
-const observeOverSsh = async (hosts, closely) => {
+const observeOverSsh = async (hosts, queryHosts) => {
 	const { members } = hosts;
 	const pending = members.map((member) => startQueries(hosts, member));
 	const observing = Promise.all(members.map((member, index) => {
-		const queriesHost = closely?.includes(member.name) ?? true;
+		const queriesHost = queryHosts?.includes(member.name) ?? true;
 		return observeMember(hosts, member, pending[index], queriesHost);
 	}));
 	const readiness = pending.map(({ ready }) => ready);
@@ -6325,7 +6331,7 @@ const memberListChangeFailure = ({ member }, why) => new src_failure/* Failure *
 	why,
 	...((0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of the members')),
 });
-const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayOf = () => undefined, loopbackOf = () => undefined, run, hook, turns, writeGap, readExitReason, say, }) => {
+const sshDriver = ({ members, gone = [], atOldAddresses = [], sites, requestMs, gatewayOf = () => undefined, loopbackOf = () => undefined, run, hook, turns, writeGap, readExitReason, say, }) => {
 	const byName = new Map(sites.map((site) => [site.member, site]));
 	const siteOf = (name) => {
 		const site = byName.get(name);
@@ -6333,13 +6339,13 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 			throw new Error(`there is no site for ${name}`);
 		return site;
 	};
-	const oldAddresses = new Map(places.map((member) => [member.name, member]));
+	const oldAddresses = new Map(atOldAddresses.map((member) => [member.name, member]));
 	const onRestarted = (name) => {
 		oldAddresses.delete(name);
 		loopbackOf(name)?.reconnect();
 	};
 	const onRolledBack = (name) => {
-		const atOldAddress = places.find((member) => member.name === name);
+		const atOldAddress = atOldAddresses.find((member) => member.name === name);
 		if (atOldAddress)
 			oldAddresses.set(name, atOldAddress);
 		loopbackOf(name)?.reconnect();
@@ -6373,7 +6379,7 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 	return {
 		now: () => performance.now(),
 		sleep: (ms, wake) => (0,promises_.setTimeout)(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
-		observe: (closely) => observeOverSsh({ ...targets, members: currentMembers() }, closely),
+		observe: (queryHosts) => observeOverSsh({ ...targets, members: currentMembers() }, queryHosts),
 		hashKv: (revision, pace, queried) => (0,observe_data/* compareHashes */.i0)(queried, dataQueries, { revision, pace }),
 		moveLeader: (from, to) => moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
 		arm: (name, seconds) => armRollbackTimer(siteOf(name), Math.ceil(seconds)),
@@ -7000,7 +7006,7 @@ const callOrStop = async (engine, stop, call) => {
 		return await call();
 	}
 	catch (cause) {
-		if (engine.signal.aborted && !stop.inHand)
+		if (engine.signal.aborted && !stop.wasTouched)
 			throw cancelledBefore(engine, 'the next member was touched');
 		const kinds = cause instanceof src_failure/* Failure */.HR ? cause.facts.kinds : undefined;
 		const cancelled = engine.signal.aborted;
@@ -7010,12 +7016,12 @@ const callOrStop = async (engine, stop, call) => {
 const restartOrReboot = (hosts) => async (engine, { member, unhealthy }, before) => {
 	const { driver, task, signal } = engine;
 	const { done } = wordingFor(task);
-	await callOrStop(engine, { what: `${member} was not ${done}`, member, shown: true }, () => hosts.openTurn(member));
+	await callOrStop(engine, { what: `${member} was not ${done}`, member, skipJournal: true }, () => hosts.openTurn(member));
 	const view = await checkBeforeOutage(engine, member, before, unhealthy);
 	const isReboot = task.act === 'reboot';
 	const what = isReboot ? 'the reboot of its host is not complete' : `${member} could not be restarted`;
 	enterPhase(engine, member, isReboot ? 'reboot' : 'restart');
-	await callOrStop(engine, { what, member, inHand: true, shown: isReboot }, () => isReboot
+	await callOrStop(engine, { what, member, wasTouched: true, skipJournal: isReboot }, () => isReboot
 		? hosts.reboot(member, signal).finally(() => driver.noteRestart(member))
 		: unhealthy.includes(member)
 			? hosts.restartFrozen(member).finally(() => driver.noteRestart(member))
@@ -7037,7 +7043,7 @@ const requireHealthyAgain = async (engine, member, oldPid) => {
 		return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict;
 	};
 	const { verdict, view, cancelled } = await soakMember(engine, member, { check });
-	const stop = { member, inHand: true, shown: true, cancelled };
+	const stop = { member, wasTouched: true, skipJournal: true, cancelled };
 	if (cancelled)
 		throw rolloutFailure(engine, {
 			...stop,
@@ -7057,7 +7063,7 @@ const requireHealthyAgain = async (engine, member, oldPid) => {
 };
 const closeRestartTurn = async (engine, hosts, member) => {
 	enterPhase(engine, member, 'other services');
-	const stop = { what: 'its progress marker could not be written', member, shown: true };
+	const stop = { what: 'its progress marker could not be written', member, skipJournal: true };
 	const down = await callOrStop(engine, stop, () => hosts.closeTurn(member));
 	if (down === undefined)
 		return;
@@ -7075,7 +7081,7 @@ const restartEngine = (hosts) => defineEngine(async (engine) => {
 	await oneByOneWithSameData(engine, `before the first ${noun}`, async (turn) => {
 		const { member } = turn;
 		await beginTurn(engine, member);
-		const stop = { what: `${member} was not ${done} after before-member`, member, shown: true };
+		const stop = { what: `${member} was not ${done} after before-member`, member, skipJournal: true };
 		if (await callOrStop(engine, stop, () => hosts.isDue(member)))
 			await changeBetweenGates(engine, turn, restartOrReboot(hosts));
 		else
@@ -8971,7 +8977,7 @@ const runMemberHook = async (run, when, member, variables) => {
 };
 const installedVersion = ({ hosts }, name) => hosts.find(({ member }) => member === name)?.binaries.etcd?.version;
 const turnVariables = (name, { observed, task, unfinished }) => {
-	const planned = task.members.find((member) => member.name === name && member.roll);
+	const planned = task.members.find((member) => member.name === name && member.needsChange);
 	// A member that this task does not change finishes an earlier turn, which may be another operation's.
 	const act = (planned ? undefined : unfinished.get(name)?.act) ?? task.act;
 	const step = hookStepOf(act);
@@ -9416,12 +9422,12 @@ const phaseOfGap = (gap, spans) => {
 	const [span] = spans.filter((one) => overlap(one) > 0).sort((a, b) => overlap(b) - overlap(a));
 	return span && { member: span.member, phase: span.phase };
 };
-const startRolloutProbe = async (run, { clusterId, full = [] }, { sites, tls, places, isEarly }) => {
+const startRolloutProbe = async (run, { clusterId, nearQuota = [] }, { sites, tls, atOldAddresses, isEarly }) => {
 	if (!run.inputs.desired.roll.canary || clusterId === '')
 		return undefined;
-	const start = full.length === 0
-		? await connectWriteProbe(run, sites, tls, places)
-		: `No write probe, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`;
+	const start = nearQuota.length === 0
+		? await connectWriteProbe(run, sites, tls, atOldAddresses)
+		: `No write probe, so the write gap is not measured: the database of ${nearQuota.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`;
 	if (typeof start === 'string') {
 		// The rolling restart tries again, and logs the reason then.
 		if (!isEarly)
@@ -9596,13 +9602,13 @@ const context_POLL_MS = 100;
 const CANCEL_GRACE_MS = ending_cancel/* SHUTDOWN_MS */.O0 / 2;
 const REPORT_MS = 1500;
 const CANCEL_DEADLINE_MS = ending_cancel/* SHUTDOWN_MS */.O0 - REPORT_MS;
-const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [], memberCas, requestMs, places = [], gone = [], prepared, }, task, engine, rules = DEFAULT_RULES) => {
+const runEngine = async (run, { observed, turns, cleanupSites: all, rolledBack = [], memberCas, requestMs, atOldAddresses = [], gone = [], prepared, }, task, engine, rules = DEFAULT_RULES) => {
 	const { desired } = run.inputs;
 	const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member));
 	const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, all);
 	const gateways = (0,gateway/* openGateways */.KZ)(desired, cleanupSites, tls);
 	const loopbacks = new Map(cleanupSites.map((site) => [site.member, (0,metrics_client/* keepAliveClient */.KB)(site)]));
-	const probe = prepared ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, places }));
+	const probe = prepared ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }));
 	const writeProbe = probe?.writeProbe;
 	const recorder = rolloutListener(run, writeProbe, task);
 	// An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
@@ -9612,7 +9618,7 @@ const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [],
 		const driver = sshDriver({
 			members: desired.members,
 			gone,
-			places,
+			atOldAddresses,
 			requestMs,
 			sites: cleanupSites,
 			gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
@@ -9628,7 +9634,7 @@ const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [],
 			renewedMember = task.act === 'renew' ? member : '';
 			return driver.swap(member);
 		};
-		return await engine({ ...task, undone }, rolloutPolicy(run), { ...driver, swap }, run.signal, rules, recorder.listener);
+		return await engine({ ...task, rolledBack }, rolloutPolicy(run), { ...driver, swap }, run.signal, rules, recorder.listener);
 	}
 	catch (error) {
 		if (error instanceof RolloutFailure && hookStepOf(task.act) === 'roll')
@@ -9682,7 +9688,7 @@ const createStageContext = ({ ci, progress, environment, inputs, live, signal, s
 		progress.begunStages = [...(progress.begunStages ?? []), stage];
 	},
 });
-const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, untouched: unchangedState }) => {
+const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBack, unchangedState }) => {
 	const { progress, inputs } = run;
 	// The observed address is outdated for a member that this step has restarted or set up again.
 	const restarted = new Set();
@@ -9707,7 +9713,7 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, 
 			},
 		};
 	});
-	const atOldAddresses = (members) => members.filter((member) => locate(member) !== member).map(locate);
+	const locateMoving = (members) => members.filter((member) => locate(member) !== member).map(locate);
 	const preparation = preparationProbe(async () => {
 		const { members } = inputs.desired;
 		const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
@@ -9717,7 +9723,7 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, 
 		return startRolloutProbe(run, task, {
 			sites: serving,
 			tls,
-			places: atOldAddresses(members),
+			atOldAddresses: locateMoving(members),
 			isEarly: true,
 		});
 	});
@@ -9732,10 +9738,10 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, 
 		encrypt: (plain) => (0,runner_files/* encryptStream */.UO)(inputs.desired.snapshot.encryptTo, plain),
 		runEngine: (task, engine, rules, { checked: members, gone } = { checked: inputs.desired.members }) => {
 			const narrowed = (0,run_run/* withDesired */.Be)(run, { ...inputs.desired, members });
-			const places = atOldAddresses(members);
+			const atOldAddresses = locateMoving(members);
 			const prepared = preparation.handOver();
 			const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] });
-			return runEngine(narrowed, { observed, turns, cleanupSites, undone, memberCas, requestMs, places, gone, prepared }, task, engine, rules);
+			return runEngine(narrowed, { observed, turns, cleanupSites, rolledBack, memberCas, requestMs, atOldAddresses, gone, prepared }, task, engine, rules);
 		},
 		record: {
 			snapshot: (taken) => {
@@ -9748,7 +9754,7 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, 
 			},
 			joining: (members) => members.forEach((name) => restarted.add(name)),
 			downtime: (ms) => void (progress.downtimeMs = ms),
-			rolledBack: (members) => void undone.push(...members),
+			rolledBack: (members) => void rolledBack.push(...members),
 		},
 	};
 };
@@ -10753,13 +10759,13 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 			next: 'set hosts instead of endpoints',
 		});
 	const { revision } = await valueOrThrow('the snapshot cannot be read back', (0,query/* runAndParse */._P)(readSnapshot, (0,storage_data/* snapshotStatus */.xL)(version, path), (result) => (0,replies/* toAnswer */.Gl)(result, storage_data/* parseSnapshotStatus */.C7)));
-	const age = await checkSnapshotRevision(revision, {
+	const freshness = await checkSnapshotRevision(revision, {
 		before: cluster.statuses.find(({ member }) => member === name).revision,
 		after: after.revision,
 		compacted: async () => (await valueOrThrow(NOT_COMPARED, witness.hash(query/* LATEST_REVISION */.gC, after))).compactRevision,
 	});
-	if (typeof age === 'object')
-		throw fail('the snapshot does not match the data of its member', age.wrong);
+	if (typeof freshness === 'object')
+		throw fail('the snapshot does not match the data of its member', freshness.wrong);
 	const copy = await storeSnapshot(run, path, {
 		...facts,
 		name: (0,storage_data/* snapshotName */.aN)(cluster.clusterId, run.startedAt, revision),
@@ -10770,7 +10776,7 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 			? [`its data was not compared with another member (${compared.reason})`]
 			: []),
 		...(comparedWith.length === 0 && (0,cluster_version/* compareMinors */.I2)(version, '3.6.0') < 0 ? [NO_TEST_RESTORE] : []),
-		...(age === 'unsure'
+		...(freshness === 'unsure'
 			? [`its revision does not show that it is current, because ${name} has compacted a later deletion`]
 			: []),
 	];
@@ -10882,7 +10888,7 @@ const backup_backup = (initialRun) => initialRun.inputs.desired.endpoints.length
 	? backupFromRunner(initialRun)
 	: (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites, cleanupSites) => {
 		const { observed, plan } = await decideBackup(initialRun, run, sites);
-		const hosts = { observed, sites, cleanupSites, undone: [], untouched: src_failure/* NOTHING_CHANGED */.Dh };
+		const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: src_failure/* NOTHING_CHANGED */.Dh };
 		await applyStages('backup', plan.stages, createApplyContext(run, plan, hosts));
 	});
 
@@ -10933,7 +10939,7 @@ const withSandboxRatings = async ({ ci, progress }, stages, sites, work) => {
 
 const applyStep = async (run, step) => {
 	const { plan, stages, sitesBefore, verify, ...hosts } = step;
-	const credentials = await (0,deploy_credentials/* credentialsFor */.O)(run, stages, hosts.untouched);
+	const credentials = await (0,deploy_credentials/* credentialsFor */.O)(run, stages, hosts.unchangedState);
 	const context = { ...createApplyContext(run, plan, hosts), verify, credentials };
 	await removeAbandonedFiles(context);
 	await signCertificatesInAdvance(run, stages, context);
@@ -11637,7 +11643,7 @@ const restart_restartOrReboot = (operation) => (initialRun) => (0,run_observatio
 		return;
 	const run = (0,run_run/* withDesired */.Be)(seen.run, target);
 	const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
-	const hosts = { observed, sites, cleanupSites, undone: [], untouched: src_failure/* NOTHING_CHANGED */.Dh };
+	const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: src_failure/* NOTHING_CHANGED */.Dh };
 	const find = (0,for_changes/* newMemberFinder */.P)(initialRun, sites);
 	const observeAgain = async () => {
 		const { desired, ...found } = await find();
@@ -12329,8 +12335,8 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 	const { verify, close } = (0,final_checks/* finalChecks */.e)(run, { ...hosts, plan });
 	const context = createApplyContext(run, plan, {
 		...hosts,
-		undone: [],
-		untouched: src_failure/* NOTHING_CHANGED */.Dh,
+		rolledBack: [],
+		unchangedState: src_failure/* NOTHING_CHANGED */.Dh,
 	});
 	await applyStages('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten });
 	if (doAllMembersServe(desired, observed))
@@ -13258,8 +13264,8 @@ const applyRestore = async (situation, plan, given) => {
 	const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
 	const base = createApplyContext(run, plan, {
 		...situation,
-		undone: [],
-		untouched: unchangedStateOfRestore(situation),
+		rolledBack: [],
+		unchangedState: unchangedStateOfRestore(situation),
 	});
 	// The restored members have the addresses in `hosts`, whatever the old ones had.
 	const context = {
@@ -13313,4 +13319,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dd39bad0a5bfc267b0ea2187e13b4e9a2d9bf698da45c5f16a29e73f2c402b36') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '00eb26723e72462ae731bb321b544179a3c810397d8730c7a66b7effd9d34299') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -34027,25 +34027,25 @@ const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 
 
 
-const withChangesOfRun = (error, { begunStages = [], undone = [] }) => {
+const withChangesOfRun = (error, { begunStages = [], rolledBack = [] }) => {
 	if (!(error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR) || begunStages.length === 0)
 		return error;
 	const { state = '', noChangeAt } = error.facts;
 	if (noChangeAt === undefined)
 		return error;
 	const [before, after] = [state.slice(0, noChangeAt), state.slice(noChangeAt + _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .NOTHING_CHANGED */ .Dh.state.length)];
-	const changes = describeChanges(begunStages, undone).join('; ');
+	const changes = describeChanges(begunStages, rolledBack).join('; ');
 	return error.withFacts({ state: `${before}${changes}; nothing else was changed${after}` });
 };
-const describeChanges = (stages, undone) => {
+const describeChanges = (stages, rolledBack) => {
 	const unconfirmed = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'revert-leftovers');
 	const describe = (verb, members) => members.length === 0
 		? []
 		: [`this run ${verb} the change that an earlier run left unconfirmed on ${members.join(', ')}`];
 	const { changes } = (0,_report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .foldHousekeeping */ .Fk)((0,_report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .stageLines */ .io)(stages.filter(({ kind }) => kind !== 'revert-leftovers')));
 	return [
-		...describe('confirmed', [...new Set(unconfirmed)].filter((member) => !undone.includes(member))),
-		...describe('rolled back', undone),
+		...describe('confirmed', [...new Set(unconfirmed)].filter((member) => !rolledBack.includes(member))),
+		...describe('rolled back', rolledBack),
 		...(changes.length === 0
 			? []
 			: [`this run has applied: ${changes.map(({ title }) => title).join(', ')}`]),
@@ -42388,4 +42388,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dd39bad0a5bfc267b0ea2187e13b4e9a2d9bf698da45c5f16a29e73f2c402b36') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '00eb26723e72462ae731bb321b544179a3c810397d8730c7a66b7effd9d34299') throw new Error('etcd-deploy was updated during this run; run it again');

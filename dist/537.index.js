@@ -679,25 +679,32 @@ const approveStep = async ({ run, sites }, { observed, planned }, previous) => {
 const hasAbandonedFiles = ({ hosts }) => hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData);
 const newStepApplier = () => {
 	const requireProgress = progressGuard();
-	const undone = [];
+	const rolledBack = [];
 	return async (observation, { plan, target, isPublished }, previous) => {
 		const { observed } = observation;
 		const stages = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
-		const untouched = (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan);
+		const unchangedState = (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan);
 		requireProgress(stages);
 		requireCaInputs(observation.run, observed, (0,plan_plan/* allStages */.Dk)(plan));
 		if (isPublished)
-			await checkReleases(observation.run, plan, { observed, next: stages, state: untouched });
+			await checkReleases(observation.run, plan, { observed, next: stages, state: unchangedState });
 		const run = (0,run_run/* withDesired */.Be)(observation.run, target);
 		const sites = (0,locate_sites/* sitesForStep */.wp)(observation.sites, { target, stages, observed });
 		const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
 		if (stages.length > 0 || hasAbandonedFiles(observed)) {
 			const { applyStep } = await (0,load_executors/* loadExecutors */.P)();
 			const cleanupSites = (0,locate_sites/* sitesForStep */.wp)(observation.cleanupSites, { target, stages, observed });
-			const hosts = { observed, sitesBefore: observation.sites, sites, cleanupSites, undone, untouched };
+			const hosts = {
+				observed,
+				sitesBefore: observation.sites,
+				sites,
+				cleanupSites,
+				rolledBack,
+				unchangedState,
+			};
 			await applyStep(run, { ...hosts, plan, stages, verify: checks.verify });
 		}
-		run.progress.undone = undone;
+		run.progress.rolledBack = rolledBack;
 		run.progress.applied = [...(run.progress.applied ?? []), ...stages];
 		return { run, sites, observed, checks, wasCleanup: stages.length < plan.stages.length };
 	};
@@ -807,4 +814,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dd39bad0a5bfc267b0ea2187e13b4e9a2d9bf698da45c5f16a29e73f2c402b36') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '00eb26723e72462ae731bb321b544179a3c810397d8730c7a66b7effd9d34299') throw new Error('etcd-deploy was updated during this run; run it again');
