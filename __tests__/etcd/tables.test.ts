@@ -29,7 +29,7 @@ describe(`the digests of releases, last compared with the published ones on ${di
         expect(pinnedDigest(release, arch), `${release} ${arch}`).toMatch(/^[0-9a-f]{64}$/)
   })
 
-  it('include every release that a warning recommends', () => {
+  it('include every release that a warning recommends without a link to its checksums', () => {
     const releases = ['3.5', '3.6', '3.7'].flatMap((minor) =>
       Array.from({ length: 40 }, (_, patch) => `${minor}.${patch}`),
     )
@@ -37,7 +37,11 @@ describe(`the digests of releases, last compared with the published ones on ${di
       ...releases.map((release) => releaseWarning(release)?.replace(`etcd ${release} `, '')),
       ...HOPS.filter(({ from }) => from !== '3.4').flatMap(({ advice, oldLog }) => [advice, oldLog?.warning]),
     ]
-    const named = new Set(warnings.flatMap((warning) => warning?.match(/\b3\.\d+\.\d+/g) ?? []))
+    const named = new Set(
+      warnings.flatMap((warning = '') =>
+        (warning.match(/\b3\.\d+\.\d+/g) ?? []).filter((one) => !warning.includes(`/v${one}/SHA256SUMS`)),
+      ),
+    )
     // A warning mentions 3.7.0 as a release to avoid.
     named.delete('3.7.0')
     expect(named).toContain(RECOMMENDED)

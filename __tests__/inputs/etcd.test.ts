@@ -326,7 +326,8 @@ describe('validation of the release inputs', () => {
     ['3.7.3', undefined],
     ['3.8.0', undefined],
     ['3.6.14', expect.stringMatching(/^etcd 3.6.14 lacks .*; use 3.6.15 or later: https:/)],
-    ['3.7.4', expect.stringMatching(/^etcd 3.7.4 lacks .*; later patches have them: https:/)],
+    ['3.7.4', expect.stringMatching(/^etcd 3.7.4 lacks .*: a power failure .* set version to 3.7.5\. /)],
+    ['3.5.33', expect.stringMatching(/^etcd 3.5.33 lacks .*: a snapshot that .* set version to 3.5.37\. /)],
     [
       '3.5.2',
       'etcd 3.5.2 lacks fixes for security or data safety; use 3.5.33 or later: ' +

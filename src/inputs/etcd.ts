@@ -4,7 +4,7 @@ import { localAddress } from '../cluster/addresses.js'
 import type { DesiredEtcd, EtcdFlag, DesiredRelease } from '../cluster/desired.js'
 import { bareHost, type Member } from '../cluster/member.js'
 import { type OperationAndMode, isHealthCheck, operationNeeds } from '../cluster/operations.js'
-import { compareMinors, minorOf } from '../cluster/version.js'
+import { compareMinors, isDowngrade, minorOf } from '../cluster/version.js'
 import { flagAsArgument } from '../etcd/drop-in/text.js'
 import { clauseWithFix, weaknessOf } from '../etcd/flags/catalogue.js'
 import { checkFlag } from '../etcd/flags/check-flag.js'
@@ -243,9 +243,9 @@ const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
 const ETCD_CHANGELOGS = 'https://github.com/etcd-io/etcd/tree/main/CHANGELOG'
 
 /**
- * Returns a warning if a release is at its end of life, or if a later patch has important fixes. Advises only
- * a release whose digests are known. Returns none for the recommended release, or the best known patch of a
- * later minor.
+ * Returns a warning if a release is at its end of life, or if a later patch has important fixes. Advises a
+ * release whose digests are known, if that has any of them. Returns none for the recommended release, or the
+ * best known patch of a later minor.
  */
 export const releaseWarning = (text: string): string | undefined => {
   const minor = minorOf(text)
@@ -255,12 +255,22 @@ export const releaseWarning = (text: string): string | undefined => {
   const best = BEST_PATCH[minor]
   // No better release has a pinned digest, so only the plan that installs this one warns (release-advice.ts).
   if (best === undefined || (text === best && compareMinors(text, RECOMMENDED) >= 0)) return undefined
-  const lacking = missingFixes(text)
-  if (lacking.length === 0) return undefined
-  const advice = lacking.every((fix) => missingFixes(best).includes(fix))
-    ? 'later patches have them'
-    : `use ${best} or later`
-  return `etcd ${text} lacks fixes for security or data safety; ${advice}: ${ETCD_CHANGELOGS}`
+  return missingFixes(text).every((fix) => missingFixes(best).includes(fix))
+    ? describeMissingFixes(text)
+    : `etcd ${text} lacks fixes for security or data safety; use ${best} or later: ${ETCD_CHANGELOGS}`
+}
+
+export const describeMissingFixes = (version: string): string | undefined => {
+  const fixes = missingFixes(version)
+  if (fixes.length === 0) return undefined
+  const fixed = fixes
+    .map((fix) => fix.in[minorOf(version)]!)
+    .reduce((newest, patch) => (isDowngrade([patch], newest) ? patch : newest))
+  return (
+    `etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ bug }) => bug).join('; ')}. ` +
+    `To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
+    `https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`
+  )
 }
 
 /**

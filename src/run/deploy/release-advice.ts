@@ -1,9 +1,7 @@
 /** Warns if the planned etcd release lacks important fixes. */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import { isDowngrade, minorOf } from '../../cluster/version.js'
-import { missingFixes } from '../../etcd/releases/upgrade-rules.js'
-import { releaseWarning } from '../../inputs/etcd.js'
+import { describeMissingFixes, releaseWarning } from '../../inputs/etcd.js'
 import { allStages, type Plan } from '../../plan/plan.js'
 import type { PlanWithTarget } from '../../plan/step.js'
 import { servedVersions } from '../../plan/state/versions.js'
@@ -30,16 +28,3 @@ const installs = (plan: Plan, version: string): boolean =>
   allStages(plan).some(
     (stage) => stage.kind === 'fetch' && stage.items.some((item) => item.version === version),
   )
-
-const describeMissingFixes = (version: string): string | undefined => {
-  const fixes = missingFixes(version)
-  if (fixes.length === 0) return undefined
-  const fixed = fixes
-    .map((fix) => fix.in[minorOf(version)]!)
-    .reduce((newest, patch) => (isDowngrade([patch], newest) ? patch : newest))
-  return (
-    `etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ bug }) => bug).join('; ')}. ` +
-    `To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
-    `https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`
-  )
-}
