@@ -29,13 +29,22 @@ it.each([
   ['a warning', NEARLY_FULL],
 ])('a check without root advises the login of deployments for the repair of %s', (_, verdict) => {
   const error = errorOf(verdict, 'metrics')
-  expect(error).toMatch(/Next: +with the ssh-user and SSH key that you deploy with, .* operation/)
+  expect(error).toMatch(
+    /Next: .*; run the \w+ operation with the ssh-user and SSH key that you deploy with, /,
+  )
   expect(error).toMatch(/\{"operation":"\w+".*"ssh-user":"DEPLOY_USER"\}/)
 })
 
 it('a check of endpoints advises hosts and the login of deployments for a repair', () => {
   expect(errorOf(FULL, 'endpoints')).toMatch(
-    /Next: +with hosts and the SSH login that you deploy with, .*defrag/,
+    /Next: .*; run the defrag operation with hosts and the SSH login that you deploy with, /,
+  )
+})
+
+it('the advice to correct endpoints does not begin with doing without them', () => {
+  const verdict = verdictOn({ from: 'endpoints' }, withStatus(2, { clusterId: 'abc' }))
+  expect(errorOf(verdict, 'endpoints')).toMatch(
+    /Next: +if \S+ should be in another cluster, correct endpoints; .*; run the plan operation with hosts /,
   )
 })
 

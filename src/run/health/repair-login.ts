@@ -19,10 +19,11 @@ export const withRepairLogin = (error: unknown, from: SignalSource = 'hosts'): u
   if (from === 'hosts' || !(error instanceof Failure)) return error
   const withLogin = <Step extends Problem>(step: Step): Step => {
     const { next, nextRun } = step
-    if ((nextRun?.set?.['operation'] ?? 'health') === 'health') return step
+    const operation = nextRun?.set?.['operation'] ?? 'health'
+    if (operation === 'health') return step
     return {
       ...step,
-      next: `${REPAIR_LOGIN[from]}: ${next}`,
+      next: `${next}; run the ${operation} operation ${REPAIR_LOGIN[from]}`,
       nextRun: { ...nextRun, set: { ...nextRun?.set, 'ssh-user': 'DEPLOY_USER' } },
     }
   }
