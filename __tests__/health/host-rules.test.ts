@@ -73,7 +73,11 @@ const OOM = journalRow('Main process exited, code=killed, status=9/KILL', "Faile
 
 type Case = readonly [title: string, output: HostOutput, finding: string, answers?: typeof good]
 
+const RETRYING = 'ActiveState=activating SubState=auto-restart Result=exit-code MainPID=0'
+const BY_HAND = 'holder|89|0::/user.slice/session-1.scope'
+
 const FAULTS: readonly Case[] = [
+  ['an etcd that was started by hand', { unit: RETRYING, rows: [BY_HAND] }, 'warning stopped'],
   ['a deleted database', { rows: [LOST_DATABASE] }, 'error data-missing'],
   ['a deleted database in a container', { rows: [LOST_DATABASE], isInContainer: true }, 'error data-missing'],
   ['a deleted WAL', { rows: [LOST_WAL] }, 'error data-missing'],
@@ -165,10 +169,24 @@ describe('the health rules for hosts', () => {
     ['a unit that another one pulls in', { unit: 'UnitFileState=disabled RequiredBy=patroni.service' }],
     ['a member that answers after a brief freeze', { rows: ['state|7|T'] }],
     ['a member that has started since its service was read', { unit: STOPPED }],
+    [
+      'a process that the unit has started since it was read',
+      { unit: RETRYING, rows: ['holder|89|0::/system.slice/kv.service'] },
+    ],
+    ['a unit that has started etcd elsewhere', { unit: 'SubState=exited MainPID=0', rows: [BY_HAND] }],
+    ['a container that outlives its unit', { unit: STOPPED, rows: [BY_HAND], isInContainer: true }],
     ['a slow reply', { receivedMs: 1e6 + 14_000 }],
   ])('find no problem with %s', (_, output) => {
     const rules = withSecond(output).rules.filter(({ kind }) => KINDS.includes(kind))
     expect(rules.map(({ result }) => result)).toEqual(KINDS.map(() => 'passed'))
+  })
+
+  it('do not advise stopping the temporary etcd of a restore', () => {
+    const members = [hostWith(), hostWith({ unit: STOPPED, rows: [BY_HAND] }), hostWith()]
+    const unfinishedRestore = { why: 'a restore is unfinished', next: 'run it again' }
+    expect(verdictOn({ members, unfinishedRestore }).findings.map(({ kind }) => kind)).not.toContain(
+      'stopped',
+    )
   })
 
   it('report a service that is still starting only if the other members have a quorum', () => {

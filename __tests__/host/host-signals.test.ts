@@ -60,6 +60,21 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     return { cwd, child, shell, stub, unit, read }
   }
 
+  it.for([
+    ['etcd', true],
+    ['etcdutl', false],
+  ] as const)(
+    'report a process %s with the database open as outside the stopped unit: %s',
+    async ([name, isEtcd], context) => {
+      const { child, cwd, stub, read } = await holder(context, {
+        opens: `3>${DB}; printf ${name} >/proc/$$/comm`,
+      })
+      stub('systemctl', 'echo MainPID=0; [ "$3" = MainPID ] || echo ActiveState=failed')
+      const { service } = await read({ dataDir: `${cwd}/data` })
+      expect(service.ok && service.value.outsidePid).toBe(isEtcd ? child.pid : undefined)
+    },
+  )
+
   describe('of other runs', () => {
     const info = { run: 'https://ci/7', actor: 'octocat', since: '2026-11-23T08:00:00Z', operation: 'reboot' }
     const setUp = ({ onTestFinished }: TestContext) => {

@@ -16,6 +16,8 @@ export interface ServiceSignals extends Omit<ServiceFact, 'unit'> {
   readonly lastExit: ExitReason
   /** The unit directive or environment file that passes `--force-new-cluster` at the next start. */
   readonly forcesNewClusterIn?: string | undefined
+  /** An etcd outside the unit that has the member's database open, while the unit has no process. */
+  readonly outsidePid?: number
 }
 
 export interface ProcessSignals {

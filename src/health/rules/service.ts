@@ -2,6 +2,7 @@
 import { shell } from '../../advised-command.js'
 import { type NextStep, advisedRun, nextStepOf } from '../../failure.js'
 import { count } from '../../text.js'
+import type { HealthFinding } from '../finding.js'
 import { hostSignal, RECENT_RESTART_MINUTES, type ServiceSignals, type BootSignals } from '../host-signals.js'
 import { OUTAGE } from '../ranking.js'
 import { memberRule, type RuleInput } from '../rule.js'
@@ -12,21 +13,48 @@ export const SERVICE_RUNNING = memberRule({
   title: 'No member is down because its service has stopped',
   subject: 'service states',
   signal: (member) => hostSignal(member, 'service'),
-  evaluate: (members, input) =>
-    members
+  evaluate: (members, input) => [
+    ...members
       .filter(
         ({ health, signal }) =>
           health.down &&
           (signal.activeState === 'inactive' || hasCrashed(signal) || isStuckStarting(signal, input)),
       )
-      .map(({ name, signal: service }) => ({
-        severity: 'error',
-        members: [name],
-        cause: stoppedCause(name, service),
-        ...(nextStepOf(input.unfinishedRestore ?? {}) ?? stoppedAdvice(name, service, input)),
-        explains: OUTAGE,
-      })),
+      .map(
+        ({ name, signal: service }) =>
+          ({
+            severity: 'error',
+            members: [name],
+            cause: stoppedCause(name, service),
+            ...(nextStepOf(input.unfinishedRestore ?? {}) ?? stoppedAdvice(name, service, input)),
+            explains: OUTAGE,
+          }) as const,
+      ),
+    // A restore or a rebuild runs a temporary etcd outside the unit.
+    ...(input.otherRun || input.unfinishedRestore ? [] : members).flatMap(({ name, health, signal }) =>
+      health.down ? [] : outsideProcessWarnings(name, signal),
+    ),
+  ],
 })
+
+/** An active unit without a process has started etcd through another program. */
+const outsideProcessWarnings = (
+  member: string,
+  { name, activeState, outsidePid }: ServiceSignals,
+): readonly Omit<HealthFinding, 'kind'>[] =>
+  outsidePid === undefined || activeState === 'active'
+    ? []
+    : [
+        {
+          severity: 'warning',
+          members: [member],
+          cause: `the etcd that answers on ${member} is not run by ${name}.service, which cannot start beside it`,
+          evidence: `process ${outsidePid} has the member's database open`,
+          next: `${shell`systemctl status ${outsidePid}`} on ${member} shows what started it; while the other members are healthy, stop that process and run ${shell`systemctl restart ${name}`} there`,
+          nextRun: null,
+          explains: { kinds: ['restarts'] },
+        },
+      ]
 
 /** Without a quorum, every member waits during its start, so a member is stuck only if others are healthy. */
 const isStuckStarting = ({ activeState }: ServiceSignals, { members }: RuleInput): boolean =>

@@ -105,10 +105,16 @@ const unitProperty = (rows: SignalRows, name: string): string | undefined =>
     .map(([line = '']) => splitOnce(line, '='))
     .find(([key]) => key === name)?.[1]
 
-const parseService = (rows: SignalRows, { serviceName }: HostSignalContext): HostSignals['service'] => {
+const parseService = (
+  rows: SignalRows,
+  { serviceName, isInContainer }: HostSignalContext,
+): HostSignals['service'] => {
   if (serviceName === undefined) return expectedGap('etcd is not a systemd service')
   if (!unitProperty(rows, 'ActiveState')) return unexpectedGap('systemd did not respond')
+  // The unit may have started a process since its state was read.
+  const outside = rows('holder').find(([, cgroups]) => !cgroups?.includes(`/${serviceName}.service`))
   return knownSignal({
+    ...(outside && !isInContainer && { outsidePid: Number(outside[0]) }),
     ...parseServiceState(rows('unit').map(([line = '']) => line)),
     name: serviceName,
     pulledInBy: ['WantedBy', 'RequiredBy', 'BoundBy', 'UpheldBy', 'TriggeredBy']

@@ -111,4 +111,12 @@ if [ "$pid" -ne 0 ] && [ -n "$data_dir" ] && first_result=$(lost_files); then
   [ -z "$first_result" ] || { sleep 1; lost_files | grep -x -F -e "$first_result"; }
   print_row read data
 fi
+# If the unit has no process, print `holder PID CGROUPS` for each etcd that has the database open.
+if [ "$pid" -eq 0 ]; then
+  . lib/has-open.sh
+  grep -l -s -x etcd /proc/[0-9]*/comm | cut -d / -f 3 | while read -r holder; do
+    has_file_open "$holder" "$data_dir/member/snap/db" && cgroups=$(tr "\n" " " <"/proc/$holder/cgroup") &&
+      print_row holder "$holder" "$cgroups"
+  done
+fi
 print_row read all
