@@ -1,14 +1,26 @@
 import { PassThrough } from 'node:stream'
 import { expect, it } from 'vitest'
+import { healthAdvice } from '../../src/health/advice.js'
 import type { SignalSource } from '../../src/health/signals.js'
 import type { Site } from '../../src/host/site.js'
 import { startPeerPortChecks } from '../../src/observe/health/peer-ports.js'
 import { type Command, OpenFailure } from '../../src/ssh/host-session.js'
-import { IDS, nameOf, urlOf } from '../cluster/answers.fixture.js'
+import {
+  failed,
+  good,
+  IDS,
+  nameOf,
+  unhealthy,
+  urlOf,
+  withEndpoint,
+  withStatus,
+} from '../cluster/answers.fixture.js'
 import { verdictOn } from './signals.fixture.js'
 
 const NAMES = [0, 1, 2].map(nameOf)
 const LINKS = NAMES.map((name, index) => ({ name, memberId: IDS[index]!, peers: IDS }))
+
+const TIMEOUT = 'context deadline exceeded'
 
 const BASH_RESULTS = {
   open: { code: 0, stderr: '' },
@@ -23,14 +35,14 @@ interface Scene {
   readonly bash?: keyof typeof BASH_RESULTS
   readonly peerUrl?: (index: number) => string
   readonly container?: string
-  readonly serving?: readonly string[]
+  readonly answers?: typeof good
   readonly links?: typeof LINKS
   readonly from?: SignalSource
 }
 
 const check = async (scene: Scene) => {
   const { forwarded = () => 'open', bash = 'drop', peerUrl = (index) => urlOf(index, 2380) } = scene
-  const { container = '', serving = NAMES, links = LINKS, from = 'hosts' } = scene
+  const { container = '', answers = good, links = LINKS, from = 'hosts' } = scene
   const commands: Command[] = []
   const sites = NAMES.map((member, index) => ({
     member,
@@ -45,10 +57,11 @@ const check = async (scene: Scene) => {
     },
   })) as unknown as Site[]
   const members = NAMES.map((name, index) => ({ name, peerUrl: peerUrl(index) }))
-  const peerPorts = await startPeerPortChecks(members, sites)(serving)
-  const { rules, findings } = verdictOn({ links, peerPorts, from })
+  const peerPorts = await startPeerPortChecks(members, sites)(verdictOn({}, answers).endpoints)
+  const verdict = verdictOn({ links, peerPorts, from }, answers)
+  const { rules, findings } = verdict
   const result = rules.find(({ title }) => title.includes('accepts new TCP connections'))?.result
-  return { result, findings, commands }
+  return { result, findings, commands, verdict }
 }
 
 const byName = (index: number): string => `https://peer-${index}.example:2380`
@@ -67,8 +80,25 @@ it('a health check warns if members are connected but cannot open a new connecti
   ])
 })
 
+it.each([
+  ['from the leader', 0, 2, /routes to the peer port/],
+  ['to the leader', 2, 0, /routes to the peer port/],
+  ['between the followers', 1, 2, /^the others have a leader/],
+])('a check of a member without a leader reports a broken route %s', async (_, source, target, advice) => {
+  const { status } = withStatus(2, { leader: '' }).endpoints[2]!
+  const { findings, verdict } = await check({
+    forwarded: (from, to) => (from === source && to === target ? 'drop' : 'open'),
+    answers: withEndpoint(2, (one) => ({ ...unhealthy(one, TIMEOUT), status })),
+  })
+  expect(findings.find(({ kind }) => kind === 'peer-link')).toMatchObject({
+    members: [nameOf(source)],
+    evidence: `to ${nameOf(target)}: no answer within 2 s`,
+  })
+  expect(healthAdvice(verdict, { queriedFrom: 'hosts' })).toMatch(advice)
+})
+
 it('the test of open peer ports starts no process on the hosts', async () => {
-  expect(await check({})).toEqual({ result: 'passed', findings: [], commands: [] })
+  expect(await check({})).toMatchObject({ result: 'passed', findings: [], commands: [] })
 })
 
 it.each<[string, string, Scene]>([
@@ -81,7 +111,10 @@ it.each<[string, string, Scene]>([
   [
     'not checked',
     'the closed port is that of a member that is down',
-    { forwarded: (_, to) => (to === 2 ? 'drop' : 'open'), serving: NAMES.slice(0, 2) },
+    {
+      forwarded: (_, to) => (to === 2 ? 'drop' : 'open'),
+      answers: withEndpoint(2, (one) => ({ ...unhealthy(one, TIMEOUT), status: failed(TIMEOUT) })),
+    },
   ],
   [
     'not checked',

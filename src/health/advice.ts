@@ -80,7 +80,7 @@ export const SLOW_LOGIN_STEP: NextStep = { next: SLOW_LOGIN_ADVICE, nextRun: adv
 /** Returns the advice for a member that is running but has no leader. */
 export const noLeaderAdvice = (othersHaveLeader: boolean): string =>
   othersHaveLeader
-    ? 'the others have a leader, so check the peer port of that member: firewalls, its certificate and the MTU'
+    ? 'the others have a leader, so check the peer port of that member: firewalls, routes, its certificate and the MTU'
     : 'start the members that are down, and check the peer port between the others'
 
 /** `endpoints` lists every checked endpoint, because a healthy endpoint rules out some causes. */

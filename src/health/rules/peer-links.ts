@@ -4,8 +4,10 @@ import {
   deadLinks,
   describeDeadLink,
   DEAD_LINK_ADVICE,
+  type PeerPortAttempt,
   type PeerReport,
 } from '../../cluster/status/peer-links.js'
+import type { HealthFinding } from '../finding.js'
 import { clusterRule, gapWithoutRoot, memberGaps, ruleGap, type RuleInput } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
 import { describeEndpoint } from '../verdict.js'
@@ -67,6 +69,20 @@ export const PEER_LINKS = clusterRule({
 
 const NEW_LINKS = { kind: 'peer-link', subject: 'whether a restarted member could reach its peers' } as const
 
+/** etcd can list a peer as active after the route to it has failed, but it loses its leader. */
+const explainLostLeader = (
+  failed: readonly PeerPortAttempt[],
+  { members, answers }: RuleInput,
+): Pick<HealthFinding, 'explains'> => {
+  const leader = members.find(({ health }) => health.isLeader)?.name
+  const cutOff = failed.flatMap(({ from, to }) => (from === leader ? to : to === leader ? from : []))
+  const leaderless = cutOff.filter((name) => {
+    const status = answers?.endpoints[members.findIndex((one) => one.name === name)]?.status
+    return status?.ok && status.value.leader === ''
+  })
+  return leaderless.length > 0 ? { explains: { kinds: ['down', 'leader'], members: leaderless } } : {}
+}
+
 export const NEW_PEER_CONNECTIONS = clusterRule({
   ...NEW_LINKS,
   title: 'Every peer port accepts new TCP connections',
@@ -80,7 +96,7 @@ export const NEW_PEER_CONNECTIONS = clusterRule({
       ? knownSignal(peerPorts)
       : expectedGap('there is no other host to connect from')
   },
-  evaluate: (attempts) =>
+  evaluate: (attempts, input) =>
     groupBy(
       attempts.filter(({ result }) => result === 'failed'),
       ({ from }) => from,
@@ -91,6 +107,7 @@ export const NEW_PEER_CONNECTIONS = clusterRule({
       cause: `${failed[0].from} cannot open new connections to its peers, so a member that restarts may not rejoin`,
       evidence: failed.map(({ to, reason }) => `to ${to}: ${reason}`).join(', '),
       next: 'do not restart any member yet; check the firewalls and routes to the peer port, and that the names in the peer URLs resolve',
+      ...explainLostLeader(failed, input),
     })),
   gaps: (attempts) =>
     [...new Set(attempts.flatMap(({ result, reason }) => (result === 'untested' ? reason : [])))].map(

@@ -40,7 +40,7 @@ export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: numbe
       const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name))
       const [{ members, otherRun }, peerPorts, raft, unfinishedRestore] = await Promise.all([
         running,
-        finishPeerSurvey(serving),
+        finishPeerSurvey(verdict.endpoints),
         findRaftMismatches(verdict, sites),
         running.then(({ mayBeRestoring }) => (mayBeRestoring ? findUnfinishedRestore(sites) : undefined)),
       ])
