@@ -176,6 +176,24 @@ describe('the cluster health probe', () => {
         .map(({ symptom }) => symptom),
     ).toEqual(['host-unreachable', undefined])
   })
+
+  it.each([
+    [
+      'has no etcdctl',
+      { ownRunner: 0 },
+      'its own host could not query it: env: /bin/etcdctl: No such file or directory',
+    ],
+    [
+      'has rejected the login',
+      { isHostUp: true },
+      'its own host could not query it; a firewall may close its client port to the other hosts',
+    ],
+  ])('does not suggest that a host is off if it %s', async (_, host, hint) => {
+    const probe = { endpoints: [{ ...endpoints[0]!, ...host }], runners: [broken, stubEtcdctl().run] }
+    const { health } = (await probeHealth(probe)).endpoints[0]!
+    expect(health).toMatchObject({ value: { cause: `${REFUSED}; ${hint}` } })
+    expect(health).not.toHaveProperty('value.isHostUnreachable')
+  })
 })
 
 const verdict = (...problems: readonly string[]): HealthVerdict => ({

@@ -38,6 +38,8 @@ export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
   leftOut?: readonly string[]
   /** The attempts of a health check that reached no host. */
   failedConnections?: readonly Attempt[]
+  /** The members whose hosts answered over SSH, but did not let the run log in or become root. */
+  refusingHosts?: readonly string[]
   /** The position of the run, for the message of a cancel: `during "Plan"`. */
   at: string
 }

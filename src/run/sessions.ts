@@ -6,7 +6,7 @@ import { isOutputSafeToLog } from '../host/loggable-output.js'
 import { type HeldLock, holdLock, type RunLock } from '../host/lock.js'
 import type { EtcdSession, Site } from '../host/site.js'
 import { environmentWithCredentials, startLocalCommand } from '../runner/shell.js'
-import { isTransient, isUnreachable } from '../ssh/connect-failure.js'
+import { isKeyRejected, isTransient, isUnreachable } from '../ssh/connect-failure.js'
 import type { HostSession } from '../ssh/host-session.js'
 import { combineHostFailures, type OpenOptions, openSession } from '../ssh/session.js'
 import { sudoLogWarning } from '../ssh/sudo-log.js'
@@ -95,6 +95,10 @@ export const withReachable = async <T>(
     const opened = await untilAnyHostAnswers(run, open)
     const missing = members.filter(({ name }) => !opened.sessions.some(({ member }) => member === name))
     failures = new Map(missing.map(({ name }, index) => [name, opened.failures[index]]))
+    run.progress.refusingHosts = [
+      ...opened.sessions.flatMap((session) => (isRootSession(session) ? [] : session.member)),
+      ...[...failures].flatMap(([name, failure]) => (isKeyRejected(failure) ? name : [])),
+    ]
     const hasRoot = opened.sessions.some(isRootSession)
     const refusals = hasRoot ? opened.sessions.flatMap(({ whyNotRoot }) => whyNotRoot ?? []) : []
     const isCheckedAnyway = hasRoot && OPERATIONS[operation].checksHealth

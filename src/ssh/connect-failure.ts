@@ -68,6 +68,10 @@ export const mayBeBooting = (error: unknown): boolean => {
   return (problem?.kind === 'login' && problem.banner.includes('System is going down')) || isTransient(error)
 }
 
+/** Checks whether an SSH server answered, and either side rejected the other's key. */
+export const isKeyRejected = (error: unknown): boolean =>
+  connectProblems(error).some(({ kind }) => kind === 'login' || kind === 'host-key')
+
 export const isHostKeyFailure = (error: unknown): boolean =>
   connectProblems(error).some(({ kind }) => kind === 'host-key')
 

@@ -23,7 +23,7 @@ export interface HealthEntry {
   readonly cause: string
   /** The step before the read that failed, if known. Older releases of etcdctl do not always log it. */
   readonly failedAt?: 'connection' | 'login' | undefined
-  /** True if only other hosts could query it, because the member's own host could not run the check. */
+  /** True if only other hosts could query it, and the member's own host may be off. */
   readonly isHostUnreachable?: true
 }
 

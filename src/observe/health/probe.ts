@@ -33,6 +33,8 @@ interface ProbedEndpoint {
   readonly name: string
   /** The index in `runners` of the runner on the member's own host. If absent, another runner is used. */
   readonly ownRunner?: number
+  /** Set if the member's host has no runner, although it has answered over SSH. */
+  readonly isHostUp?: boolean
   readonly client?: TokenClient | undefined
 }
 
@@ -175,7 +177,7 @@ const checkEndpoint = async (
     if (other.health.value.healthy || target.name === '') return other
     const ownHealth = own?.health
     if (ownHealth?.ok) break
-    return { ...other, health: withFirewallHint(other.health.value, ownHealth?.reason) }
+    return { ...other, health: withFirewallHint(other.health.value, target, ownHealth?.reason) }
   }
   return failed!
 }
@@ -201,16 +203,20 @@ const queryIfReached = async <T>({ health, route }: EndpointCheck, query: Query<
     : { ok: false, reason: cause === '' ? error : `${error} (${cause})` }
 }
 
-const HOST_MAY_BE_OFF = 'a firewall may close its client port to the other hosts, or the host is off'
+const FIREWALL_HINT = 'a firewall may close its client port to the other hosts'
 
 /** Adds that a firewall may explain why another host could not reach an endpoint. */
-const withFirewallHint = (entry: HealthEntry, ownReason: string | undefined): Answer<HealthEntry> => {
+const withFirewallHint = (
+  entry: HealthEntry,
+  { isHostUp }: ProbedEndpoint,
+  ownReason: string | undefined,
+): Answer<HealthEntry> => {
   const own = `its own host could not query it${ownReason === undefined ? '' : `: ${ownReason}`}`
-  const causes = [entry.cause, own, HOST_MAY_BE_OFF]
-  return {
-    ok: true,
-    value: { ...entry, isHostUnreachable: true, cause: causes.filter((cause) => cause !== '').join('; ') },
-  }
+  const withHint = (hint = '') => ({ ...entry, cause: [entry.cause, own, hint].filter(Boolean).join('; ') })
+  // A host without etcdctl has probably lost etcd too.
+  if (ownReason?.includes('No such file or directory')) return { ok: true, value: withHint() }
+  if (isHostUp) return { ok: true, value: withHint(FIREWALL_HINT) }
+  return { ok: true, value: { ...withHint(`${FIREWALL_HINT}, or the host is off`), isHostUnreachable: true } }
 }
 
 /**

@@ -226,7 +226,9 @@ export const requireHealthy = (run: Run, collector: Collector): Promise<void> =>
       for (const warning of verdictWarnings(verdict)) run.ci.warning(warning)
       if (verdict.healthy) return
       const failure = unhealthyFailure(run, verdict, performance.now() - began)
-      throw failure.withFacts(isStopped ? { what: 'the cluster is not healthy, because it is stopped' } : {})
+      const hasSurvivor = verdict.endpoints.some(({ memberId }) => memberId !== '')
+      const reason = hasSurvivor ? 'most of its members are not running' : 'it is stopped'
+      throw failure.withFacts(isStopped ? { what: `the cluster is not healthy, because ${reason}` } : {})
     },
   )
 

@@ -11,12 +11,16 @@ import type { Collector } from './check.js'
 const POLL_INTERVAL_MS = 250
 
 /** Returns a probe that queries each endpoint from its own host, with the etcdctl and certificate there. */
-export const probeFromHosts = ({ inputs: { desired } }: Run, sites: readonly Site[]): HealthProbe => {
+export const probeFromHosts = (
+  { inputs: { desired }, progress }: Run,
+  sites: readonly Site[],
+): HealthProbe => {
   const usable = sites.filter(canQuery)
   return {
     endpoints: desired.members.map(({ name, clientUrl }) => {
       const ownRunner = usable.findIndex(({ member }) => member === name)
-      return { name, endpoint: clientUrl, ...(ownRunner >= 0 && { ownRunner }) }
+      const isHostUp = sites.some(({ member }) => member === name) || progress.refusingHosts?.includes(name)
+      return { name, endpoint: clientUrl, ...(ownRunner >= 0 ? { ownRunner } : isHostUp && { isHostUp }) }
     }),
     runners: usable.map(etcdctlOn),
     mayHaveOldEtcdctl: usable.some(({ discovery }) => discovery !== undefined),
