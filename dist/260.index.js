@@ -1060,4 +1060,4 @@ function getExecOutput(commandLine, args, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '00eb26723e72462ae731bb321b544179a3c810397d8730c7a66b7effd9d34299') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');

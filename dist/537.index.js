@@ -789,7 +789,7 @@ const planOrFinishDeploy = async (planning, begin) => {
 
 
 
-const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { each = [], kinds = [] }) => {
+const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { refusingHosts = [] } }, sites, { each = [], kinds = [] }) => {
 	const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name));
 	const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_1__/* .observe */ .lB)({ ...desired, members }, sites);
 	const started = (0,_plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__/* .startedByDeploy */ .EP)(desired, observed, startedAt);
@@ -802,6 +802,14 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 	const options = (0,_plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__/* .recoveryOptions */ .u_)(desired, observed);
 	if (options.length === 0)
 		return {};
+	// The options would treat these members as lost, and a rebuild without them risks a split brain.
+	const unread = refusingHosts.filter((name) => !members.some((member) => member.name === name));
+	if (unread.length > 0) {
+		return {
+			next: `restore the SSH login on ${unread.join(', ')}, and run again: a host that answers may still have its data, so do not treat it as lost; see docs/lost-quorum.md`,
+			nextRun: undefined,
+		};
+	}
 	return {
 		each: [...each, ...options.map(_plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFinding */ .jb)],
 		problems: (0,_plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .findingsAsProblems */ .bG)(options),
@@ -814,4 +822,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '00eb26723e72462ae731bb321b544179a3c810397d8730c7a66b7effd9d34299') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');

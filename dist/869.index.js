@@ -613,17 +613,11 @@ var lines = __webpack_require__(98774);
 var plan_steps = __webpack_require__(20973);
 // EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
 var expected_plan = __webpack_require__(12346);
-// EXTERNAL MODULE: ./src/cluster/version.ts
-var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
-var upgrade_rules = __webpack_require__(77559);
 // EXTERNAL MODULE: ./src/inputs/etcd.ts
 var etcd = __webpack_require__(16911);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
 ;// CONCATENATED MODULE: ./src/run/deploy/release-advice.ts
-
-
 
 
 
@@ -633,21 +627,10 @@ const releaseAdvice = (requested, observed, { plan, target }) => {
 	if (warning !== undefined)
 		return requested.release.version === '' ? warning : undefined;
 	const isNew = installs(plan, version) && !(0,versions/* servedVersions */.RI)(observed).includes(version);
-	return isNew ? describeMissingFixes(version) : undefined;
+	return isNew ? (0,etcd/* describeMissingFixes */.FN)(version) : undefined;
 };
 const installs = (plan, version) => plan.kind !== 'blocked' &&
 	(0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'fetch' && stage.items.some((item) => item.version === version));
-const describeMissingFixes = (version) => {
-	const fixes = (0,upgrade_rules/* missingFixes */.Wj)(version);
-	if (fixes.length === 0)
-		return undefined;
-	const fixed = fixes
-		.map((fix) => fix.in[(0,cluster_version/* minorOf */.Hs)(version)])
-		.reduce((newest, patch) => ((0,cluster_version/* isDowngrade */.qk)([patch], newest) ? patch : newest));
-	return (`etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ bug }) => bug).join('; ')}. ` +
-		`To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
-		`https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`);
-};
 
 ;// CONCATENATED MODULE: ./src/run/deploy/decide.ts
 
@@ -1244,4 +1227,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '00eb26723e72462ae731bb321b544179a3c810397d8730c7a66b7effd9d34299') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');

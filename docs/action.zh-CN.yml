@@ -46,7 +46,7 @@ inputs:
     `true`：允许偶数个成员。偶数个成员的容错能力并不比少一个时更强（4 个和 3 个都只能容忍 1 个故障），所以 `deploy` 默认拒绝。
   prune: >-
     `true`：移除 `hosts` 中没有列出的成员，例如主机已不存在的成员。否则 `deploy` 只列出这些成员，不做任何修改。
-  expect-cluster-id: 集群 ID（十六进制），见输出 `cluster-id`。拒绝修改或检查其他集群。`snapshots` 忽略此输入，列出所有集群的文件及其 ID。
+  expect-cluster-id: 集群 ID（十六进制），见输出 `cluster-id`。拒绝修改或检查其他集群。`none` 覆盖集群文件中的 ID，供无法读取 ID 的非 root 健康检查使用。`snapshots` 忽略此输入，列出所有集群的文件及其 ID。
 
   # SSH
   ssh-user: '`hosts` 和 `ssh-jump` 中未指定用户时使用的 SSH 用户。非 root 用户需要 sudo 权限，参见 `sudo-password`。只有 `health` 没有 sudo 也能运行，此时通过 metrics 端口检查。'

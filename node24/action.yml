@@ -52,6 +52,7 @@ inputs:
   expect-cluster-id:
     description: >-
       Expected cluster ID, in hexadecimal as in the `cluster-id` output. The run fails if it finds a different cluster.
+      `none` overrides an ID in the cluster file, for a health check without root, which cannot read the ID.
       `snapshots` ignores this input and lists the files of all clusters with their IDs.
 
   # SSH

@@ -69,7 +69,8 @@ spec:
       default: ""
     expect-cluster-id:
       description: Expected cluster ID, in hexadecimal as in the `cluster-id` output. The run fails if it finds a different
-        cluster. `snapshots` ignores this input and lists the files of all clusters with their IDs.
+        cluster. `none` overrides an ID in the cluster file, for a health check without root, which cannot read the ID.
+        `snapshots` ignores this input and lists the files of all clusters with their IDs.
       default: ""
     ssh-user:
       description: "SSH user for entries in `hosts` and `ssh-jump` that do not specify a user. A non-root user needs sudo; see

@@ -310,6 +310,12 @@ describe('validation of the inputs for the operation, its targets and its limits
     expect(desired.members).toEqual([])
   })
 
+  it('expects no cluster ID, without a warning, if expect-cluster-id is none', () => {
+    const { desired, warnings } = readWith({ ...deploy, operation: 'health', 'expect-cluster-id': 'none' })
+    expect(desired.health.expectClusterId).toBe('')
+    expect(warnings.join()).not.toContain('expect-cluster-id')
+  })
+
   it('reads the health limits', () => {
     const limits = { 'max-latency': '250ms', 'health-timeout': '1m30s', 'expect-cluster-id': '0x00CDF8' }
     expect(readWith({ ...deploy, ...limits, 'commit-probe': '50' }).desired.health).toEqual({

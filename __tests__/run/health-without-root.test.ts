@@ -106,3 +106,23 @@ it('health does not retry a rejected login', async () => {
   }
   expect(lines.filter((line) => line.startsWith('waiting'))).toEqual([])
 })
+
+it('health records a host that rejects the login as up, but not a host that refuses the connection', async () => {
+  const [up, rejecting, away] = [await sshServer(), await sshServer({ users: {} }), await sshServer()]
+  await away.close()
+  const inputs = inputsFor([up, rejecting, away], await metricsPort(() => []))
+  const run = healthRun({ ...inputs, 'health-timeout': '1s' })
+  await expect(health(run)).rejects.toThrow()
+  expect(run.progress.refusingHosts).toEqual(['etcd-10.0.0.1', 'etcd-10.0.0.2'])
+})
+
+it('health advises expect-cluster-id: none for a login without a shell, and not to give it one', async () => {
+  const nologin = ['sh', '-c', 'echo This account is currently not available.; exit 1']
+  const inputs = inputsFor([await sshServer({ loginShell: nologin })], await metricsPort(() => []))
+  const failure = await health(healthRun({ ...inputs, 'expect-cluster-id': 'abc' })).catch((error) => error)
+  expect(failure.facts.next).toBe(
+    'set expect-cluster-id to none for this check, or use a login that becomes root',
+  )
+  expect(failure.facts.each.join()).toContain('This account is currently not available')
+  expect(failure.facts.each.join()).not.toContain('usermod')
+})

@@ -52,7 +52,7 @@ import {
 } from './parse.js'
 import { invalidInputsFailure } from './refusal.js'
 import { readGoneMembers, readOperationSpecificInputs } from './restore.js'
-import { rejectingFallback, reportEmptyGuards } from './safeguards.js'
+import { readExpectedClusterId, rejectingFallback, reportEmptyGuards } from './safeguards.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput, Source } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshContext } from './ssh.js'
@@ -121,7 +121,7 @@ export const readHealthPolicy = (form: Form): HealthPolicy | undefined => {
   const policy = ifComplete<Omit<HealthPolicy, 'maxLatencyMs' | 'failsOnWarning'>>({
     timeoutMs: form.parse('health-timeout', durationUpTo(24 * HOUR_MS, '60s')),
     commitProbe: form.parse('commit-probe', integerParser(0, 10_000, '100')),
-    expectClusterId: form.parseOr('expect-cluster-id', parseClusterId, ''),
+    expectClusterId: readExpectedClusterId(form),
   })
   if (policy === undefined || maxLatency === undefined || failOn === undefined) return undefined
   return {

@@ -2,6 +2,7 @@
 import { type OperationAndMode, OPERATIONS } from '../cluster/operations.js'
 import type { Form } from './form.js'
 import { itemsWithEmpty } from './list.js'
+import { parseClusterId } from './parse.js'
 import { pluginVariables } from './source.js'
 import { bad, INPUT_NAMES, type InputName, type Parser, variableOf } from './table.js'
 
@@ -71,3 +72,9 @@ export const rejectingFallback =
 
 const FALLBACK_RULE =
   'is the fallback for an empty value; check that the variable or output it reads is set and available to this step'
+
+/** `none` overrides the cluster file on purpose, so it causes no warning, unlike an empty value. */
+export const readExpectedClusterId = (form: Form): string | undefined =>
+  form.text('expect-cluster-id').toLowerCase() === 'none'
+    ? ''
+    : form.parseOr('expect-cluster-id', parseClusterId, '')

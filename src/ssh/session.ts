@@ -134,13 +134,15 @@ const notRootFailure = (context: ExecContext, user: string, output: string): Fai
         next: 'log in as a user that has sudo, or as the real root',
       })
 
+export class NoCommandsFailure extends Failure {}
+
 const noCommandsFailure = (
   context: ExecContext,
   user: string,
   { why, output }: Extract<CommandOutcome, { kind: 'none' }>,
 ): Failure => {
   const quoted = withoutPeriod(visibleLine(output))
-  return new Failure({
+  return new NoCommandsFailure({
     what: 'the login works, but runs no commands',
     where: context.where,
     why: quoted === '' ? `${why}, and the host printed nothing` : `${why}; the host printed: ${quoted}`,

@@ -7,6 +7,7 @@ import { healthAdvice } from '../../health/advice.js'
 import { isPortInaccessible, NO_FORWARDING, NO_METRICS_PORTS } from '../../health/metrics-port.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
+import { NoCommandsFailure } from '../../ssh/session.js'
 import { issueCheckedCertificates } from '../certificates/client-access.js'
 import { makeSite } from '../locate/sites.js'
 import type { Run } from '../run.js'
@@ -29,7 +30,12 @@ export const healthWithoutRoot = async (run: Run, logins: Logins): Promise<void>
       whyNotRoot
         ? {
             where: whyNotRoot.facts.where ?? member,
-            what: failureText({ ...whyNotRoot.facts, where: undefined }),
+            // A login that runs no commands is the recommended one here, so it must not be given a shell.
+            what: failureText({
+              ...whyNotRoot.facts,
+              where: undefined,
+              ...(whyNotRoot instanceof NoCommandsFailure && { next: undefined }),
+            }),
           }
         : [],
     ),
@@ -84,7 +90,7 @@ const requireCheckableWithoutRoot = (
   const obstacles = [
     ...inputs.map((input) => ({
       why: `the metrics port cannot answer ${input}`,
-      next: `leave out ${input}`,
+      next: input === 'expect-cluster-id' ? `set ${input} to none for this check` : `leave out ${input}`,
     })),
     ...(mayBeSecond && namedMetricsUrl(desired) === undefined
       ? [
