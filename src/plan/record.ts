@@ -10,7 +10,7 @@ import {
   redactText,
 } from '../etcd/settings/redact.js'
 
-/** The inputs, with operation and mode combined into one name. */
+/** The inputs, with operation and mode in one word. */
 type RecordedDesired = Omit<Desired, 'operation' | 'mode'> & { readonly operation: OperationName }
 
 interface RecordedHost extends HostObserved {
