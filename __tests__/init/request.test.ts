@@ -67,6 +67,19 @@ describe('reading the flags and answers for init', () => {
     })
   })
 
+  it('keeps a different user for each host in ~/.ssh/config', async () => {
+    mkdirSync(join(home, '.ssh'), { recursive: true })
+    writeFileSync(join(home, '.ssh/config'), 'Host 192.0.2.5\nUser ann\nHost 192.0.2.6\nUser bob\n')
+    onTestFinished(() => rmSync(join(home, '.ssh/config')))
+    const hosts = '--hosts=192.0.2.5,192.0.2.6,192.0.2.7'
+    expect((await request([hosts])).given.hosts?.split('\n')).toEqual([
+      '192.0.2.5 ssh=ann@192.0.2.5:22',
+      '192.0.2.6 ssh=bob@192.0.2.6:22',
+      '192.0.2.7 ssh=root@192.0.2.7:22',
+    ])
+    expect((await request([hosts, '--ssh-user=root'])).given.hosts).not.toContain('ann')
+  })
+
   it('needs no SSH key, with or without a terminal', async () => {
     const flags = ['--hosts=192.0.2.1', '--cluster=main', '--ssh-user=root']
     for (const dialog of [answering(), answering(['none', ...Array<string>(9).fill('')])])

@@ -104,13 +104,14 @@ export const readInitRequest = async (
   const location = await askCluster(commandLine, { name, config }, environment)
   const { inherited } = location
   const hosts = await askHosts(flagInputs.hosts, { ...inherited, ...flagInputs }, environment)
-  const lastHost = (
-    await environment.findRoute?.(inputReaderFor({ ...inherited, ...flagInputs, hosts }))
-  )?.hops.at(-1)
+  const route = await environment.findRoute?.(inputReaderFor({ ...inherited, ...flagInputs, hosts }))
+  const memberHops = route?.hops.slice(-parseList(hosts, parseHostLine).count) ?? []
+  const [firstUser, ...otherUsers] = new Set(memberHops.map(({ target }) => target.user))
   const user = await askQuestion(dialog, {
     text: 'SSH user (root, or one with sudo)',
     given: flagInputs['ssh-user'],
-    suggested: inherited['ssh-user'] ?? lastHost?.target.user ?? defaultOf('ssh-user'),
+    suggested:
+      inherited['ssh-user'] ?? (otherUsers.length === 0 ? firstUser : undefined) ?? defaultOf('ssh-user'),
     check: (answer) => {
       const parsed = parseLoginName(answer)
       if (!parsed.ok) throw parseFailure('ssh-user', parsed.errors)
@@ -119,10 +120,18 @@ export const readInitRequest = async (
   const keyFile =
     flagInputs['ssh-private-key'] || !dialog.prompt
       ? undefined
-      : await askKeyFile(environment, lastHost?.identityFiles)
+      : await askKeyFile(environment, memberHops.at(-1)?.identityFiles)
   const answered = { ...flagInputs, hosts, 'ssh-user': user }
+  // `ssh-user` takes precedence over ~/.ssh/config, so the default must not replace each host's own user.
+  const keepsUsers =
+    otherUsers.length > 0 && user === defaultOf('ssh-user') && !{ ...inherited, ...flagInputs }['ssh-user']
   // The host keys in `defaults` must not replace those of ~/.ssh/known_hosts.
-  const read = inputReaderFor({ ...inherited, 'ssh-known-hosts': '', ...answered })
+  const read = inputReaderFor({
+    ...inherited,
+    'ssh-known-hosts': '',
+    ...answered,
+    ...(keepsUsers && { 'ssh-user': '' }),
+  })
   const login = await environment.findLogin?.(read, keyFile, { ...environment, prompt: dialog.prompt })
   for (const warning of login?.warnings ?? []) dialog.print(`Warning: ${warning}`)
   // A runner has no ~/.ssh/config, so the route must be written to the cluster file.
