@@ -23,7 +23,7 @@ export const RULES: Readonly<Record<string, readonly Edit[]>> = {
   /** A restore raises the revision above all that clients have seen. */
   'revision-bump': [returning('revisionBump', "'1'"), [/BigInt\(revision\) <= BigInt\(old\)/g, 'false']],
   /** Members of etcd 3.6 save raft snapshots after a change of members. */
-  'raft-snapshots': [returning('canLoseMembers', 'false')],
+  'raft-snapshots': [returning('hasStaleRaftBug', 'false')],
   /** Units that stop with etcd are started again. */
   dependents: [[/\\nall_dependents\(\) \(/g, '$& exit 0']],
   /** An unfinished restore is finished or cancelled before anything else. */

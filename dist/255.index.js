@@ -196,12 +196,12 @@ const checkMember = (view, required) => {
 	return PASSED;
 };
 const checkLinks = (view, required) => {
-	const up = view.members.filter(({ name, status }) => status !== undefined && !required.except.includes(name));
-	for (const from of up) {
-		for (const to of up) {
+	const responding = view.members.filter(({ name, status }) => status !== undefined && !required.except.includes(name));
+	for (const from of responding) {
+		for (const to of responding) {
 			if (from === to || (required.of !== undefined && required.of !== from.name && required.of !== to.name))
 				continue;
-			if (isLinked(from, to, required) || isMissingLinkExcused(from, to, up, required))
+			if (isLinked(from, to, required) || isMissingLinkExcused(from, to, responding, required))
 				continue;
 			return {
 				ok: false,
@@ -218,18 +218,18 @@ const isLinked = (from, to, { ids }) => {
 	const id = to.status?.memberId ?? ids.get(to.name);
 	return from.peers === undefined || id === undefined || from.peers.includes(id);
 };
-const isMissingLinkExcused = (from, to, up, required) => {
+const isMissingLinkExcused = (from, to, responding, required) => {
 	const [fromRepair, toRepair] = [pendingLinkRepair(from, required), pendingLinkRepair(to, required)];
-	if (fromRepair !== undefined && toRepair !== undefined && someoneReachesQuorum(up, required))
+	if (fromRepair !== undefined && toRepair !== undefined && someoneReachesQuorum(responding, required))
 		return true;
 	return (fromRepair !== undefined || toRepair === 'all') && isLinked(to, from, required);
 };
 const pendingLinkRepair = ({ name: member }, { members, done }) => done.includes(member) ? undefined : linksRepairedBy(members.find(({ name }) => name === member));
 const linksRepairedBy = (member) => member?.repairedLinks ?? (member?.wasDown ? 'own' : undefined);
-const someoneReachesQuorum = (up, required) => {
+const someoneReachesQuorum = (responding, required) => {
 	const voters = voterNames(required);
-	return up.some((one) => {
-		const reached = up.filter((other) => voters.includes(other.name) &&
+	return responding.some((one) => {
+		const reached = responding.filter((other) => voters.includes(other.name) &&
 			(other === one || isLinked(one, other, required) || isLinked(other, one, required)));
 		return reached.length >= (0,cluster_member/* quorumOf */.NI)(voters.length);
 	});
@@ -246,14 +246,14 @@ const checkCluster = (view, requirements) => {
 	return PASSED;
 };
 const forCurrentMembers = ({ task, except, ...required }) => {
-	const outside = task.members.filter((member) => isOutsideCluster(member, required.done));
-	const members = task.members.filter((member) => !outside.includes(member));
+	const nonMembers = task.members.filter((member) => isOutsideCluster(member, required.done));
+	const members = task.members.filter((member) => !nonMembers.includes(member));
 	const changing = task.members.filter(({ joins, leaves }) => joins !== undefined || leaves !== undefined);
 	return {
 		...required,
 		changing,
 		task: { ...task, members },
-		except: [...except, ...outside.map(({ name }) => name)],
+		except: [...except, ...nonMembers.map(({ name }) => name)],
 	};
 };
 const isQuorumLost = ({ listed }, { task, except }) => {
@@ -309,8 +309,8 @@ const checkEachMember = (view, { task, ids, done, except, index }) => {
 	return PASSED;
 };
 const checkLeader = ({ members, listed }) => {
-	const answered = members.flatMap(({ status }) => (status ? [status] : []));
-	const leaders = new Set(answered.map(({ leader }) => leader).filter((leader) => leader !== ''));
+	const statuses = members.flatMap(({ status }) => (status ? [status] : []));
+	const leaders = new Set(statuses.map(({ leader }) => leader).filter((leader) => leader !== ''));
 	const [leader] = leaders;
 	if (leader === undefined)
 		return notYet('no member sees a leader');
@@ -353,14 +353,14 @@ const checkClusterVersion = (view, { task, done }) => {
 	return notYet(`all members serve ${minors[0]}, but the cluster version is still ${view.clusterVersion}`);
 };
 const whyCannotDowngrade = ({ members, listed }, target) => {
-	const newer = members.flatMap(({ name, status }) => target !== '' && status?.storageVersion && (0,cluster_version/* compareMinors */.I2)(status.version, target) > 0
+	const newerMembers = members.flatMap(({ name, status }) => target !== '' && status?.storageVersion && (0,cluster_version/* compareMinors */.I2)(status.version, target) > 0
 		? [{ name, ...status }]
 		: []);
-	const unready = newer.find(({ storageVersion }) => (0,cluster_version/* compareMinors */.I2)(storageVersion, target) > 0);
+	const unready = newerMembers.find(({ storageVersion }) => (0,cluster_version/* compareMinors */.I2)(storageVersion, target) > 0);
 	if (unready)
 		return `the data of ${unready.name} has the format of ${(0,cluster_version/* minorOf */.Hs)(unready.storageVersion)}`;
-	return newer.length === (listed ?? members).length &&
-		newer.every(({ downgradeTo }) => downgradeTo === undefined)
+	return newerMembers.length === (listed ?? members).length &&
+		newerMembers.every(({ downgradeTo }) => downgradeTo === undefined)
 		? 'no downgrade is enabled any more, so the cluster version is about to rise'
 		: undefined;
 };
@@ -383,13 +383,13 @@ class CrashWatch {
 	crashed = new Set();
 	#watched = new Set();
 	#replaced = new Set();
-	#known = new Map();
+	#processes = new Map();
 	constructor({ members }) {
 		for (const { name, processAtPlan } of members) {
 			if (processAtPlan === undefined)
 				continue;
 			this.#watched.add(name);
-			this.#known.set(name, processAtPlan);
+			this.#processes.set(name, processAtPlan);
 		}
 	}
 	watch(member) {
@@ -410,28 +410,28 @@ class CrashWatch {
 	async #query(driver, queryHosts) {
 		if (queryHosts === undefined)
 			return this.#record(await driver.observe());
-		const withoutStartTime = [...this.#watched].filter((name) => this.#known.get(name)?.startedAt === undefined);
+		const withoutStartTime = [...this.#watched].filter((name) => this.#processes.get(name)?.startedAt === undefined);
 		const hosts = [...new Set([...queryHosts, ...withoutStartTime])];
 		const view = this.#record(await driver.observe(hosts));
 		const restarted = view.members
 			.filter(({ name, status }) => status && this.#watched.has(name) && !hosts.includes(name))
-			.filter(({ name, startedAt }) => startedAt !== this.#known.get(name)?.startedAt)
+			.filter(({ name, startedAt }) => startedAt !== this.#processes.get(name)?.startedAt)
 			.map(({ name }) => name);
 		return restarted.length === 0 ? view : this.#record(await driver.observe([...hosts, ...restarted]));
 	}
 	#record(view) {
 		for (const { name, mainPid, restarts, subState, startedAt } of view.members) {
-			const known = this.#known.get(name);
+			const previous = this.#processes.get(name);
 			// Without a PID, the host may not have been queried.
 			if (mainPid !== 0)
-				this.#known.set(name, { pid: mainPid, restarts, startedAt });
+				this.#processes.set(name, { pid: mainPid, restarts, startedAt });
 			if (!this.#watched.has(name))
 				continue;
 			// systemd may increment the counter only after the unit's RestartSec.
-			if (subState.startsWith('auto-restart') || restarts > (known?.restarts ?? 0))
+			if (subState.startsWith('auto-restart') || restarts > (previous?.restarts ?? 0))
 				this.crashed.add(name);
 			// A new boot may give etcd the PID that it had before.
-			const isSame = mainPid === known?.pid && (known.startedAt ?? startedAt) === startedAt;
+			const isSame = mainPid === previous?.pid && (previous.startedAt ?? startedAt) === startedAt;
 			if (mainPid !== 0 && !isSame)
 				this.#replaced.add(name);
 		}
@@ -570,7 +570,7 @@ const markConfirmedInCache = (engine, member) => {
 	const members = view.members.map((seen) => (seen.name === member ? { ...seen, armed: false } : seen));
 	engine.cachedView = { ...engine.cachedView, view: { ...view, members } };
 };
-const coversHosts = ({ queryHosts: seen }, queryHosts) => seen === undefined || (queryHosts?.every((name) => seen.includes(name)) ?? false);
+const coversHosts = ({ queryHosts: queried }, queryHosts) => queried === undefined || (queryHosts?.every((name) => queried.includes(name)) ?? false);
 const doneMembers = ({ task, changed }) => task.members
 	.filter(({ name, needsChange }) => !needsChange || changed.includes(name))
 	.map(({ name }) => name);
@@ -606,10 +606,10 @@ const steadyMemberCheck = (engine, required, unhealthy = []) => {
 	let process = unhealthy.includes(required.name) ? undefined : required.process;
 	return (view, index) => {
 		const verdict = engine.rules.checkMember(view, { ...required, process, index });
-		const seen = findMember(view, required.name);
-		if (!verdict.ok || !seen)
+		const current = findMember(view, required.name);
+		if (!verdict.ok || !current)
 			return verdict;
-		process ??= { pid: seen.mainPid, restarts: seen.restarts };
+		process ??= { pid: current.mainPid, restarts: current.restarts };
 		return unhealthy.includes(required.name) ? verdict : checkMemberLinks(engine, required.name, view);
 	};
 };
@@ -666,7 +666,7 @@ const servingVoters = (engine, { members }) => {
 
 
 const UPDATE_WORDING = {
-	done: 'updated',
+	pastTense: 'updated',
 	finished: 'updated and confirmed',
 	none: 'no member was updated',
 	began: 'the rolling restart began',
@@ -677,7 +677,7 @@ const UPDATE_WORDING = {
 };
 const RENEWAL_WORDING = {
 	...UPDATE_WORDING,
-	done: 'renewed',
+	pastTense: 'renewed',
 	finished: 'renewed and confirmed',
 	none: 'no certificate was replaced',
 	began: 'the first certificate was replaced',
@@ -686,13 +686,13 @@ const RENEWAL_WORDING = {
 };
 const RESTART_WORDING = {
 	...UPDATE_WORDING,
-	done: 'restarted',
+	pastTense: 'restarted',
 	finished: 'done and healthy',
 	none: 'this run has finished no member',
 };
 const REBOOT_WORDING = {
 	...RESTART_WORDING,
-	done: 'rebooted',
+	pastTense: 'rebooted',
 	began: 'the first host was rebooted',
 	cannot: 'no host can be rebooted',
 	blocked: 'no host may be rebooted while a member is unhealthy',
@@ -700,7 +700,7 @@ const REBOOT_WORDING = {
 	during: 'reboots',
 };
 const DEFRAGMENT_WORDING = {
-	done: 'defragmented',
+	pastTense: 'defragmented',
 	finished: 'defragmented and healthy',
 	none: 'no member was defragmented',
 	began: 'the first member was defragmented',
@@ -710,7 +710,7 @@ const DEFRAGMENT_WORDING = {
 	during: 'is defragmented',
 };
 const JOIN_WORDING = {
-	done: 'added',
+	pastTense: 'added',
 	finished: 'added as voters',
 	none: 'no member was added',
 	began: 'a member was added',
@@ -720,7 +720,7 @@ const JOIN_WORDING = {
 	during: 'is added',
 };
 const REMOVE_WORDING = {
-	done: 'removed',
+	pastTense: 'removed',
 	finished: 'removed',
 	none: 'no member was removed',
 	began: 'a member was removed',
@@ -730,7 +730,7 @@ const REMOVE_WORDING = {
 	during: 'is removed',
 };
 const MOVE_WORDING = {
-	done: 'moved',
+	pastTense: 'moved',
 	finished: 'moved',
 	none: 'no member was moved',
 	began: 'a member was moved',
@@ -770,15 +770,17 @@ const rolloutFailure = (engine, stop) => {
 	const touched = [...engine.rolledBackUnconfirmed, stop.unsettled, ...(wasTouched ? [member] : [])];
 	const remaining = engine.task.members.filter(({ name }) => remainingMembers(engine).includes(name) && !touched.includes(name));
 	const names = (unconfirmed) => remaining.filter((member) => (member.unconfirmed ?? false) === unconfirmed).map(({ name }) => name);
-	// An unconfirmed member does not count as untouched: its host may have rolled back it by now.
-	const [unsettled, untouched] = [names(true), names(false)];
+	// An unconfirmed member does not count as untouched: its host may have rolled it back by now.
+	const [leftUnconfirmed, untouched] = [names(true), names(false)];
 	const states = [
 		state,
 		engine.changed.length > 0 ? `${wording.finished}: ${engine.changed.join(', ')}` : wording.none,
 		engine.rolledBackUnconfirmed.length > 0
 			? `rolled back because an earlier run left it unconfirmed: ${engine.rolledBackUnconfirmed.join(', ')}`
 			: undefined,
-		unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
+		leftUnconfirmed.length > 0
+			? `still unconfirmed from an earlier run: ${leftUnconfirmed.join(', ')}`
+			: undefined,
 		untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
 		...[...engine.driver.turns.unfinished.values()].map(roll_turn/* describeUnfinishedTurn */.CJ),
 	].filter((clause) => clause !== undefined);
@@ -832,8 +834,8 @@ var format = __webpack_require__(56622);
 // EXTERNAL MODULE: ./src/cluster/roll/history.ts
 var roll_history = __webpack_require__(2544);
 ;// CONCATENATED MODULE: ./src/engine/crash-gate.ts
-// The gate that stops a run if a member has crashed since its turn. The other gates see only the current
-// state, so they miss a crash after which systemd has already restarted etcd.
+// Stops a rollout if a member has crashed since its turn (its part of the rollout). The other health checks
+// see only the current state, so they miss a crash after which systemd has already restarted etcd.
 
 
 
@@ -980,13 +982,13 @@ const withEarlierReason = (last, earlier) => earlier === undefined || isBasedOnS
 const findSlowMember = (view, index, { member }) => {
 	if (member === undefined)
 		return undefined;
-	const own = checkMember(view, { name: member, clusterId: '', memberId: undefined, index });
-	return !own.ok && (own.condition === 'ready' || own.condition === 'caught up') ? member : undefined;
+	const health = checkMember(view, { name: member, clusterId: '', memberId: undefined, index });
+	return !health.ok && (health.condition === 'ready' || health.condition === 'caught up') ? member : undefined;
 };
 const findStartingMember = (view, verdict) => {
-	const seen = view?.members.find(({ name }) => !verdict.ok && name === verdict.member);
-	const hasExited = seen?.restarts !== 0 || seen.subState.startsWith('auto-restart');
-	return seen?.activeState === 'activating' && !hasExited ? seen.name : undefined;
+	const member = view?.members.find(({ name }) => !verdict.ok && name === verdict.member);
+	const hasExited = member?.restarts !== 0 || member.subState.startsWith('auto-restart');
+	return member?.activeState === 'activating' && !hasExited ? member.name : undefined;
 };
 const cancelDeadline = ({ cancelledAt, policy }, began = -Infinity) => cancelledAt === undefined
 	? Infinity
@@ -1014,11 +1016,11 @@ const waitFor = async (engine, check, { until, steadyMs, queryHosts, onCancel = 
 			return { verdict: verdict.ok ? notYet('its soak was not over') : verdict, view, cancelled };
 		const started = driver.now();
 		try {
-			const seen = await observe(engine, queryHosts);
-			view = seen.view;
-			verdict = check(view, seen.index);
+			const latest = await observe(engine, queryHosts);
+			view = latest.view;
+			verdict = check(view, latest.index);
 			if (!verdict.ok)
-				slowMember = findSlowMember(view, seen.index, verdict);
+				slowMember = findSlowMember(view, latest.index, verdict);
 		}
 		catch (error) {
 			verdict = notYet((0,src_failure/* errorClause */.Y7)(error));
@@ -1069,7 +1071,7 @@ const retry = async ({ driver, policy }, call, { shouldStop, everyMs = policy.po
 		await driver.sleep(everyMs, wake);
 	}
 };
-const whyUnhealthy = async ({ driver }, member, reason, seen) => {
+const whyUnhealthy = async ({ driver }, member, reason, view) => {
 	let exitReason = exit_reason/* NO_EXIT_REASON */.yc;
 	try {
 		exitReason = await driver.readExitReason(member);
@@ -1078,7 +1080,7 @@ const whyUnhealthy = async ({ driver }, member, reason, seen) => {
 		driver.say((0,src_failure/* errorSentence */.O8)(error));
 	}
 	const { ended, fatalMessage, lastWarning: logged = fatalMessage } = exitReason;
-	const state = seen && findMember(seen, member)?.activeState;
+	const state = view && findMember(view, member)?.activeState;
 	// The journal explains nothing if etcd is running, or if no observation has followed the restart.
 	if (state === undefined || state === '' || state === 'active')
 		return reason;
@@ -1088,9 +1090,9 @@ const whyUnhealthy = async ({ driver }, member, reason, seen) => {
 };
 
 ;// CONCATENATED MODULE: ./src/engine/turn-marker.ts
-// The installed files show whether a member was changed, but not whether its soak and its `after-member` have
-// followed. A marker file records that for the next run. With `after-member`, the marker exists for the whole
-// turn. Without it, the marker is written only when a soak would otherwise be lost.
+// Records a member's turn (its part of a rollout) in a marker file, so that the next run can finish it. The
+// installed files do not show whether the soak and `after-member` have followed the change. With that hook,
+// the marker exists for the whole turn. Without it, the marker is written only if a soak would be lost.
 
 
 
@@ -1190,14 +1192,14 @@ const sendConfirmation = async (engine, { member, armedUntil }, { journalEntry, 
 };
 const ATTEMPTS = 3;
 const RESERVE_MS = 15_000;
-const rollBackAndExplain = async (engine, pending, { what, why: reason, blamedMember, cause, seen, started = true }) => {
+const rollBackAndExplain = async (engine, pending, { what, why: reason, blamedMember, cause, view, wasRestarted = true }) => {
 	const { member } = pending;
 	endPhase(engine, false);
 	const cancelled = engine.cancelledAt !== undefined;
-	const isUnreachable = seen !== undefined && isHostUnreachable(seen, member);
+	const isUnreachable = view !== undefined && isHostUnreachable(view, member);
 	// A cancelled run has no time to read the journal, and before the restart there is nothing new in it.
-	const skipJournal = started && !cancelled && !isUnreachable && reason !== undefined;
-	const why = skipJournal ? await whyUnhealthy(engine, member, reason, seen) : reason;
+	const skipJournal = wasRestarted && !cancelled && !isUnreachable && reason !== undefined;
+	const why = skipJournal ? await whyUnhealthy(engine, member, reason, view) : reason;
 	const stop = {
 		what,
 		why,
@@ -1208,15 +1210,15 @@ const rollBackAndExplain = async (engine, pending, { what, why: reason, blamedMe
 		skipJournal,
 		cancelled: cancelled && reason === undefined,
 	};
-	if (isPastPointOfNoReturn(engine, pending, seen)) {
+	if (isPastPointOfNoReturn(engine, pending, view)) {
 		const kept = (await sendConfirmation(engine, pending)) === 'confirmed';
 		return rolloutFailure(engine, {
 			...stop,
-			state: `it was not rolled back because the cluster has moved to ${seen?.clusterVersion} and rejects the previous version${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
+			state: `it was not rolled back because the cluster has moved to ${view?.clusterVersion} and rejects the previous version${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
 		});
 	}
 	// Once the timer is armed, a rollback restarts any new process, whether this run or systemd started it.
-	const mayRestart = started || pending.pid !== undefined;
+	const mayRestart = wasRestarted || pending.pid !== undefined;
 	const obstacle = mayRestart ? await findRollbackObstacle(engine, pending) : undefined;
 	if (obstacle?.isUnreachable)
 		return rolloutFailure(engine, {
@@ -1267,10 +1269,10 @@ const findRollbackObstacle = async (engine, { member, armedUntil, pid }) => {
 const awaitAndDescribeRollback = async (engine, { member, version }) => {
 	const { driver, policy, task, ids } = engine;
 	const required = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version };
-	const steady = engine.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {};
+	const soak = engine.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {};
 	const { verdict, view } = await waitFor(engine, steadyMemberCheck(engine, required), {
 		until: driver.now() + policy.timeoutMs + policy.soakMs,
-		...steady,
+		...soak,
 		queryHosts: [member],
 		onCancel: 'shorten',
 	});
@@ -1284,11 +1286,11 @@ const awaitAndDescribeRollback = async (engine, { member, version }) => {
 };
 const callWithRetries = (engine, call) => retry(engine, call, { shouldStop: (attempt) => attempt === ATTEMPTS });
 const tryRollBack = (engine, member) => callWithRetries(engine, () => engine.driver.rollBack(member)).then(() => undefined, src_failure/* errorClause */.Y7);
-const isPastPointOfNoReturn = (engine, { member, version }, seen) => {
+const isPastPointOfNoReturn = (engine, { member, version }, view) => {
 	if (!engine.task.minorUpgrade || version === undefined)
 		return false;
 	const targetMinor = (0,cluster_version/* minorOf */.Hs)(targetVersion(engine, member));
-	return (0,cluster_version/* minorOf */.Hs)(version) !== targetMinor && (0,cluster_version/* minorOf */.Hs)(seen?.clusterVersion ?? '') === targetMinor;
+	return (0,cluster_version/* minorOf */.Hs)(version) !== targetMinor && (0,cluster_version/* minorOf */.Hs)(view?.clusterVersion ?? '') === targetMinor;
 };
 const STILL_UNCONFIRMED = 'an earlier run left it unconfirmed, and this run could not confirm it either';
 const resolveUnconfirmedMembers = async (engine, afterwards) => {
@@ -1301,8 +1303,8 @@ const resolveUnconfirmedMembers = async (engine, afterwards) => {
 		const what = 'cannot check whether an earlier run left it unconfirmed';
 		throw rolloutFailure(engine, { what, ...refusalFacts(verdict) });
 	}
-	for (const seen of view?.members ?? []) {
-		const { name, armed } = seen;
+	for (const memberView of view?.members ?? []) {
+		const { name, armed } = memberView;
 		// The timer may have fired since the task was built. The host reports that when it is disarmed.
 		const unconfirmed = engine.task.members.some((member) => member.name === name && member.unconfirmed);
 		if (!armed && !unconfirmed)
@@ -1318,7 +1320,7 @@ const resolveUnconfirmedMembers = async (engine, afterwards) => {
 			await rollBackWhenSafe(engine, pending);
 			continue;
 		}
-		const outcome = await resolveEarlierChange(engine, pending, seen);
+		const outcome = await resolveEarlierChange(engine, pending, memberView);
 		if (outcome === 'confirmed')
 			continue;
 		const why = outcome === 'reverted'
@@ -1379,14 +1381,14 @@ const soakAndConfirm = async (engine, pending) => {
 	if (waited.cancelled)
 		throw cancelledBefore(engine, `an earlier run's change of ${member} was confirmed`);
 	const { verdict, view } = waited;
-	const fired = view && !isHostUnreachable(view, member) && findMember(view, member)?.armed === false;
-	if (!verdict.ok && fired) {
+	const hasTimerFired = view && !isHostUnreachable(view, member) && findMember(view, member)?.armed === false;
+	if (!verdict.ok && hasTimerFired) {
 		await rollBackEarlierChange(engine, member);
 		return 'reverted';
 	}
 	if (!verdict.ok) {
 		const what = `${member} did not become healthy after an earlier run left it unconfirmed`;
-		throw await rollBackAndExplain(engine, pending, { what, why: verdict.reason, seen: view });
+		throw await rollBackAndExplain(engine, pending, { what, why: verdict.reason, view });
 	}
 	if (engine.task.members.some(({ name, gotPeerTls }) => name === member && gotPeerTls)) {
 		const others = view?.members.filter(({ name, status }) => name !== member && status !== undefined) ?? [];
@@ -1450,9 +1452,9 @@ const recordCertificateRollback = async (engine, member) => {
 };
 
 ;// CONCATENATED MODULE: ./src/engine/regression-gate.ts
-// The gate that stops a rolling operation at the first member that is less healthy after its restart than
-// before. The baseline stays in a marker file on that host until the member passes. Otherwise each rerun
-// would accept the damage as the normal state, and repeat it on one more host.
+// Stops a rolling operation at the first member that is less healthy after its restart than before. The
+// member's health before the restart is its baseline, which stays in a marker file on its host until the
+// member passes. Otherwise each rerun would accept the damage as normal, and repeat it on one more host.
 
 
 
@@ -1492,9 +1494,9 @@ const rollBackIfRegressed = async (engine, pending) => {
 	const { healthWatch: watch, driver, policy } = engine;
 	if (!watch)
 		return;
-	const isOwn = concernsMember(watch.member);
+	const isAboutMember = concernsMember(watch.member);
 	const until = Math.min(driver.now() + policy.timeoutMs, pending.armedUntil - RESERVE_MS);
-	const regressions = await waitForBaseline(engine, watch, isOwn, until);
+	const regressions = await waitForBaseline(engine, watch, isAboutMember, until);
 	// A member without data files would not survive a rollback's restart. The run stops at the end of its turn.
 	if (regressions.length === 0 || regressions.some(({ kind }) => kind === 'data-missing'))
 		return;
@@ -1503,7 +1505,7 @@ const rollBackIfRegressed = async (engine, pending) => {
 	const failure = await rollBackAndExplain(engine, pending, { what, why });
 	if (engine.signal.aborted || failure.result.reverted === undefined)
 		throw failure.withFacts({ kinds, next, nextRun });
-	if (remainingRegressions(regressions, await compareHealthNow(engine, watch), isOwn).length > 0)
+	if (remainingRegressions(regressions, await compareHealthNow(engine, watch), isAboutMember).length > 0)
 		throw failure.withFacts({ kinds, next, nextRun, why: `${why}; the rollback did not fix that` });
 	await dropBaseline(engine, watch.member);
 	throw failure.withFacts({
@@ -1543,8 +1545,10 @@ const requireNoEarlierRegression = async (engine, { next, unfinished = [] }) => 
 		if (member === next)
 			continue;
 		const watch = { member, baseline, unchecked: [] };
-		const isOwn = concernsMember(member);
-		const isRelevant = unfinished.includes(member) ? exceptPortIfHookFollows(engine, isOwn) : isOwn;
+		const isAboutMember = concernsMember(member);
+		const isRelevant = unfinished.includes(member)
+			? exceptPortIfHookFollows(engine, isAboutMember)
+			: isAboutMember;
 		const regressions = await waitForBaseline(engine, watch, isRelevant);
 		if (regressions.length > 0) {
 			const what = `${member} still has a problem that began when an earlier run restarted it`;
@@ -1663,8 +1667,8 @@ const dropBaseline = async (engine, member) => {
 };
 
 ;// CONCATENATED MODULE: ./src/engine/end-of-turn.ts
-// The first and last steps of a member's turn: the hooks, and the checks that follow `after-member`. A run
-// also takes the last steps for turns that an earlier run left unfinished.
+// A turn is one member's part of a rollout. This file has its first and last steps: the user's hooks, and the
+// checks that follow `after-member`. It also finishes the turns that an earlier run left unfinished.
 
 
 
@@ -1710,7 +1714,7 @@ const runAfterHook = async (engine, member) => {
 		if (engine.signal.aborted)
 			throw cancelledBefore(engine, 'the next member was touched');
 		const what = engine.changed.includes(member)
-			? `after-member failed; the member itself was ${wordingFor(engine.task).done}`
+			? `after-member failed; the member itself was ${wordingFor(engine.task).pastTense}`
 			: 'after-member failed, so the turn that an earlier run began is still unfinished';
 		throw rolloutFailure(engine, { what, member, ...causeFacts(cause), cause });
 	}
@@ -1807,7 +1811,7 @@ const describeOutdatedMembership = async (engine, member) => {
 		const { view } = await observe(engine, []);
 		const version = findMember(view, member)?.status?.version;
 		// Unaffected versions are not queried, because that would discard the cached observation.
-		if (!(0,raft_members/* canLoseMembers */.Jf)(version ?? '') || view.listed === undefined)
+		if (!(0,raft_members/* hasStaleRaftBug */.LS)(version ?? '') || view.listed === undefined)
 			return undefined;
 		return await driver.compareMembership?.(member, version, view.listed);
 	}
@@ -1898,16 +1902,16 @@ const rankSuccessors = (engine, member, view) => {
 		.map(({ successor }) => successor);
 };
 const checkNewLeader = ({ members }, member) => {
-	const answered = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []));
-	const leaders = new Set(answered.map(({ leader }) => leader));
+	const statuses = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []));
+	const leaders = new Set(statuses.map(({ leader }) => leader));
 	const oldLeaderId = members.find(({ name }) => name === member)?.status?.memberId;
-	const waiting = {
+	const refusal = {
 		ok: false,
 		reason: 'the members do not agree on a new leader',
 		member,
 		final: leaders.size === 1 && oldLeaderId !== undefined && leaders.has(oldLeaderId),
 	};
-	return leaders.size === 1 && answered.length >= 2 && !waiting.final ? PASSED : waiting;
+	return leaders.size === 1 && statuses.length >= 2 && !refusal.final ? PASSED : refusal;
 };
 const refuseDowntime = (engine) => {
 	const voters = voterNames(engine.task).length;
@@ -1940,9 +1944,9 @@ const oneByOne = async (engine, takeTurn) => {
 		if (!turn)
 			return;
 		// The plan postpones an earlier run's unfinished turns until now if a member had to be repaired first.
-		const earlier = turn.unhealthy.length === 0 && engine.task.act !== 'renew' ? earlierTurnsToFinish(engine) : [];
-		if (earlier.length > 0) {
-			await finishEarlierTurns(engine, earlier);
+		const unfinished = turn.unhealthy.length === 0 && engine.task.act !== 'renew' ? earlierTurnsToFinish(engine) : [];
+		if (unfinished.length > 0) {
+			await finishEarlierTurns(engine, unfinished);
 			continue;
 		}
 		requireNoCrash(engine, turn);
@@ -2047,7 +2051,7 @@ const gateAfter = async (engine, { member, unhealthy }) => {
 		throw cancelledBefore(engine, 'the next member was touched');
 	const itself = engine.task.act === 'remove' ? '' : ` (${member} itself is healthy)`;
 	throw rolloutFailure(engine, {
-		what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).done}${itself}`,
+		what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).pastTense}${itself}`,
 		...refusalFacts(waited.verdict),
 	});
 };
@@ -2152,20 +2156,20 @@ const requireSameData = async (engine, when, compare = 'if all are healthy') => 
 	});
 };
 const oneByOneWithSameData = async (engine, when, takeTurn) => {
-	let compared = await requireSameData(engine, when);
+	let isCompared = await requireSameData(engine, when);
 	await oneByOne(engine, async (turn) => {
 		const { member, unhealthy, unhealthyReasons } = turn;
 		const orderNote = `${member} goes first, whatever the plan's order, because it is unhealthy (${unhealthyReasons})`;
 		if (unhealthy.length === 0)
-			compared ||= await requireSameData(engine, `before ${member} was touched`, 'always');
-		else if (compared)
+			isCompared ||= await requireSameData(engine, `before ${member} was touched`, 'always');
+		else if (isCompared)
 			engine.driver.say(orderNote);
 		else
 			engine.listener.skipped?.(`the members' data was not compared before the restart of ${member}: ${orderNote}`);
 		await takeTurn(turn);
 		// A member that was down may come back with different data.
 		if (unhealthy.length > 0)
-			compared = false;
+			isCompared = false;
 	});
 };
 
@@ -2233,13 +2237,13 @@ const checkBeforeOutage = async (engine, member, before, except = []) => {
 	if (verdict.ok)
 		return view ?? before;
 	throw rolloutFailure(engine, {
-		what: `${member} was not ${wordingFor(task).done}`,
+		what: `${member} was not ${wordingFor(task).pastTense}`,
 		...refusalFacts(verdict),
 	});
 };
 const waitUntilHealthyAgain = (engine, member, before, busyMs = 0) => {
-	const seen = findMember(before, member);
-	const process = seen && { pid: seen.mainPid, restarts: seen.restarts };
+	const memberBefore = findMember(before, member);
+	const process = memberBefore && { pid: memberBefore.mainPid, restarts: memberBefore.restarts };
 	const check = steadyMemberCheck(engine, { ...memberRequirements(engine, member), process });
 	return soakMember(engine, member, { check, busyMs });
 };
@@ -2285,6 +2289,7 @@ const DEFRAGMENT_RULES = {
 const defragmentEngine = defineEngine(async (engine) => {
 	refuseDowntime(engine);
 	await oneByOneWithSameData(engine, 'before the first member was defragmented', (turn) => changeMemberWithChecks(engine, turn, defragmentMember));
+	// `false`: no soak, because each member has had one.
 	await waitForCluster(engine, [], 'all members were defragmented, but the cluster is not healthy', false);
 	await requireSameData(engine, 'after the last member was defragmented');
 	return successResult(engine);
@@ -2358,7 +2363,7 @@ const startDependentUnits = async ({ desired, say }, { site, units }) => {
 };
 const withDependentUnitChecks = (context, engine) => (task, policy, driver, ...rest) => {
 	const hosts = hostsWithDependentUnits(context);
-	const waiting = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0));
+	const hostsToRetry = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0));
 	const triedAfterTurn = new Set();
 	const hostWith = (member) => hosts.find(({ site }) => site.member === member);
 	const dependentsDown = async (member) => {
@@ -2370,20 +2375,20 @@ const withDependentUnitChecks = (context, engine) => (task, policy, driver, ...r
 		return startDependentUnits(context, { site: host.site, units });
 	};
 	const dependentsLeftDown = async (member) => {
-		const own = hostWith(member);
-		if (own && waiting.delete(own))
-			return void triedAfterTurn.add(own);
-		for (const host of waiting) {
+		const memberHost = hostWith(member);
+		if (memberHost && hostsToRetry.delete(memberHost))
+			return void triedAfterTurn.add(memberHost);
+		for (const host of hostsToRetry) {
 			const { site, leftDown } = host;
 			const down = await startDependentUnits(context, { site, units: leftDown });
 			const step = thenRunAgain({ next: adviceOnUnitsLeftDown(site.layout.serviceName) });
 			if (down.length > 0)
 				return { why: `on ${site.member}, ${down.join(', ')}`, ...step };
-			waiting.delete(host);
+			hostsToRetry.delete(host);
 		}
 		return undefined;
 	};
-	const checks = { dependentsDown, ...(waiting.size > 0 && { dependentsLeftDown }) };
+	const checks = { dependentsDown, ...(hostsToRetry.size > 0 && { dependentsLeftDown }) };
 	return engine(task, policy, hosts.length === 0 ? driver : { ...driver, ...checks }, ...rest);
 };
 const resumeDependentsAfterStages = async (stages, context) => {
@@ -2430,6 +2435,8 @@ var versions = __webpack_require__(80572);
 // EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
 ;// CONCATENATED MODULE: ./src/apply/tasks.ts
+// Turns the stages of a plan into tasks for the engine, which changes members one at a time. In a task,
+// `roll` marks the members to change, and an empty `clusterId` means that the cluster has no quorum.
 
 
 
@@ -2454,13 +2461,13 @@ const otherListedIds = (members, { cluster }) => (cluster?.members ?? [])
 	.filter((row) => !members.some(({ name, peerUrl }) => name === row.name || (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)))
 	.map(({ id }) => id);
 const rollingRestartTask = ({ desired, observed, plan }) => {
-	const rolling = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
+	const restarting = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
 	const { cluster } = observed;
 	// Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
-	const moved = cluster === undefined ? (0,start_at_new_address/* stoppedMembersToMove */.j)(desired, observed) : (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
+	const addressMoves = cluster === undefined ? (0,start_at_new_address/* stoppedMembersToMove */.j)(desired, observed) : (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
 	const addressChange = ({ name }) => {
-		const move = moved.find(({ member }) => member.name === name);
-		if (move === undefined || !rolling.includes(name))
+		const move = addressMoves.find(({ member }) => member.name === name);
+		if (move === undefined || !restarting.includes(name))
 			return {};
 		const to = (0,moved_members/* peerUrlsAfterMove */.yr)(move);
 		return { moves: { id: move.row.id, from: move.row.peerUrls.join() || to, to } };
@@ -2479,11 +2486,11 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 			repairedLinks: (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member),
 			version: versionAfter({ desired, observed, plan }, member),
 			quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
-			needsChange: rolling.includes(member.name),
+			needsChange: restarting.includes(member.name),
 			unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
 			...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
 			...outdatedListField(observed, member.name),
-			...(rolling.includes(member.name)
+			...(restarting.includes(member.name)
 				? { changes: (0,staged_settings/* changesToRecord */._L)(plan, observed, member.name) }
 				: changedEarlier.includes(member.name) && processField(observed, member.name)),
 		})),
@@ -2493,6 +2500,7 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 		...(plan.rollout && { leftOut: otherListedIds(desired.members, observed) }),
 		clusterId: cluster?.clusterId ?? '',
 		nearQuota: (0,risks/* membersNearQuota */.oq)(observed),
+		// `plan.rollout` is set only if members are held back, and this step then cannot complete the upgrade.
 		minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
 	};
 };
@@ -2500,7 +2508,7 @@ const unconfirmedChangesTask = (input) => {
 	const task = rollingRestartTask(input);
 	return {
 		...task,
-		// A marked member is rolled back. One that is held back must not keep new files for its next start.
+		// The engine rolls back members with `roll`. A held-back member must not keep new files either.
 		members: task.members.map((member) => ({
 			...member,
 			needsChange: member.needsChange || isHeldBack(input.plan, member.name),
@@ -2515,7 +2523,6 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
 		return {
 			name,
 			votes: isVoter(observed, member),
-			// Any version will do: the process must only stay the same, and a rollout may have upgraded it.
 			version: '',
 			needsChange: renewal !== undefined,
 			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
@@ -2558,9 +2565,9 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 				needsChange: false,
 				...outdatedListField(observed, member.name),
 			})),
-			...moving.map(({ member, ...how }) => ({
+			...moving.map(({ member, ...joinOrLeave }) => ({
 				name: member.name,
-				...how,
+				...joinOrLeave,
 				votes: act !== 'join' && isVoter(observed, member),
 				version: act === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w4)(observed, member), version) : stayingVersion,
 				needsChange: true,
@@ -2600,6 +2607,7 @@ const finishTurns = (items, context, afterEach) => {
 	const { desired, observed } = context;
 	// Only responding members are checked, because a later stage may add or repair the others.
 	const checked = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => observed.cluster?.statuses?.some(({ member }) => member === name));
+	// With no items, this task changes no member and only lists the members to check.
 	const task = defragmentTask({ desired: { ...desired, members: checked }, observed }, []);
 	const members = items.map(({ member }) => member);
 	const engine = defineEngine((state) => finishEarlierTurns(state, members, async (member) => afterEach?.(state, member)));
@@ -2916,10 +2924,10 @@ const newStartQueue = ({ desired, observed, signal, }) => {
 	return (site, start) => {
 		if (signal.aborted || !runsInitialCorruptCheck(desired, observed.hosts))
 			return start();
-		const turn = afterPrevious();
-		const started = turn.then(start);
+		const previousDone = afterPrevious();
+		const started = previousDone.then(start);
 		afterPrevious = async () => {
-			await turn;
+			await previousDone;
 			const checked = started.then(() => (0,host_service/* awaitInitialCheck */.Hb)(site, timeoutMs));
 			await (0,abort/* waitAtMost */._R)(Promise.allSettled([checked]), timeoutMs);
 		};
@@ -2947,12 +2955,12 @@ const timeToJoin = ({ desired, observed }) => {
 
 
 const correctAndCheckServing = async ({ member, site }, correct) => {
-	const served = () => (0,tls/* servedSerial */.C)(site, (0,cluster_addresses/* peerAddressOf */.uN)(member), (0,cluster_member/* portOf */.HM)(member.peerUrl));
-	const before = await served().catch(() => undefined);
+	const readSerial = () => (0,tls/* servedSerial */.C)(site, (0,cluster_addresses/* peerAddressOf */.uN)(member), (0,cluster_member/* portOf */.HM)(member.peerUrl));
+	const before = await readSerial().catch(() => undefined);
 	await correct();
 	if (before === undefined)
 		return;
-	await served().catch((error) => {
+	await readSerial().catch((error) => {
 		if (error instanceof host_session/* OpenFailure */.B && error.kind !== 'refused')
 			return;
 		throw new src_failure/* Failure */.HR({
@@ -2986,14 +2994,14 @@ const waitUntilActive = async (context, onActive) => {
 		return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host));
 	};
 	const onWaiting = () => live.set(`waiting for ${(0,apply_context/* namesOfHosts */.Z2)(waiting)} to join the cluster`);
-	const [late] = await (0,poll/* pollUntil */.g)(observe, ({ length }) => length === 0, {
+	const [lateHost] = await (0,poll/* pollUntil */.g)(observe, ({ length }) => length === 0, {
 		timeoutMs,
 		everyMs: POLL_INTERVAL_MS,
 		signal,
 		onWaiting,
 	});
-	if (late)
-		throw timeoutFailure(late, (0,apply_context/* namesOfHosts */.Z2)(waiting), timeoutMs);
+	if (lateHost)
+		throw timeoutFailure(lateHost, (0,apply_context/* namesOfHosts */.Z2)(waiting), timeoutMs);
 };
 const hasServiceFailed = ({ activeState, subState }) => activeState === 'failed' || subState.startsWith('auto-restart');
 const exitFailure = ({ member, site }, state) => new src_failure/* Failure */.HR({
@@ -3034,8 +3042,8 @@ const startNewCluster = async (items, context) => {
 	const { desired, say, signal } = context;
 	const starting = (0,apply_context/* hostsOfItems */.hP)(context, items);
 	say(`starting ${starting.map(({ member }) => member.name).join(', ')}`);
-	const start = async (host, waits = false) => {
-		const until = waits ? { listensOn: desired.etcd.peerPort } : undefined;
+	const start = async (host, waitsForPort = false) => {
+		const until = waitsForPort ? { listensOn: desired.etcd.peerPort } : undefined;
 		await (0,host_service/* enableAndStart */.xq)(host.site, until);
 		// The journal line is not awaited, because members may already be active.
 		void context.audit(host, `${roll_history/* BOOTSTRAPPED_ENTRY */.xo} etcd ${desired.release.version}`);
@@ -3066,10 +3074,10 @@ const requireWalOnceActive = async (items, context) => {
 	const { say, signal } = context;
 	const unitWrites = [];
 	const requireWal = ({ member, site, unit }) => {
-		const guarded = (0,files/* putUnit */.Yj)(site, unit().settled);
+		const unitWrite = (0,files/* putUnit */.Yj)(site, unit().settled);
 		// The error is logged at once, because the run may go on to fail with another member's error.
-		guarded.catch((error) => say(`${member.name}: its unit does not yet check that the data exists: ${(0,src_failure/* errorSentence */.O8)(error)}`));
-		unitWrites.push(guarded);
+		unitWrite.catch((error) => say(`${member.name}: its unit does not yet check that the data exists: ${(0,src_failure/* errorSentence */.O8)(error)}`));
+		unitWrites.push(unitWrite);
 	};
 	try {
 		const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
@@ -3094,7 +3102,7 @@ const prepareHosts = async (items, context) => {
 		if (isPlanned(host, act))
 			await PREPARATIONS[act](context, host);
 	};
-	const work = async (host) => {
+	const prepareHost = async (host) => {
 		const { member, site } = host;
 		let finishDiskCheck;
 		const setUp = async () => {
@@ -3137,7 +3145,7 @@ const prepareHosts = async (items, context) => {
 			...(installsCertificates ? [requireEtcdAcceptsFirstPair(context, host, release)] : []),
 		], { where: member.name, signal });
 	};
-	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, work, signal);
+	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, prepareHost, signal);
 	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal);
 };
 const requireEtcdAcceptsFirstPair = async (context, host, release) => requireEtcdAcceptsNewPair(context, host, await context.materials.certificateFor(host.member), {
@@ -3285,12 +3293,12 @@ const statusByEtcdctl = async (hosts, member) => {
 	// fires.
 	if (isClosed === undefined && other)
 		return queryFrom(other);
-	const own = await queryFrom(member);
+	const local = await queryFrom(member);
 	// A timeout without a connection error means that the member is slow, so another host would do no better.
-	if (own.ok || /deadline exceeded\)?$/.test(own.reason))
-		return own;
-	const second = other && (await queryFrom(other));
-	return second?.ok ? second : own;
+	if (local.ok || /deadline exceeded\)?$/.test(local.reason))
+		return local;
+	const remote = other && (await queryFrom(other));
+	return remote?.ok ? remote : local;
 };
 const isClientPortClosed = async (site, { address, clientUrl }) => {
 	// sshd would resolve a name while everything else on the connection waits.
@@ -3370,10 +3378,10 @@ const startStoppedMembers = async (items, context) => {
 	}));
 	say(`starting ${(0,apply_context/* namesOfHosts */.Z2)(starting)}`);
 	const startErrors = new Map();
-	const inTurn = newStartQueue(context);
+	const enqueue = newStartQueue(context);
 	await Promise.all(starting.map(async (host) => {
 		try {
-			await inTurn(host.site, () => (0,host_service/* startStopped */.IJ)(host.site));
+			await enqueue(host.site, () => (0,host_service/* startStopped */.IJ)(host.site));
 			void context.audit(host, 'started, because it was stopped');
 		}
 		catch (error) {
@@ -3521,9 +3529,9 @@ const requireNotCommitted = async ({ unchangedState }, host) => {
 };
 const rollBackToOldCluster = async (context, hosts) => {
 	const { desired, signal, warn } = context;
-	const inTurn = newStartQueue(context);
+	const enqueue = newStartQueue(context);
 	await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => {
-		await inTurn(host.site, () => (0,host_restore/* rollBackRestore */.jR)(host.site, host.former, { keepsRecord: true }));
+		await enqueue(host.site, () => (0,host_restore/* rollBackRestore */.jR)(host.site, host.former, { keepsRecord: true }));
 		void context.audit(host, roll_history/* RESTORE_CANCELLED_ENTRY */.go);
 	}), { signal });
 	await waitForOldMembers(context, hosts.filter(({ former }) => former.wasRunning));
@@ -3605,7 +3613,7 @@ const armAndSwap = async (engine, member, view, beforeSwap) => {
 	});
 	return pending;
 };
-const stepOrRollBack = async (engine, pending, { phase, what, call, started = false }) => {
+const stepOrRollBack = async (engine, pending, { phase, what, call, wasRestarted = false }) => {
 	enterPhase(engine, pending.member, phase);
 	try {
 		return await call();
@@ -3615,7 +3623,7 @@ const stepOrRollBack = async (engine, pending, { phase, what, call, started = fa
 			what,
 			why: swapWording(engine).why(cause),
 			cause,
-			started,
+			wasRestarted,
 		});
 	}
 };
@@ -3660,12 +3668,12 @@ const nextRenewal = (view, task, done, unhealthy) => {
 	const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && !isHostUnreachable(view, name));
 	if (cutOff)
 		return { kind: 'next', member: cutOff.name };
-	const other = unhealthy.find(({ member }) => unhealthy.length > 1 || !waiting.some(({ name }) => name === member));
-	if (other)
-		return { kind: 'blocked', ...other };
-	const repair = waiting.find(({ name }) => name === unhealthy[0]?.member);
-	if (repair)
-		return { kind: 'next', member: repair.name };
+	const blocker = unhealthy.find(({ member }) => unhealthy.length > 1 || !waiting.some(({ name }) => name === member));
+	if (blocker)
+		return { kind: 'blocked', ...blocker };
+	const toRepair = waiting.find(({ name }) => name === unhealthy[0]?.member);
+	if (toRepair)
+		return { kind: 'next', member: toRepair.name };
 	const leader = findLeader(view)?.name;
 	const next = waiting.find(({ wasDown }) => wasDown) ?? waiting.find(({ name }) => name !== leader) ?? waiting[0];
 	return { kind: 'next', member: next.name };
@@ -3682,7 +3690,7 @@ const renewMember = async (engine, turn, verify) => {
 	}
 	if (engine.cancelledAt !== undefined) {
 		const what = `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was confirmed`;
-		throw await rollBackAndExplain(engine, pending, { what, started: false });
+		throw await rollBackAndExplain(engine, pending, { what, wasRestarted: false });
 	}
 	await verifyOrRollBack(engine, turn, pending, verify);
 	if (!wasCutOff(engine, member))
@@ -3721,7 +3729,7 @@ const verifyOrRollBack = async (engine, turn, pending, verify) => {
 			? 'its new certificate could not be checked'
 			: 'its new certificate is rejected',
 		why: (0,src_failure/* errorClause */.Y7)(failed.error),
-		started: false,
+		wasRestarted: false,
 	});
 };
 const NO_HANDSHAKE = /connection refused|ECONNREFUSED|no route to host|unreachable|timed out/i;
@@ -3733,6 +3741,7 @@ const verifyWithRetries = async (engine, { member, unhealthy }, pending, verify)
 	const peers = task.members
 		.map(({ name }) => name)
 		.filter((name) => name !== member && (engine.changed.includes(name) || !isUnfitAsPeer(engine, unhealthy, name)));
+	// The cluster ID is empty if there was no quorum, and the client port then serves nothing.
 	return retry(engine, () => verify(member, { peers, serves: task.clusterId !== '' }), {
 		shouldStop: () => engine.cancelledAt !== undefined || driver.now() + policy.pollMs > until,
 		wake: engine.signal,
@@ -3741,8 +3750,8 @@ const verifyWithRetries = async (engine, { member, unhealthy }, pending, verify)
 const isUnfitAsPeer = (engine, unhealthy, name) => wasCutOff(engine, name) || unhealthy.includes(name);
 const soakOrRollBack = async (engine, { member, unhealthy }, pending, before) => {
 	const { driver, policy } = engine;
-	const seen = findMember(before, member);
-	const process = seen && seen.mainPid !== 0 ? { pid: seen.mainPid, restarts: seen.restarts } : undefined;
+	const current = findMember(before, member);
+	const process = current && current.mainPid !== 0 ? { pid: current.mainPid, restarts: current.restarts } : undefined;
 	enterPhase(engine, member, 'soak');
 	const checkItself = steadyMemberCheck(engine, { ...memberRequirements(engine, member), process }, unhealthy);
 	const checkOthers = clusterCheckExcept(engine, [member, ...unhealthy]);
@@ -3758,8 +3767,8 @@ const soakOrRollBack = async (engine, { member, unhealthy }, pending, before) =>
 			? `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was confirmed`
 			: `${member} did not stay healthy with its new certificate`,
 		...(cancelled ? {} : { why: describeRefusal(verdict, member), blamedMember: verdict.member }),
-		seen: view,
-		started: false,
+		view,
+		wasRestarted: false,
 	});
 };
 const ignoringAlarmsAndSize = (view) => ({
@@ -3797,11 +3806,11 @@ const verifyAfterRenewal = async (engine) => {
 		...refusalFacts(verdict),
 	});
 };
-const checkRenewed = (engine, view, index) => {
+const checkRenewed = (engine, view, leaderIndex) => {
 	const { task, rules } = engine;
-	const repaired = task.members.some(({ name, cutOff }) => cutOff === true && engine.changed.includes(name));
-	if (!repaired)
-		return clusterCheckExcept(engine, [])(view, index);
+	const hasRepaired = task.members.some(({ name, cutOff }) => cutOff === true && engine.changed.includes(name));
+	if (!hasRepaired)
+		return clusterCheckExcept(engine, [])(view, leaderIndex);
 	for (const name of engine.changed) {
 		const clusterId = task.clusterId || (findMember(view, name)?.status?.clusterId ?? '');
 		const verdict = rules.checkMember(view, { ...memberRequirements(engine, name), clusterId });
@@ -3812,7 +3821,7 @@ const checkRenewed = (engine, view, index) => {
 };
 
 ;// CONCATENATED MODULE: ./src/engine/members.ts
-// Membership changes: the engines that add, move and remove members one at a time.
+// Membership changes: the engines (procedures) that add, move and remove members one at a time.
 
 
 
@@ -4007,8 +4016,8 @@ const nextChange = (view, { members }, done, unhealthy) => {
 	const next = waiting.find((name) => unhealthyInCluster.some(({ member }) => member === name)) ??
 		waiting.find((name) => name !== leader) ??
 		waiting[0];
-	const other = unhealthyInCluster.find(({ member }) => member !== next && taskFor(member).leaves === undefined);
-	return other ? { kind: 'blocked', ...other } : { kind: 'next', member: next };
+	const blocker = unhealthyInCluster.find(({ member }) => member !== next && taskFor(member).leaves === undefined);
+	return blocker ? { kind: 'blocked', ...blocker } : { kind: 'next', member: next };
 };
 const MEMBER_RULES = { ...DEFAULT_RULES, nextMember: nextChange };
 
@@ -4060,7 +4069,7 @@ const swapAndRestart = async (engine, turn, view) => {
 		phase: 'restart',
 		what: `${member} could not be restarted`,
 		call: () => engine.driver.restart(member),
-		started: true,
+		wasRestarted: true,
 	});
 	const required = { ...memberRequirements(engine, member), oldPid: pending.pid };
 	await gateAndConfirm(engine, turn, pending, required);
@@ -4106,7 +4115,7 @@ const checkBeforeRestart = async (engine, turn, pending) => {
 	};
 	const waited = await waitFor(engine, check, wait);
 	const { verdict, view } = waited;
-	const notRestarted = { what, started: false };
+	const notRestarted = { what, wasRestarted: false };
 	if (waited.cancelled)
 		throw await rollBackAndExplain(engine, pending, {
 			...notRestarted,
@@ -4150,9 +4159,9 @@ const gateAndConfirm = async (engine, turn, pending, required) => {
 	// Once the last member of a minor upgrade serves, the cluster may reject the old version. That member is
 	// confirmed first and soaked afterwards.
 	const isLast = task.minorUpgrade && remainingMembers(engine).length === 1;
-	const steady = isLast ? {} : { steadyMs: policy.soakMs };
+	const soak = isLast ? {} : { steadyMs: policy.soakMs };
 	const common = { queryHosts: [member], onCancel: 'finish', onPass };
-	const waited = await waitFor(engine, check, { ...common, until, ...steady });
+	const waited = await waitFor(engine, check, { ...common, until, ...soak });
 	if (!waited.verdict.ok)
 		throw await rollBackAndExplain(engine, pending, rollbackReason(engine, member, waited));
 	await requirePeersWithTls(engine, turn, pending);
@@ -4189,15 +4198,20 @@ const requirePeersWithTls = async (engine, turn, pending) => {
 		return;
 	const others = members.filter(({ name }) => name !== turn.member && !turn.unhealthy.includes(name)).length;
 	const call = () => requireConnectedPeers(engine, turn.member, others, pending.armedUntil - RESERVE_MS);
-	await stepOrRollBack(engine, pending, { phase: 'prove', what: PEERS_CANNOT_CONNECT, call, started: true });
+	await stepOrRollBack(engine, pending, {
+		phase: 'prove',
+		what: PEERS_CANNOT_CONNECT,
+		call,
+		wasRestarted: true,
+	});
 };
 const rollbackReason = ({ policy, signal }, member, waited) => {
 	const { verdict, cancelled, view } = waited;
 	if (cancelled)
-		return { what: `${(0,abort/* describeAbort */.e$)(signal)} before it was confirmed`, seen: view };
+		return { what: `${(0,abort/* describeAbort */.e$)(signal)} before it was confirmed`, view };
 	const why = verdict.ok ? '' : verdict.reason;
-	const late = !verdict.ok && verdict.final ? '' : ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`;
-	return { what: `${member} did not become healthy after its restart${late}`, why, seen: view };
+	const timeLimit = !verdict.ok && verdict.final ? '' : ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`;
+	return { what: `${member} did not become healthy after its restart${timeLimit}`, why, view };
 };
 const rollingRestartEngine = defineEngine((engine) => restartAll(engine));
 const resolveUnconfirmedEngine = defineEngine(async (engine) => {
@@ -4225,6 +4239,7 @@ const checkBeforeLastMember = async (engine, unhealthy) => {
 		await requireSameData(engine, `before the last member`);
 };
 const verifyAfterRestarts = async (engine) => {
+	// `false`: no soak, because each member has had one.
 	await waitForCluster(engine, [], 'all members were updated, but the cluster is not healthy', false);
 	await requireSameData(engine, 'after the rolling restart');
 };
@@ -4337,13 +4352,13 @@ var host_snapshot = __webpack_require__(1472);
 
 const INITIAL_REVISION = 1n;
 const checkSnapshotRevision = async (revision, { before, after, compacted }) => {
-	const [held, minimum] = [BigInt(revision), BigInt(before)];
-	if (held > BigInt(after)) {
+	const [actual, minimum] = [BigInt(revision), BigInt(before)];
+	if (actual > BigInt(after)) {
 		return {
 			wrong: `the snapshot has revision ${revision}, but its member is only at ${after}`,
 		};
 	}
-	if (held >= minimum || minimum <= INITIAL_REVISION)
+	if (actual >= minimum || minimum <= INITIAL_REVISION)
 		return 'right';
 	if (BigInt(await compacted()) >= minimum)
 		return 'unsure';
@@ -4368,13 +4383,13 @@ const requireTestRestoreMatches = async (snapshot) => {
 	const hashAt = async (at) => (0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, at)), access.endpoint);
 	// The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
 	// it has compacted to (observe/data.ts), but it can always hash its newest one.
-	const known = freshness === 'right' ? await hashAt(revision) : undefined;
-	const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(query/* LATEST_REVISION */.gC);
-	const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision);
-	const [member, at] = isNewest ? [newest, query/* LATEST_REVISION */.gC] : [known, revision];
-	if (!member.ok)
-		throw fail(`its member returned no hash of its keys: ${member.reason}`, src_failure/* RETRY */.p6);
-	const { compactRevision } = member.value;
+	const atRevision = freshness === 'right' ? await hashAt(revision) : undefined;
+	const newest = atRevision?.ok && atRevision.value.revision !== revision ? atRevision : await hashAt(query/* LATEST_REVISION */.gC);
+	const isNewest = !atRevision?.ok || (newest.ok && newest.value.revision === revision);
+	const [memberHash, at] = isNewest ? [newest, query/* LATEST_REVISION */.gC] : [atRevision, revision];
+	if (!memberHash.ok)
+		throw fail(`its member returned no hash of its keys: ${memberHash.reason}`, src_failure/* RETRY */.p6);
+	const { compactRevision } = memberHash.value;
 	const explain = ({ why, isRejected, step }) => {
 		if (!isRejected) {
 			const otherwise = verify === 'restore' ? { next: 'fix that, or set snapshot-verify to digest' } : (0,src_failure/* retryAfter */.P9)('fix that');
@@ -4396,9 +4411,9 @@ const requireTestRestoreMatches = async (snapshot) => {
 		const why = restored.ok ? 'the temporary etcd returned no hash' : restored.reason;
 		throw explain({ why, isRejected: false, step: undefined });
 	}
-	const differs = restoreDifference(member.value, scratch, at);
-	if (differs !== undefined)
-		throw fail(differs, {
+	const difference = restoreDifference(memberHash.value, scratch, at);
+	if (difference !== undefined)
+		throw fail(difference, {
 			next: 'run again, and run health, which compares all members',
 			nextRun: (0,src_failure/* advisedRun */.oF)('health'),
 		});
@@ -4484,13 +4499,13 @@ const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, 
 		const save = (0,api_etcdctl/* snapshotSave */.ol)({ ...access, commandTimeoutMs: stepMs }, saved);
 		const saving = status.dbSize < PACED_FROM_BYTES ? (0,etcdctl/* runEtcdctl */.Rk)(site, save) : (0,etcdctl/* saveSnapshotPaced */.rv)(site, saved, save);
 		valueOrThrow('cannot save a snapshot', (0,replies/* toAnswer */.Gl)(await saving, String));
-		const [checked, later] = await Promise.all([(0,host_snapshot/* checkSnapshot */.Po)(site, saved), readStatusOn(site, access)]);
+		const [checked, statusAfter] = await Promise.all([(0,host_snapshot/* checkSnapshot */.Po)(site, saved), readStatusOn(site, access)]);
 		const { revision, hash, totalKeys } = valueOrThrow('the snapshot cannot be read back', (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,storage_data/* snapshotStatus */.xL)(status.version, saved)), storage_data/* parseSnapshotStatus */.C7));
 		const { version } = status;
 		const snapshot = { site, access, scratchPair, saved, revision, verify, stepMs };
 		const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
 			before: status.revision,
-			after: later,
+			after: statusAfter,
 		});
 		const isCompared = compared.kind === 'same';
 		const isKnownReadable = restoredRevision !== undefined || isCompared || (0,cluster_version/* compareMinors */.I2)(version, '3.6.0') >= 0;
@@ -4578,21 +4593,21 @@ const runEtcdctlAgainstMember = async ({ site, others }, command) => {
 	return answer;
 };
 const readStatuses = (targets) => Promise.all(targets.map(({ site, access }) => readStatusOn(site, access)));
-const enableBriefly = async (target, before) => {
-	const answer = await runEtcdctlAgainstMember(target, (0,api_etcdctl/* downgradeEnable */.Zr)(target.access, before));
+const enableBriefly = async (target, olderVersion) => {
+	const answer = await runEtcdctlAgainstMember(target, (0,api_etcdctl/* downgradeEnable */.Zr)(target.access, olderVersion));
 	if (answer.ok)
 		return;
 	throw raftSnapshotFailure({
 		where: target.name,
-		why: `the temporary downgrade to ${(0,cluster_version/* minorOf */.Hs)(before)} that triggers them could not be enabled: ${answer.reason}`,
+		why: `the temporary downgrade to ${(0,cluster_version/* minorOf */.Hs)(olderVersion)} that triggers them could not be enabled: ${answer.reason}`,
 		...((0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RETRY */.p6),
 	});
 };
-const waitForClusterVersion = (context, targets, before) => waitForEachMember(context, targets, {
+const waitForClusterVersion = (context, targets, olderVersion) => waitForEachMember(context, targets, {
 	what: 'the cluster version has not risen',
 	doing: 'waiting for the cluster version to be updated on',
 	check: async (target) => {
-		const answer = await runEtcdctlAgainstMember(target, (0,api_etcdctl/* downgradeValidate */.S$)(target.access, before));
+		const answer = await runEtcdctlAgainstMember(target, (0,api_etcdctl/* downgradeValidate */.S$)(target.access, olderVersion));
 		return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`;
 	},
 });
@@ -4658,14 +4673,14 @@ const saveRaftSnapshots = async (items, context) => {
 	const began = performance.now();
 	const statuses = await Promise.all(targets.map(requireStatusBeforeSave));
 	const committed = statuses.map(({ raftIndex }) => BigInt(raftIndex)).reduce((a, b) => (a > b ? a : b), 0n);
-	const before = previousMinor(statuses);
+	const olderVersion = previousMinor(statuses);
 	// After an upgrade it takes some seconds until the cluster has the new version.
-	await waitForClusterVersion(context, targets, before);
-	let enabling = false;
+	await waitForClusterVersion(context, targets, olderVersion);
+	let mayBeEnabled = false;
 	try {
 		await Promise.all(targets.map(({ site }) => (0,files/* writeDowngradeMarker */.ZU)(site)));
-		enabling = true;
-		await enableBriefly(targets[0], before);
+		mayBeEnabled = true;
+		await enableBriefly(targets[0], olderVersion);
 		await waitForEachMember(context, targets, {
 			doing: 'waiting for the raft snapshot of',
 			check: (target) => whyNotSaved(target, committed),
@@ -4673,7 +4688,7 @@ const saveRaftSnapshots = async (items, context) => {
 	}
 	catch (error) {
 		const enabledByOthers = error instanceof src_failure/* Failure */.HR && ALREADY_ENABLED.test(error.facts.why ?? '');
-		if (enabling && !enabledByOthers)
+		if (mayBeEnabled && !enabledByOthers)
 			await cancelDowngrade(context, targets);
 		// The marker file stays on a host that cannot be reached, and the next run removes it.
 		await removeDowngradeMarkers(context, targets).catch(() => undefined);
@@ -4682,7 +4697,7 @@ const saveRaftSnapshots = async (items, context) => {
 	await cancelDowngrade(context, targets);
 	await removeDowngradeMarkers(context, targets);
 	// etcd rejects new members until the cluster version has risen.
-	await waitForClusterVersion(context, targets, before);
+	await waitForClusterVersion(context, targets, olderVersion);
 	for (const { host } of (0,apply_context/* itemsWithHosts */._n)(context, items))
 		void context.audit(host, 'raft snapshot saved');
 	context.say(`every member has saved a raft snapshot, in ${(0,format/* formatDuration */.a3)(performance.now() - began)}`);
@@ -4811,8 +4826,8 @@ const finishDowngrade = async (items, context) => {
 };
 const cancelLeftoverDowngrade = async (_, context) => {
 	const { statuses = [], members: listed = [] } = context.observed.cluster ?? {};
-	const up = statuses.filter((status) => context.hosts.some(({ member }) => member.name === status.member));
-	if ((await ensureDowngradeEnded(context, membersToQuery(context, up), listed.length)) === 'cancelled')
+	const responding = statuses.filter((status) => context.hosts.some(({ member }) => member.name === status.member));
+	if ((await ensureDowngradeEnded(context, membersToQuery(context, responding), listed.length)) === 'cancelled')
 		context.say('the downgrade that an earlier run had left enabled is cancelled');
 };
 const ensureDowngradeEnded = async (context, members, memberCount) => {
@@ -4835,10 +4850,10 @@ const ensureDowngradeEnded = async (context, members, memberCount) => {
 const awaitEndByLeader = async (context, members, isUniform) => {
 	const observe = () => Promise.all(members.map(({ site }) => (0,data/* readMemberRows */.eb)(site, 'quick').then(database/* isDowngradeEnabledIn */.er, () => undefined)));
 	const pollOptions = { ...etcdPollOptions(context), everyMs: 500 };
-	const seen = await (0,poll/* pollUntil */.g)(observe, (all) => all.includes(false) || !isUniform, pollOptions);
-	if (seen.includes(false) || !isUniform)
-		return seen.includes(false);
-	if (!seen.includes(true)) {
+	const isEnabledOn = await (0,poll/* pollUntil */.g)(observe, (all) => all.includes(false) || !isUniform, pollOptions);
+	if (isEnabledOn.includes(false) || !isUniform)
+		return isEnabledOn.includes(false);
+	if (!isEnabledOn.includes(true)) {
 		context.warn("could not check that etcd has ended the downgrade: no member's database could be read");
 		return false;
 	}
@@ -5004,42 +5019,42 @@ const compareSnapshotSource = async (source, others, { voters, pauseMs = PAUSE_M
 const unknownComparison = (reason) => ({ kind: 'unknown', reason });
 const [BEHIND, COMPACTED] = [/future revision/, /has been compacted/];
 const compareOnce = async (source, others, voters, pauseMs) => {
-	const own = await source.status();
-	if (!own.ok)
-		return { compared: unknownComparison(`${source.name}: ${own.reason}`) };
-	const first = await source.hash(query/* LATEST_REVISION */.gC, own.value);
-	if (!first.ok)
-		return { compared: unknownComparison(`${source.name}: ${first.reason}`) };
-	const { revision, compactRevision, hash } = first.value;
-	const { version } = own.value;
+	const sourceStatus = await source.status();
+	if (!sourceStatus.ok)
+		return { compared: unknownComparison(`${source.name}: ${sourceStatus.reason}`) };
+	const sourceHash = await source.hash(query/* LATEST_REVISION */.gC, sourceStatus.value);
+	if (!sourceHash.ok)
+		return { compared: unknownComparison(`${source.name}: ${sourceHash.reason}`) };
+	const { revision, compactRevision, hash } = sourceHash.value;
+	const { version } = sourceStatus.value;
 	// At its compact revision a member returns a hash that it has cached, which hides later damage.
-	const at = revision === compactRevision ? query/* LATEST_REVISION */.gC : revision;
+	const hashRevision = revision === compactRevision ? query/* LATEST_REVISION */.gC : revision;
 	const hashes = [{ name: source.name, version, hash, compactRevision }];
 	const reasons = [];
 	let isTransient = false;
-	for await (const { peer, status } of otherVotersLeaderLast(others, own.value, reasons)) {
+	for await (const { peer, status } of otherVotersLeaderLast(others, sourceStatus.value, reasons)) {
 		const { name } = peer;
-		let answer = await peer.hash(at, status);
+		let answer = await peer.hash(hashRevision, status);
 		for (let tries = 1; !answer.ok && BEHIND.test(answer.reason) && tries < TRIES; tries++) {
 			await (0,promises_.setTimeout)(pauseMs);
-			answer = await peer.hash(at, status);
+			answer = await peer.hash(hashRevision, status);
 		}
 		if (!answer.ok) {
 			reasons.push(`${name}: ${answer.reason}`);
 			isTransient ||= COMPACTED.test(answer.reason);
 			continue;
 		}
-		const theirs = answer.value;
-		if (theirs.compactRevision !== compactRevision ||
-			(at === query/* LATEST_REVISION */.gC && theirs.revision !== revision)) {
+		const peerHash = answer.value;
+		if (peerHash.compactRevision !== compactRevision ||
+			(hashRevision === query/* LATEST_REVISION */.gC && peerHash.revision !== revision)) {
 			reasons.push(`${name} is at another revision or compaction`);
 			isTransient = true;
 		}
-		else if (status.version !== version && !hashes.some((known) => known.hash === theirs.hash)) {
+		else if (status.version !== version && !hashes.some((known) => known.hash === peerHash.hash)) {
 			reasons.push(`${name} runs etcd ${status.version}, which may hash differently than ${version}`);
 		}
 		else {
-			hashes.push({ name, version: status.version, hash: theirs.hash, compactRevision });
+			hashes.push({ name, version: status.version, hash: peerHash.hash, compactRevision });
 			const sides = (0,divergence/* groupMembersByHash */.A0)(hashes, revision);
 			if (sides.length === 1)
 				return { compared: { kind: 'same', members: [source.name, name] } };
@@ -5057,7 +5072,7 @@ const compareOnce = async (source, others, voters, pauseMs) => {
 	};
 };
 async function* otherVotersLeaderLast(others, source, reasons) {
-	const seen = new Set([source.memberId]);
+	const seenIds = new Set([source.memberId]);
 	const leaders = [];
 	for (const peer of others) {
 		const answer = await peer.status();
@@ -5066,13 +5081,13 @@ async function* otherVotersLeaderLast(others, source, reasons) {
 			continue;
 		}
 		const status = answer.value;
-		if (status.clusterId !== source.clusterId || status.isLearner || seen.has(status.memberId))
+		if (status.clusterId !== source.clusterId || status.isLearner || seenIds.has(status.memberId))
 			reasons.push(`${peer.name} is not another voter of this cluster`);
 		else if (status.memberId === source.leader)
 			leaders.push({ peer, status });
 		else
 			yield { peer, status };
-		seen.add(status.memberId);
+		seenIds.add(status.memberId);
 	}
 	yield* leaders;
 }
@@ -5180,8 +5195,8 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
 		if (taken.deleted.includes(path))
 			say(`${taken.member}: deleted ${path}, because ${reason}`);
 	// The plan has warned of these. After a restore, `observed` is about the cluster that is gone.
-	const lacking = desired.operation === 'restore' ? [] : (0,v2_keys/* v2KeysNotInSnapshot */.x_)(context.observed);
-	return { ...taken, unchecked: [...taken.unchecked, ...lacking.map(message/* renderMessage */.e4)] };
+	const v2Warnings = desired.operation === 'restore' ? [] : (0,v2_keys/* v2KeysNotInSnapshot */.x_)(context.observed);
+	return { ...taken, unchecked: [...taken.unchecked, ...v2Warnings.map(message/* renderMessage */.e4)] };
 };
 const snapshot_PROGRESS_KEY = 'snapshot';
 const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live, encrypt }, { site }, { path, sha256, size }) => {
@@ -5190,10 +5205,10 @@ const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live
 	await (0,external_node_fs_promises_.mkdir)(policy.download, { recursive: true });
 	const isEncrypted = policy.encryptTo.length > 0;
 	const to = (0,external_node_path_.join)(policy.download, `${(0,external_node_path_.basename)(path)}${isEncrypted ? '.age' : ''}`);
-	const line = (0,time_live/* makeDownloadLogger */.Dk)((0,external_node_path_.basename)(to), say);
+	const logProgress = (0,time_live/* makeDownloadLogger */.Dk)((0,external_node_path_.basename)(to), say);
 	const onProgress = (bytes) => {
 		live.set(`copying ${(0,external_node_path_.basename)(to)}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, snapshot_PROGRESS_KEY);
-		line(bytes, size);
+		logProgress(bytes, size);
 	};
 	const copy = await (0,host_snapshot/* fetchFile */.t2)(site, {
 		path,
@@ -5245,7 +5260,11 @@ const newCertificateCheck = (options) => async (name, { peers, serves }) => {
 	const site = sites.find((candidate) => candidate.member === name);
 	if (!pairs || !site)
 		throw new Error(`${name} has no new certificate, or no session`);
-	const at = (peer) => ({ address: (0,cluster_addresses/* peerAddressOf */.uN)(peer), port: (0,cluster_member/* portOf */.HM)(peer.peerUrl), path: PATH });
+	const targetOf = (peer) => ({
+		address: (0,cluster_addresses/* peerAddressOf */.uN)(peer),
+		port: (0,cluster_member/* portOf */.HM)(peer.peerUrl),
+		path: PATH,
+	});
 	// While TLS is being enabled, a member has its certificate before its peer port serves it.
 	const hasTls = ({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl);
 	try {
@@ -5264,23 +5283,23 @@ const newCertificateCheck = (options) => async (name, { peers, serves }) => {
 		}
 		if (!pairs.peer || !hasTls(member))
 			return;
-		const own = { cert: pairs.peer.certificatePem, key: pairs.peer.privateKeyPem() };
-		await expectHttpOk(site, at(member), { ...own, ca: options.caOf(name) }, `${name} itself`);
+		const keyPair = { cert: pairs.peer.certificatePem, key: pairs.peer.privateKeyPem() };
+		await expectHttpOk(site, targetOf(member), { ...keyPair, ca: options.caOf(name) }, `${name} itself`);
 		for (const other of peers) {
 			const from = sites.find((candidate) => candidate.member === other);
-			const given = (await pairsOf(other))?.peer;
+			const peerPair = (await pairsOf(other))?.peer;
 			if (!from)
 				continue;
 			const ca = options.caOf(other);
-			if (given) {
-				const theirs = { cert: given.certificatePem, key: given.privateKeyPem(), ca };
-				await expectHttpOk(from, at(member), theirs, `${other} as its peer`);
+			if (peerPair) {
+				const theirs = { cert: peerPair.certificatePem, key: peerPair.privateKeyPem(), ca };
+				await expectHttpOk(from, targetOf(member), theirs, `${other} as its peer`);
 			}
 			else
-				await explainConnectionError((0,tls/* verifyServer */.Vz)(from, at(member), ca), `${other}, which must trust it,`);
+				await explainConnectionError((0,tls/* verifyServer */.Vz)(from, targetOf(member), ca), `${other}, which must trust it,`);
 			const peer = memberNamed(options, other);
 			if (hasTls(peer))
-				await expectHttpOk(site, at(peer), own, `it as a peer of ${other}`);
+				await expectHttpOk(site, targetOf(peer), keyPair, `it as a peer of ${other}`);
 		}
 	}
 	catch (error) {
@@ -5296,8 +5315,8 @@ const memberNamed = ({ desired }, name) => {
 	return member;
 };
 const serialOf = (pem) => new external_node_crypto_.X509Certificate(pem).serialNumber.toLowerCase().replace(/^0+/, '');
-const expectHttpOk = async (from, at, as, who) => {
-	const status = await explainConnectionError((0,tls/* httpsStatus */.Eb)(from, at, as), who);
+const expectHttpOk = async (from, at, client, who) => {
+	const status = await explainConnectionError((0,tls/* httpsStatus */.Eb)(from, at, client), who);
 	if (status !== 200)
 		throw connectionFailure(who, `GET ${at.path} at port ${at.port} answers ${status}`);
 };
@@ -5408,8 +5427,8 @@ const stageFiles = async (context, host, parts, release) => {
 		version: desired.release.version,
 		flags: flags?.map(({ name, value }) => `--${name}=${value}`) ?? ((0,parse_unit/* parseExecStart */.z2)(unit) ?? []).slice(1),
 	});
-	const inPlace = parts.includes('certificate') && site.layout.adopted !== undefined;
-	const pair = parts.includes('certificate') && !inPlace ? await materials.certificateFor(member) : undefined;
+	const renewsAdopted = parts.includes('certificate') && site.layout.adopted !== undefined;
+	const pair = parts.includes('certificate') && !renewsAdopted ? await materials.certificateFor(member) : undefined;
 	if (pair)
 		await requireEtcdAcceptsNewPair(context, host, pair, { release, caPem: desired.certificates.caPem });
 	const next = {
@@ -5419,7 +5438,7 @@ const stageFiles = async (context, host, parts, release) => {
 		...(pair ? { pair } : {}),
 	};
 	await (0,staged_files/* stageNext */.cT)(site, next);
-	if (inPlace)
+	if (renewsAdopted)
 		await stageAdoptedPairs(context, host);
 };
 const installTools = async (items, context) => {
@@ -5500,9 +5519,9 @@ const disarmNoSpaceAlarm = async (items, context) => {
 		if (dbSize >= quota)
 			throw stillFullFailure(name, { dbSize, dbSizeInUse, quota });
 	}
-	const other = (0,status_alarms/* parseAlarms */.ci)(statuses.flatMap(({ errors }) => errors)).find(({ alarm }) => alarm !== 'NOSPACE');
-	if (other)
-		throw disarmFailure({ why: `the alarm ${other.alarm} has been raised as well`, ...RUN_HEALTH });
+	const otherAlarm = (0,status_alarms/* parseAlarms */.ci)(statuses.flatMap(({ errors }) => errors)).find(({ alarm }) => alarm !== 'NOSPACE');
+	if (otherAlarm)
+		throw disarmFailure({ why: `the alarm ${otherAlarm.alarm} has been raised as well`, ...RUN_HEALTH });
 	const requestMs = (0,api_etcdctl/* requestTimeoutMs */.Hl)(desired, context.observed.hosts);
 	const access = { endpoint: host.member.clientUrl, commandTimeoutMs: (0,api_etcdctl/* consensusTimeoutMs */.JJ)(requestMs) };
 	const answer = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(host.site, (0,api_etcdctl/* alarmDisarm */.cT)(access)), () => undefined);
@@ -5717,13 +5736,13 @@ const readPages = async (store, ranges, options) => {
 const countKeysInRanges = async (store, ranges) => {
 	const totals = [];
 	for (let start = 0; start < ranges.length; start += store.maxRanges) {
-		const read = await readPages(store, ranges.slice(start, start + store.maxRanges), {
+		const reply = await readPages(store, ranges.slice(start, start + store.maxRanges), {
 			limit: 1,
 			withValues: false,
 		});
-		if (read === undefined)
+		if (reply === undefined)
 			throw valueTooLargeFailure(store);
-		totals.push(...read.pages.map(({ total }) => total));
+		totals.push(...reply.pages.map(({ total }) => total));
 	}
 	return totals;
 };
@@ -5731,8 +5750,8 @@ const countKeys = async (store) => (await countKeysInRanges(store, [keys_keys/* 
 const SNAPSHOT_MAX_TXN_OPS = 4096;
 const examineSnapshotEtcd = async (session, { etcdctl, status, pages, bump }) => {
 	const bucket = (0,database/* readDatabase */.SY)(pages);
-	const compacted = bucket('meta')?.get('scheduledCompactRev');
-	const compactRevision = compacted && compacted.length >= 8 ? compacted.readBigInt64BE(0) : 0n;
+	const compactRevBytes = bucket('meta')?.get('scheduledCompactRev');
+	const compactRevision = compactRevBytes && compactRevBytes.length >= 8 ? compactRevBytes.readBigInt64BE(0) : 0n;
 	// The revision comes from the file, because leases expire in the temporary etcd too. A compaction may have
 	// removed the last change, and an empty store is at revision 1 (server/storage/mvcc/kvstore.go, restore).
 	const lastChange = BigInt((0,storage_data/* parseSnapshotStatus */.C7)(status).revision);
@@ -5785,19 +5804,19 @@ async function* scanKeys(store, options) {
 	const remaining = ranges.map((range) => ({ ...range, total: Infinity }));
 	for (let limit = Math.min(FIRST_PAGE_KEYS, maxKeys); remaining.length > 0;) {
 		const isCounted = remaining[0].total < Infinity;
-		const next = remaining.slice(0, store.maxRanges);
-		const batch = isCounted ? fittingRanges(next, limit) : next.slice(0, limit);
+		const candidates = remaining.slice(0, store.maxRanges);
+		const batch = isCounted ? fittingRanges(candidates, limit) : candidates.slice(0, limit);
 		const keysPerRange = isCounted ? limit : Math.floor(limit / batch.length);
-		const read = await readPages(store, batch, { limit: keysPerRange, withValues });
-		if (read === undefined) {
+		const reply = await readPages(store, batch, { limit: keysPerRange, withValues });
+		if (reply === undefined) {
 			if (limit === 1)
 				throw valueTooLargeFailure(store);
 			limit = Math.ceil(limit / 16);
 			continue;
 		}
-		for (const [index, { total }] of read.pages.entries())
+		for (const [index, { total }] of reply.pages.entries())
 			remaining[index].total = total;
-		for (const { keys, hasMore, total } of read.pages) {
+		for (const { keys, hasMore, total } of reply.pages) {
 			yield* keys;
 			const range = remaining.shift();
 			const last = keys.at(-1);
@@ -5806,8 +5825,8 @@ async function* scanKeys(store, options) {
 			remaining.unshift({ ...range, from: `${last.key}\0`, total: total - keys.length });
 			break;
 		}
-		const keyCount = read.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1;
-		limit = Math.min(maxKeys, 8 * limit, Math.ceil((keyCount * PAGE_BYTES) / read.bytes));
+		const keyCount = reply.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1;
+		limit = Math.min(maxKeys, 8 * limit, Math.ceil((keyCount * PAGE_BYTES) / reply.bytes));
 	}
 }
 const valueTooLargeFailure = ({ name, where }) => new src_failure/* Failure */.HR({ what: `cannot read the keys of ${name}`, where, why: 'a value has 12 MiB or more' });
@@ -6126,21 +6145,21 @@ const observeOverSsh = async (hosts, queryHosts) => {
 		return observeMember(hosts, member, pending[index], queriesHost);
 	}));
 	const readiness = pending.map(({ ready }) => ready);
-	const [seen, list] = await Promise.all([observing, readMemberList(hosts, readiness)]);
-	if (seen.every(({ view }) => view.activeState === '' && view.status === undefined)) {
+	const [observations, list] = await Promise.all([observing, readMemberList(hosts, readiness)]);
+	if (observations.every(({ view }) => view.activeState === '' && view.status === undefined)) {
 		throw new src_failure/* Failure */.HR({
 			what: 'no host reports the state of its member',
-			...(0,src_failure/* listOfProblems */.wV)(seen.map(({ view, why }) => ({ where: view.name, what: why }))),
+			...(0,src_failure/* listOfProblems */.wV)(observations.map(({ view, why }) => ({ where: view.name, what: why }))),
 			...(0,src_failure/* retryAfter */.P9)('check the network between this machine and the hosts'),
 		});
 	}
-	const clusterVersion = highestVersion(seen.map((each) => each.clusterVersion));
-	const reports = await (0,observe_links/* withOpenStreams */.uR)(seen.map(({ view: { name, status, peers } }) => ({
+	const clusterVersion = highestVersion(observations.map((each) => each.clusterVersion));
+	const reports = await (0,observe_links/* withOpenStreams */.uR)(observations.map(({ view: { name, status, peers } }) => ({
 		name,
 		memberId: status?.memberId ?? '',
 		peers: status && peers,
 	})), hosts.siteOf);
-	const views = seen.map(({ view }, index) => {
+	const views = observations.map(({ view }, index) => {
 		const { peers } = reports[index];
 		return { ...view, ...(peers && { peers }) };
 	});
@@ -6171,12 +6190,12 @@ const startQueries = (hosts, member) => {
 };
 const observeMember = async (hosts, member, pending, queriesHost) => {
 	const began = performance.now();
-	const seen = await observeMemberOnce(hosts, member, pending, queriesHost);
-	const { status, activeState, ready } = seen.view;
+	const first = await observeMemberOnce(hosts, member, pending, queriesHost);
+	const { status, activeState, ready } = first.view;
 	const isOutdated = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner));
 	return isOutdated && performance.now() - began < query_member_SLOW_MS
 		? observeMemberOnce(hosts, member, startQueries(hosts, member), queriesHost)
-		: seen;
+		: first;
 };
 const SERVING_STATE = { activeState: 'active', subState: 'running', restarts: 0, mainPid: 0 };
 const SERVING = { ...SERVING_STATE, unconfirmed: false };
@@ -6250,10 +6269,10 @@ const requireRoomOn = async (site, { name, clientUrl }) => {
 	if (!status.ok)
 		throw defragmentFailure(name, status.reason);
 	const dataDir = (0,host_site/* siteDataDir */.H1)(site);
-	const need = (0,cluster_sizes/* spaceForDefragment */.Zn)(status.value.dbSizeInUse);
+	const needed = (0,cluster_sizes/* spaceForDefragment */.Zn)(status.value.dbSizeInUse);
 	const free = await (0,host_snapshot/* queryFreeSpace */.BO)(site, dataDir);
-	if (free < need) {
-		throw defragmentFailure(name, `${dataDir} has ${(0,cluster_sizes/* inMebibytes */.Ko)(free)} free, and ${(0,cluster_sizes/* inMebibytes */.Ko)(need)} are needed, because etcd writes the new database beside the old one`, { next: 'free some space there' });
+	if (free < needed) {
+		throw defragmentFailure(name, `${dataDir} has ${(0,cluster_sizes/* inMebibytes */.Ko)(free)} free, and ${(0,cluster_sizes/* inMebibytes */.Ko)(needed)} are needed, because etcd writes the new database beside the old one`, { next: 'free some space there' });
 	}
 };
 const defragmentOn = async (site, { name, clientUrl }, { timeoutMs, wake }) => {
@@ -6283,9 +6302,9 @@ const moveLeadership = async (site, from, to, requestMs) => {
 };
 const memberListEditor = (coordinator) => ({
 	add: async ({ name, peerUrl }) => {
-		const row = (rows) => rows.find((listed) => (0,cluster_member/* hasPeerUrl */.Wc)(listed, peerUrl));
-		const rows = await changeMemberList(coordinator, (0,api_etcdctl/* memberAdd */.sy)(accessTo(coordinator), name, peerUrl), (all) => row(all) !== undefined);
-		return row(rows).id;
+		const findRow = (rows) => rows.find((listed) => (0,cluster_member/* hasPeerUrl */.Wc)(listed, peerUrl));
+		const rows = await changeMemberList(coordinator, (0,api_etcdctl/* memberAdd */.sy)(accessTo(coordinator), name, peerUrl), (all) => findRow(all) !== undefined);
+		return findRow(rows).id;
 	},
 	promote: async (id) => {
 		await changeMemberList(coordinator, (0,api_etcdctl/* memberPromote */.r7)(accessTo(coordinator), id), (rows) => rows.some((row) => row.id === id && !row.isLearner));
@@ -6315,9 +6334,9 @@ const changeMemberList = async (coordinator, command, isDone) => {
 	if (!changed.ok && TEMPORARY_REJECTION.test(changed.reason))
 		throw memberListChangeFailure(coordinator, changed.reason);
 	// The gateway returns the member's local list, which has the change only if the command succeeded.
-	const own = changed.ok ? await coordinator.gateway?.members(GATEWAY_MS) : undefined;
-	if (own?.ok && isDone(own.value.members))
-		return own.value.members;
+	const localList = changed.ok ? await coordinator.gateway?.members(GATEWAY_MS) : undefined;
+	if (localList?.ok && isDone(localList.value.members))
+		return localList.value.members;
 	const rows = await list();
 	if (!isDone(rows))
 		throw memberListChangeFailure(coordinator, changed.ok ? 'the member list did not change' : changed.reason);
@@ -6411,9 +6430,9 @@ const sshDriver = ({ members, gone = [], atOldAddresses = [], sites, requestMs, 
 		connectedPeers: (name) => (0,connections/* countConnectedAddresses */.N)(siteOf(name), (0,cluster_member/* portOf */.HM)(memberOf(name).peerUrl)),
 		remove: (id, coordinator) => editorVia(coordinator).remove(id),
 		compareMembership: async (name, version, listed) => {
-			const seen = await (0,observe_raft_members/* queryRaftMembers */.vW)(siteOf(name), version);
-			const found = (0,raft_members/* findRaftMismatch */.bb)(name, seen, listed);
-			return found?.works === 'no' ? found.says : undefined;
+			const raftMembers = await (0,observe_raft_members/* fetchAndObserveRaft */.zg)(siteOf(name), version);
+			const mismatch = (0,raft_members/* findRaftMismatch */.bb)(name, raftMembers, listed);
+			return mismatch?.works === 'no' ? mismatch.says : undefined;
 		},
 		hasCrashed: async (name, version) => (await (0,start_history/* readMemberHistory */.D3)(siteOf(name), version)).hasCrashedSinceRestart,
 		health: sshHealthHosts(sites, memberOf),
@@ -6481,10 +6500,11 @@ var commit_mark = __webpack_require__(66365);
 // EXTERNAL MODULE: ./src/host/entries.ts
 var entries = __webpack_require__(55158);
 // EXTERNAL MODULE: ./src/plan/bootstrap/evidence.ts
-var evidence = __webpack_require__(29733);
+var bootstrap_evidence = __webpack_require__(29733);
 // EXTERNAL MODULE: ./src/etcd/unit/rewrite-start.ts
 var rewrite_start = __webpack_require__(67208);
 ;// CONCATENATED MODULE: ./src/apply/member-setup.ts
+// Prepares the host of a member that joins a cluster that another tool installed. Every step is idempotent.
 
 
 
@@ -6565,6 +6585,7 @@ const copyEnvironmentFiles = async (context, { model, environmentFiles, flags, e
 };
 
 ;// CONCATENATED MODULE: ./src/apply/stages/members.ts
+// The stages that change the membership: add, remove and retire members, and rebuild a cluster from one.
 
 
 
@@ -6648,9 +6669,9 @@ const retireRemovedMembers = async (items, context) => {
 };
 const retireMemberOnHost = async (context, host, id) => {
 	const { desired, observed, startedAt, say } = context;
-	const seen = (0,state_hosts/* hostOf */.w4)(observed, host.member);
+	const facts = (0,state_hosts/* hostOf */.w4)(observed, host.member);
 	// A leaving member stays in its old layout when the others move to a new one.
-	const layout = !seen.adopted && (0,current_member/* ourMemberHoldsData */.fm)(seen) ? (0,evidence/* layoutInUnit */.CR)(desired, seen) : host.site.layout;
+	const layout = !facts.adopted && (0,current_member/* ourMemberHoldsData */.fm)(facts) ? (0,bootstrap_evidence/* layoutInUnit */.CR)(desired, facts) : host.site.layout;
 	const paths = await (0,data/* retireRemovedMember */.aM)({ ...host.site, layout }, { id, at: startedAt });
 	for (const path of paths)
 		say(`${host.member.name}: the data of member ${id} is kept in ${path}`);
@@ -6659,8 +6680,11 @@ const retireMemberOnHost = async (context, host, id) => {
 const membersBeforeJoin = (context) => {
 	const { desired, plan } = context;
 	const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
-	const later = plan.stages.flatMap((stage) => (stage.kind === 'remove' ? stage.items : []));
-	return [...desired.members.filter(({ name }) => !joining.includes(name)), ...leavingMembers(context, later)];
+	const removals = plan.stages.flatMap((stage) => (stage.kind === 'remove' ? stage.items : []));
+	return [
+		...desired.members.filter(({ name }) => !joining.includes(name)),
+		...leavingMembers(context, removals),
+	];
 };
 const otherListedMembers = ({ desired, observed: { cluster } }, items) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !items.some(({ member }) => member === name) &&
 	cluster !== undefined &&
@@ -6689,20 +6713,20 @@ const retireOtherMembers = async (items, context) => {
 const rebuildFromOneMember = async (items, context) => {
 	const { desired, startedAt, say, notice } = context;
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
-		const members = checkRaftSnapshotMembers(context, item);
+		const raftState = checkRaftSnapshotMembers(context, item);
 		const mark = await findMissingCommitMark(context, host.site);
-		const kept = await (0,data/* forceNewCluster */.ak)(host.site, {
+		const copies = await (0,data/* forceNewCluster */.ak)(host.site, {
 			id: item.id,
 			at: startedAt,
 			timeoutMs: desired.health.timeoutMs,
-			members,
+			members: raftState,
 			mark,
 		});
 		if (mark)
 			say(`${host.member.name}: the last log entries that it had applied were marked as committed`);
-		for (const path of kept)
+		for (const path of copies)
 			say(`${host.member.name}: a copy of its original data is in ${path}`);
-		if (members !== undefined) {
+		if (raftState !== undefined) {
 			// Without a new raft snapshot, the next start would bring back the old members and wait for them.
 			await saveRaftSnapshots([item], context);
 			await (0,host_service/* restartService */.PE)(host.site);
@@ -6726,21 +6750,21 @@ const findMissingCommitMark = async ({ observed }, site) => {
 };
 const checkRaftSnapshotMembers = ({ observed }, { member }) => {
 	const { binaries, raftMembers } = observed.hosts.find((host) => host.member === member);
-	if (!(0,raft_members/* canLoseMembers */.Jf)(binaries.etcd?.version ?? ''))
+	if (!(0,raft_members/* hasStaleRaftBug */.LS)(binaries.etcd?.version ?? ''))
 		return undefined;
 	const { snapshot } = raftMembers ?? {};
 	return snapshot === undefined || (0,raft_members/* sameRaftMembers */.XQ)(snapshot.raft, snapshot.listed) ? 'right' : 'old';
 };
 const prepareJoiningHosts = async (items, context) => {
 	await retireRemovedMembers(items.flatMap((item) => (item.act === 'clear' ? [item] : [])), context);
-	const work = (0,apply_context/* itemsWithHosts */._n)(context, items);
-	await prepareHosts(work.flatMap(({ item, host }) => (item.act === 'clear' || host.unit().setup ? [] : [item])), context);
+	const joining = (0,apply_context/* itemsWithHosts */._n)(context, items);
+	await prepareHosts(joining.flatMap(({ item, host }) => (item.act === 'clear' || host.unit().setup ? [] : [item])), context);
 	const setUp = async (host) => {
 		const { setup } = host.unit();
 		if (setup)
 			await (0,apply_context/* logDuration */.NQ)(context, host, 'prepared in the layout of the others', () => setUpMember(context, host, setup));
 	};
-	const hosts = [...new Set(work.map(({ host }) => host))];
+	const hosts = [...new Set(joining.map(({ host }) => host))];
 	await (0,apply_context/* onAllHosts */.ko)(hosts, 'no member was started by this run', setUp, context.signal);
 };
 const updatePeerUrls = async (items, context) => {
@@ -6948,10 +6972,10 @@ const relocateMemberData = async (context, host, moves) => {
 };
 const resolveEarlierChanges = async (items, context) => {
 	const { observed, say, live } = context;
-	const moving = (0,apply_context/* itemsWithHosts */._n)(context, items).filter(({ host }) => (0,state_hosts/* hostOf */.w4)(observed, host.member).moving);
-	if (moving.length === 0)
+	const interrupted = (0,apply_context/* itemsWithHosts */._n)(context, items).filter(({ host }) => (0,state_hosts/* hostOf */.w4)(observed, host.member).moving);
+	if (interrupted.length === 0)
 		return resolveUnconfirmedChanges(items, context);
-	for (const { host } of moving) {
+	for (const { host } of interrupted) {
 		const { name } = host.member;
 		live.set(`waiting for the host of ${name} to finish or roll back the move of its data`);
 		if (await finishOrUndoDataMove(context, host)) {
@@ -6977,6 +7001,8 @@ const waitForMemberAfterUndo = (context, host) => {
 };
 
 ;// CONCATENATED MODULE: ./src/engine/restart.ts
+// Restarts members, or reboots their hosts, one at a time. One member's part is called its turn. No file
+// changes, so there is nothing to roll back. In a failure, `shown: true` leaves out the member's journal.
 
 
 
@@ -6994,13 +7020,13 @@ const RESTART_RULES = { ...DEFAULT_RULES, nextMember: DEFRAGMENT_RULES.nextMembe
 const rulesForFrozenMembers = (frozen) => ({
 	...RESTART_RULES,
 	nextMember: (view, task, done, unhealthy) => {
-		const others = unhealthy.filter(({ member }) => !frozen.includes(member) || done.includes(member) || findMember(view, member)?.status);
-		return unhealthy[0] && others.length === 0
+		const blockers = unhealthy.filter(({ member }) => !frozen.includes(member) || done.includes(member) || findMember(view, member)?.status);
+		return unhealthy[0] && blockers.length === 0
 			? { kind: 'next', member: unhealthy[0].member }
-			: RESTART_RULES.nextMember(view, task, done, others);
+			: RESTART_RULES.nextMember(view, task, done, blockers);
 	},
 });
-const callOrStop = async (engine, stop, call) => {
+const callOrFail = async (engine, stop, call) => {
 	engine.cachedView = undefined;
 	try {
 		return await call();
@@ -7015,13 +7041,13 @@ const callOrStop = async (engine, stop, call) => {
 };
 const restartOrReboot = (hosts) => async (engine, { member, unhealthy }, before) => {
 	const { driver, task, signal } = engine;
-	const { done } = wordingFor(task);
-	await callOrStop(engine, { what: `${member} was not ${done}`, member, skipJournal: true }, () => hosts.openTurn(member));
+	const { pastTense } = wordingFor(task);
+	await callOrFail(engine, { what: `${member} was not ${pastTense}`, member, skipJournal: true }, () => hosts.markBegun(member));
 	const view = await checkBeforeOutage(engine, member, before, unhealthy);
 	const isReboot = task.act === 'reboot';
 	const what = isReboot ? 'the reboot of its host is not complete' : `${member} could not be restarted`;
 	enterPhase(engine, member, isReboot ? 'reboot' : 'restart');
-	await callOrStop(engine, { what, member, wasTouched: true, skipJournal: isReboot }, () => isReboot
+	await callOrFail(engine, { what, member, wasTouched: true, skipJournal: isReboot }, () => isReboot
 		? hosts.reboot(member, signal).finally(() => driver.noteRestart(member))
 		: unhealthy.includes(member)
 			? hosts.restartFrozen(member).finally(() => driver.noteRestart(member))
@@ -7038,37 +7064,37 @@ const requireHealthyAgain = async (engine, member, oldPid) => {
 	const checkSteady = steadyMemberCheck(engine, { ...memberRequirements(engine, member), oldPid });
 	const check = (view, index) => {
 		const verdict = checkSteady(view, index);
-		// At a boot, etcd may exit until the host has its address, and systemd then tries again.
+		// At a boot, etcd may exit until the host has its address. systemd tries again, so the wait goes on.
 		const isRetried = task.act === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart');
 		return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict;
 	};
 	const { verdict, view, cancelled } = await soakMember(engine, member, { check });
-	const stop = { member, wasTouched: true, skipJournal: true, cancelled };
+	const facts = { member, wasTouched: true, skipJournal: true, cancelled };
 	if (cancelled)
 		throw rolloutFailure(engine, {
-			...stop,
+			...facts,
 			what: `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was seen to be healthy again`,
 		});
 	if (verdict.ok)
 		return;
-	const late = verdict.final ? '' : ` within ${(0,format/* formatDuration */.a3)(policy.timeoutMs)} (health-timeout)`;
+	const timeLimit = verdict.final ? '' : ` within ${(0,format/* formatDuration */.a3)(policy.timeoutMs)} (health-timeout)`;
 	throw rolloutFailure(engine, {
-		...stop,
-		what: `${member} did not become healthy after its ${wordingFor(task).noun}${late}`,
+		...facts,
+		what: `${member} did not become healthy after its ${wordingFor(task).noun}${timeLimit}`,
 		why: await whyUnhealthy(engine, member, verdict.reason, view),
 		state: 'this run changed none of its files, so it has nothing to roll back',
 		next: 'check its journal; if its settings were edited, correct them on every host, and restart its service there; once it is healthy, run again',
 		nextRun: {},
 	});
 };
-const closeRestartTurn = async (engine, hosts, member) => {
+const requireServicesBack = async (engine, hosts, member) => {
 	enterPhase(engine, member, 'other services');
-	const stop = { what: 'its progress marker could not be written', member, skipJournal: true };
-	const down = await callOrStop(engine, stop, () => hosts.closeTurn(member));
+	const facts = { what: 'its progress marker could not be written', member, skipJournal: true };
+	const down = await callOrFail(engine, facts, () => hosts.markEnded(member));
 	if (down === undefined)
 		return;
 	throw rolloutFailure(engine, {
-		...stop,
+		...facts,
 		what: 'services that ran before the reboot are still down',
 		why: down.why,
 		...thenRunAgain(down),
@@ -7076,19 +7102,20 @@ const closeRestartTurn = async (engine, hosts, member) => {
 	});
 };
 const restartEngine = (hosts) => defineEngine(async (engine) => {
-	const { noun, done } = wordingFor(engine.task);
+	const { noun, pastTense } = wordingFor(engine.task);
 	refuseDowntime(engine);
 	await oneByOneWithSameData(engine, `before the first ${noun}`, async (turn) => {
 		const { member } = turn;
 		await beginTurn(engine, member);
-		const stop = { what: `${member} was not ${done} after before-member`, member, skipJournal: true };
-		if (await callOrStop(engine, stop, () => hosts.isDue(member)))
+		const facts = { what: `${member} was not ${pastTense} after before-member`, member, skipJournal: true };
+		if (await callOrFail(engine, facts, () => hosts.isDue(member)))
 			await changeBetweenGates(engine, turn, restartOrReboot(hosts));
 		else
 			engine.changed.push(member);
 		await finishTurn(engine, member);
-		await closeRestartTurn(engine, hosts, member);
+		await requireServicesBack(engine, hosts, member);
 	});
+	// `false`: no soak, because each member has had one.
 	await waitForCluster(engine, [], 'all members are done, but the cluster is not healthy', false);
 	await requireSameData(engine, `after the last ${noun}`);
 	return successResult(engine);
@@ -7102,13 +7129,9 @@ const restartEngine = (hosts) => defineEngine(async (engine) => {
 
 
 
-const bootArguments = ({ layout: { serviceName }, root = '' }, operation) => [
-	`${root}${cluster_paths/* STATE_DIR */.e$}/${serviceName}`,
-	serviceName,
-	operation,
-];
+const restartArguments = ({ layout: { serviceName }, root = '' }, operation) => [`${root}${cluster_paths/* STATE_DIR */.e$}/${serviceName}`, serviceName, operation];
 const sanitizedRows = (stdout) => (0,etcdctl/* nonEmptyLines */.yw)(stdout).map((line) => line.split('\t').map((field) => (0,src_text/* visibleLine */.P8)(field)));
-const NEED_ANSWERS = ['yes', 'no'];
+const REBOOT_NEEDED_ANSWERS = ['yes', 'no'];
 const START_MODES = ['manual', 'transient'];
 const NON_PERSISTENT_KINDS = [
 	'memory',
@@ -7123,7 +7146,7 @@ const readBootFacts = async (site, operation, paths) => {
 		label: `read what a ${operation} needs`,
 		script: scripts.sh['restart-facts'],
 		args: [
-			...bootArguments(site, operation),
+			...restartArguments(site, operation),
 			site.root ?? '',
 			(0,data/* databasePath */.X6)(site.layout),
 			(0,cluster_paths/* logDirectory */.GU)(site.layout),
@@ -7134,13 +7157,13 @@ const readBootFacts = async (site, operation, paths) => {
 	const rows = sanitizedRows(stdout);
 	const all = (key) => rows.flatMap(([first, ...fields]) => (first === key ? [fields] : []));
 	const [[bootId = '', system] = []] = all('boot');
-	const [[note], [need], [route]] = [all('note'), all('need'), all('route')];
+	const [[marker], [rebootNeeded], [sshRoute]] = [all('note'), all('need'), all('route')];
 	return {
 		member: site.member,
 		bootId,
 		isShuttingDown: system === 'stopping',
-		...(note && {
-			note: { ageMs: Number(note[0]) * 1000, hadEffect: note[1] === 'yes', isOpen: note[2] === 'open' },
+		...(marker && {
+			note: { ageMs: Number(marker[0]) * 1000, hadEffect: marker[1] === 'yes', isOpen: marker[2] === 'open' },
 		}),
 		...(all('down').length > 0 && {
 			stillDown: all('down').map(([unit = '', state = '']) => ({ unit, state })),
@@ -7148,8 +7171,11 @@ const readBootFacts = async (site, operation, paths) => {
 		missing: all('missing').map(([path = '']) => path),
 		...(all('holds').length > 0 && { holdsData: true }),
 		...(all('writing').length > 0 && { isWritingDatabase: true }),
-		...(need && {
-			need: { answer: NEED_ANSWERS.find((one) => one === need[0]) ?? 'unknown', reason: need[1] ?? '' },
+		...(rebootNeeded && {
+			need: {
+				answer: REBOOT_NEEDED_ANSWERS.find((one) => one === rebootNeeded[0]) ?? 'unknown',
+				reason: rebootNeeded[1] ?? '',
+			},
 		}),
 		fleeting: all('fleeting').map(([kind, path = '', place = '']) => ({
 			kind: NON_PERSISTENT_KINDS.find((one) => one === kind) ?? 'unknown',
@@ -7160,21 +7186,21 @@ const readBootFacts = async (site, operation, paths) => {
 			unit,
 			start: START_MODES.find((one) => one === start) ?? 'boot',
 		})),
-		...(route && { route: { from: route[0] ?? '', to: route[1] ?? '' } }),
+		...(sshRoute && { route: { from: sshRoute[0] ?? '', to: sshRoute[1] ?? '' } }),
 	};
 };
-const openTurn = async (site, operation) => {
+const beginRestart = async (site, operation) => {
 	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label: `record the ${operation}`,
 		script: scripts.sh['begin-restart'],
-		args: bootArguments(site, operation),
+		args: restartArguments(site, operation),
 		timeoutMs: 30_000,
 	});
 	return stdout.trim();
 };
 const NOT_REBOOTING = 24;
 const requestReboot = async (site, bootId, entry) => {
-	const args = [...bootArguments(site, 'reboot'), bootId, (0,host_service/* auditLine */.kk)(site, entry)];
+	const args = [...restartArguments(site, 'reboot'), bootId, (0,host_service/* auditLine */.kk)(site, entry)];
 	const result = await site
 		.run({ label: 'reboot the host', script: scripts.sh.reboot, args, timeoutMs: 15_000 })
 		.catch(() => undefined);
@@ -7185,17 +7211,17 @@ const readBootState = async (site) => {
 	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label: 'read the boot ID',
 		script: scripts.sh['boot-state'],
-		args: bootArguments(site, 'reboot'),
+		args: restartArguments(site, 'reboot'),
 		timeoutMs: 5000,
 	});
 	const [bootId = '', system = '', service] = stdout.split('\n');
 	return { bootId, isBooting: service !== 'active' && !['running', 'degraded'].includes(system) };
 };
-const closeTurn = async (site, operation, timeoutMs) => {
+const finishRestart = async (site, operation, timeoutMs) => {
 	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
 		label: `record the end of the ${operation}`,
 		script: scripts.sh['finish-restart'],
-		args: [...bootArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
+		args: [...restartArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
 		timeoutMs: timeoutMs + 60_000,
 	});
 	return sanitizedRows(stdout).map(([unit = '', state = '']) => ({ unit, state }));
@@ -7204,7 +7230,7 @@ const deleteRestartMarker = async (site, operation) => {
 	await (0,run_script/* runScript */.j3)(site, {
 		label: `delete the marker file of the ${operation}`,
 		script: scripts.sh['remove-restart-progress'],
-		args: bootArguments(site, operation),
+		args: restartArguments(site, operation),
 		timeoutMs: 30_000,
 	});
 };
@@ -7273,17 +7299,17 @@ const rebootAndWait = async (site, reboot) => {
 		const pollOptions = { timeoutMs, everyMs, signal, onWaiting: (reason = '') => onWaiting(reason) };
 		return (0,poll/* pollUntil */.g)(checkOrExplain, (reason) => reason === undefined, pollOptions);
 	};
-	const missing = await (0,abort/* untilAborted */.Eu)(wait(), signal).catch((error) => {
+	const whyNotBack = await (0,abort/* untilAborted */.Eu)(wait(), signal).catch((error) => {
 		if (!signal.aborted)
 			throw error;
 		const step = (0,src_failure/* retryAfter */.P9)('wait until it is back');
 		throw new src_failure/* Failure */.HR({ what: 'it is rebooting', why: 'the run has stopped waiting for it', ...step });
 	});
-	if (missing === undefined)
+	if (whyNotBack === undefined)
 		return;
 	throw new src_failure/* Failure */.HR({
 		what: 'it is not back',
-		why: `it is not back after ${(0,format/* formatAge */.nV)(timeoutMs)} (${missing})`,
+		why: `it is not back after ${(0,format/* formatAge */.nV)(timeoutMs)} (${whyNotBack})`,
 		...(0,src_failure/* retryAfter */.P9)('check its console, and raise reboot-timeout if it only needs longer; wait until its member is healthy'),
 		kinds: ['host-not-back'],
 	});
@@ -7332,6 +7358,7 @@ const isHeldByOther = (error) => error instanceof lock/* LockedByOther */._;
 
 const HUNG_STOP_SECONDS = 10;
 const restartTask = (context, items) => {
+	// A restart needs the same task as a defragmentation, but in the plan's order.
 	const { members, ...task } = defragmentTask(context, items);
 	const position = ({ name }) => items.findIndex(({ member }) => member === name);
 	return { ...task, act: context.operation, members: members.toSorted((a, b) => position(a) - position(b)) };
@@ -7377,7 +7404,7 @@ const restartHosts = (context, items, skipped) => {
 				skipped.add(member);
 			return isDue;
 		},
-		openTurn: async (member) => void (bootId = await openTurn(siteOf(member), operation)),
+		markBegun: async (member) => void (bootId = await beginRestart(siteOf(member), operation)),
 		restartFrozen: (member) => (0,host_service/* restartService */.PE)(siteOf(member), HUNG_STOP_SECONDS),
 		reboot: (member, signal) => rebootAndWait(siteOf(member), {
 			bootId,
@@ -7387,11 +7414,11 @@ const restartHosts = (context, items, skipped) => {
 			signal,
 			onWaiting: (reason) => live.set(`${member}: rebooting its host: ${reason}`),
 		}),
-		closeTurn: async (member) => {
+		markEnded: async (member) => {
 			// After a cancel there is no time to wait for services, so the next run ends the turn.
 			if (skipped.has(member) || context.signal.aborted)
 				return undefined;
-			const units = await closeTurn(siteOf(member), operation, desired.health.timeoutMs);
+			const units = await finishRestart(siteOf(member), operation, desired.health.timeoutMs);
 			const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []));
 			if (ended.length > 0)
 				context.warn((0,message/* ofMember */.mB)(member, `no longer running after the reboot: ${(0,dependents/* listUnits */.EN)(ended)}`));
@@ -7403,7 +7430,7 @@ const restartHosts = (context, items, skipped) => {
 };
 const finishRestartTurns = (items, context) => finishTurns(items, context, async (engine, member) => {
 	if ((0,restart_turns/* hasOpenRestartTurn */.pK)(context.observed, member))
-		await closeRestartTurn(engine, restartHosts(context, [], new Set()), member);
+		await requireServicesBack(engine, restartHosts(context, [], new Set()), member);
 });
 const restartInTurn = async (items, context) => {
 	const skipped = new Set();
@@ -7478,15 +7505,15 @@ var old_cluster = __webpack_require__(22552);
 
 
 const nextStartValue = (host, flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.get(flag).value;
-const hasOnlyStaleUnit = ({ layout }, host) => (0,evidence/* hasRetiredUnit */.YC)(host) &&
+const hasOnlyStaleUnit = ({ layout }, host) => (0,bootstrap_evidence/* hasRetiredUnit */.YC)(host) &&
 	(nextStartValue(host, 'data-dir') !== layout.dataDir ||
 		(nextStartValue(host, 'wal-dir') ?? '') !== (0,cluster_paths/* walDirFlag */.iE)(layout));
 const planRestoredHost = ({ desired, observed }, member, now) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	const currentUnit = host.service.unit?.text ?? '';
-	const kept = { member, host, unit: currentUnit, quota: (0,settings_quota/* quotaFor */.Sv)(nextStartValue(host, settings_quota/* QUOTA_FLAG */.EM)) };
+	const unchanged = { member, host, unit: currentUnit, quota: (0,settings_quota/* quotaFor */.Sv)(nextStartValue(host, settings_quota/* QUOTA_FLAG */.EM)) };
 	if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
-		return { ...kept, differences: [], hasOtherCa: false };
+		return { ...unchanged, differences: [], hasOtherCa: false };
 	const keepsAddress = nextStartValue(host, 'advertise-client-urls') === member.clientUrl && (0,read_unit/* hasAddressesOf */.m_)(currentUnit, member);
 	const keepsUnit = !hasOnlyStaleUnit(desired, host) &&
 		desired.etcd.args.length === 0 &&
@@ -7505,7 +7532,7 @@ const planRestoredHost = ({ desired, observed }, member, now) => {
 		!hasExpiredCertificate(host, now) &&
 		Object.values(host.files).every((file) => file !== undefined);
 	return {
-		...kept,
+		...unchanged,
 		...(!keepsUnit && {
 			unit,
 			quota: (0,read_unit/* settingsFromUnit */.u1)(unit).quota,
@@ -7517,20 +7544,20 @@ const planRestoredHost = ({ desired, observed }, member, now) => {
 const hasExpiredCertificate = ({ files }, now) => [files.serverCertificate, files.peerCertificate].some((file) => ((0,certificate/* readCertificate */.w$)(file?.text ?? '')?.notAfter ?? now) < now);
 const TLS_ASPECTS = ['ca', 'certificate', 'modes'];
 const certificateFindings = ({ certificates, mode }, hosts) => {
-	const other = hosts.find(({ hasOtherCa }) => hasOtherCa);
+	const otherCaHost = hosts.find(({ hasOtherCa }) => hasOtherCa);
 	const canSign = mode === 'plan' ? certificates.caPem !== '' : certificates.issuerPem !== undefined;
-	if (canSign && other === undefined)
+	if (canSign && otherCaHost === undefined)
 		return [];
 	return hosts.flatMap(({ member, differences }) => {
-		const need = differences.find(({ aspect }) => TLS_ASPECTS.includes(aspect));
-		if (need === undefined)
+		const tlsDifference = differences.find(({ aspect }) => TLS_ASPECTS.includes(aspect));
+		if (tlsDifference === undefined)
 			return [];
 		return {
 			kind: 'certificate-needed',
 			about: (0,plan/* aboutMembers */.zp)(member.name),
-			problem: `needs a new certificate: ${need.detail}`,
-			next: other
-				? `set ca-cert to the CA file of ${other.member.name}: a restore does not change the CA`
+			problem: `needs a new certificate: ${tlsDifference.detail}`,
+			next: otherCaHost
+				? `set ca-cert to the CA file of ${otherCaHost.member.name}: a restore does not change the CA`
 				: 'set ca-cert, and ca-key or ca-sign-command',
 		};
 	});
@@ -7567,7 +7594,7 @@ const restoreHostFindings = (situation, snapshot, now) => {
 	const checkStayingMember = (member) => [
 		...((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted
 			? adoptedRestoreFindings(situation, member, now)
-			: ownLayoutRestoreFindings(situation, member, now)),
+			: ourLayoutRestoreFindings(situation, member, now)),
 		...(0,checks/* checkHost */.RC)({
 			desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
 			observed,
@@ -7616,7 +7643,7 @@ const restoreDirectoryFindings = ({ desired, observed, traces }, member) => {
 			problem: `${path} is a link or a mount point, so it cannot be renamed`,
 			next: `mount or link that disk at ${(0,cluster_paths/* parentOf */.gN)(path)} instead, or restore to other hosts`,
 		})),
-		// A restore creates and corrects the directories of our own layout.
+		// Unwritable directories matter only where a restore does not create and correct them itself.
 		...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? unwritable : []).map((path) => ({
 			kind: 'not-writable',
 			problem: `the user ${serviceUser} cannot write to ${path}`,
@@ -7625,10 +7652,10 @@ const restoreDirectoryFindings = ({ desired, observed, traces }, member) => {
 	];
 };
 const haveSameDirectories = (hosts) => {
-	const inUse = hosts.filter((host) => host.service.unit && !(0,evidence/* hasRetiredUnit */.YC)(host));
+	const inUse = hosts.filter((host) => host.service.unit && !(0,bootstrap_evidence/* hasRetiredUnit */.YC)(host));
 	return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => nextStartValue(host, flag))).size < 2);
 };
-const ownLayoutRestoreFindings = (situation, member, now) => {
+const ourLayoutRestoreFindings = (situation, member, now) => {
 	const { desired, observed } = situation;
 	const { service, hasMemberData } = (0,state_hosts/* hostOf */.w4)(observed, member);
 	const expectsFiles = service.unit !== undefined || (0,old_cluster/* restoreRecordOn */.xE)(situation, member.name) !== undefined;
@@ -7640,12 +7667,12 @@ const ownLayoutRestoreFindings = (situation, member, now) => {
 	];
 	if (findings.length > 0 || hasMemberData || expectsFiles)
 		return findings;
-	const other = (0,evidence/* stoppedEtcdEvidence */.fh)(desired, observed, member, other_etcds/* otherEtcdsBeforeBootstrap */.bk) ??
-		(0,evidence/* classifyHost */.R)(desired, observed, member);
-	return (0,plan_findings/* when */.z)(other.kind === 'foreign', {
+	const evidence = (0,bootstrap_evidence/* stoppedEtcdEvidence */.fh)(desired, observed, member, other_etcds/* otherEtcdsBeforeBootstrap */.bk) ??
+		(0,bootstrap_evidence/* classifyHost */.R)(desired, observed, member);
+	return (0,plan_findings/* when */.z)(evidence.kind === 'foreign', {
 		kind: 'other-etcd',
-		problem: other.clause,
-		next: other.next ?? 'choose another host',
+		problem: evidence.clause,
+		next: evidence.next ?? 'choose another host',
 	});
 };
 const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
@@ -7688,13 +7715,13 @@ const adviceOnOtherRelease = ({ hosts }, wanted) => {
 const restoreSpaceFindings = ({ desired, observed, traces }, member, { size }) => {
 	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
 	const { dataDir, walDir, stateDir } = host;
-	const left = traces.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0;
-	const copy = dataDir.mount?.device === stateDir?.mount?.device ? size : 0;
+	const leftoverBytes = traces.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0;
+	const copyBytes = dataDir.mount?.device === stateDir?.mount?.device ? size : 0;
 	// The old member needs space for its own WAL until it stops.
-	const forLogs = 2 * (0,cluster_sizes/* spaceForScratch */.kM)(0);
+	const walBytes = 2 * (0,cluster_sizes/* spaceForScratch */.kM)(0);
 	return [
-		{ path: layout.dataDir, free: dataDir.availableBytes + left, need: size + copy + forLogs },
-		{ path: (0,cluster_paths/* walDirFlag */.iE)(layout), free: walDir?.availableBytes ?? Infinity, need: forLogs },
+		{ path: layout.dataDir, free: dataDir.availableBytes + leftoverBytes, need: size + copyBytes + walBytes },
+		{ path: (0,cluster_paths/* walDirFlag */.iE)(layout), free: walDir?.availableBytes ?? Infinity, need: walBytes },
 	].flatMap(({ path, free, need }) => (0,plan_findings/* when */.z)(free < need, {
 		kind: 'no-space',
 		problem: `${path} has ${(0,cluster_sizes/* inMebibytes */.Ko)(free)} free, and ${(0,cluster_sizes/* inMebibytes */.Ko)(need)} are needed for the new data beside the old`,
@@ -7895,13 +7922,13 @@ const requireRestoredIdentity = async (start, statuses) => {
 	const [listed, found] = [list.members.map(({ id }) => id), statuses.map(({ memberId }) => memberId)].map((ids) => ids.sort().join(', '));
 	if (listed !== found)
 		throw restoreCheckFailure(`the member list has ${listed}, but the hosts run ${found}`);
-	const old = (0,restore_record/* highestKnownRevision */.XM)([record.oldRevision, record.revision]);
+	const oldRevision = (0,restore_record/* highestKnownRevision */.XM)([record.oldRevision, record.revision]);
 	for (const [index, { clusterId, revision }] of statuses.entries()) {
 		const { name } = members[index].member;
 		if (clusterId !== record.clusterId)
 			throw restoreCheckFailure(`it belongs to cluster ${clusterId} instead of ${record.clusterId}`, name);
-		if (BigInt(revision) <= BigInt(old))
-			throw restoreCheckFailure(`its revision ${revision} is not above the old one, ${old}`, name);
+		if (BigInt(revision) <= BigInt(oldRevision))
+			throw restoreCheckFailure(`its revision ${revision} is not above the old one, ${oldRevision}`, name);
 	}
 	return statuses;
 };
@@ -7965,15 +7992,17 @@ const revokeLeases = async (start) => {
 	say(`revoked ${(0,src_text/* count */.U9)(all.length, 'lease')}, and no member has one left`);
 };
 const parseKeyCount = (stdout) => (0,replies/* asNumber */.i)((0,replies/* asFields */.qI)((0,replies/* parseExactJson */.lQ)(stdout, 'get'))['count']) ?? 0;
-const requireSnapshotData = async (start, first) => {
+const requireSnapshotData = async (start, firstHashes) => {
 	const { members, reference, say } = start;
-	const restoredAt = first[0].compactRevision;
+	const restoredAt = firstHashes[0].compactRevision;
 	// This read also waits until each member has caught up with the others.
 	const counts = await requireAllRestoredAnswers(start, ['get', '--from-key', '', '--keys-only', '--limit=1', `--rev=${restoredAt}`], parseKeyCount);
 	// Expired leases may have advanced the revision, and older releases cannot hash a compacted revision.
-	const at = (0,restore_record/* highestKnownRevision */.XM)(first.map(({ revision }) => revision));
-	const hashes = at === restoredAt ? first : await requireAllRestoredAnswers(start, [...HASH, `--rev=${at}`], readHash);
-	const isComparable = at === restoredAt && reference.hash !== '';
+	const hashedAt = (0,restore_record/* highestKnownRevision */.XM)(firstHashes.map(({ revision }) => revision));
+	const hashes = hashedAt === restoredAt
+		? firstHashes
+		: await requireAllRestoredAnswers(start, [...HASH, `--rev=${hashedAt}`], readHash);
+	const isComparable = hashedAt === restoredAt && reference.hash !== '';
 	const expected = isComparable ? reference.hash : hashes[0].hash;
 	for (const [index, { member }] of members.entries()) {
 		const [keys, { hash }] = [counts[index], hashes[index]];
@@ -7982,7 +8011,7 @@ const requireSnapshotData = async (start, first) => {
 		if (keys !== start.contents.keys)
 			throw restoreCheckFailure(`it has ${(0,src_text/* count */.U9)(keys, 'key')}, and the snapshot has ${start.contents.keys}`, member.name);
 	}
-	say(`every member has the snapshot's ${(0,src_text/* count */.U9)(start.contents.keys, 'key')}, and HashKV ${expected} at revision ${at}${isComparable ? ', like the test restore' : ''}`);
+	say(`every member has the snapshot's ${(0,src_text/* count */.U9)(start.contents.keys, 'key')}, and HashKV ${expected} at revision ${hashedAt}${isComparable ? ', like the test restore' : ''}`);
 };
 
 ;// CONCATENATED MODULE: ./src/apply/stages/restore.ts
@@ -8108,7 +8137,7 @@ const stopOldMembers = async (items, context) => {
 	}
 	restore.hasBegun = true;
 	// This takes a reload of systemd, so it is done on all hosts while the members still serve.
-	await awaitOnEachHost(context, hosts, (host) => (0,host_restore/* fenceForRestore */.Dv)(host.site, restoreRecordFor(context, host.member.name, 'begun')));
+	await awaitOnEachHost(context, hosts, (host) => (0,host_restore/* blockStartForRestore */.pS)(host.site, restoreRecordFor(context, host.member.name, 'begun')));
 	const leader = context.observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member;
 	const leads = ({ member }) => member.name === leader;
 	if (leader !== undefined)
@@ -8117,14 +8146,14 @@ const stopOldMembers = async (items, context) => {
 	for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
 		await awaitOnEachHost(context, group, (host) => {
 			// A rollback reads only the database, which with this setting can be seconds behind until etcd exits.
-			const isBehind = nextStartValue((0,state_hosts/* hostOf */.w4)(context.observed, host.member), 'backend-batch-interval');
-			return (0,host_restore/* stopForRestore */.Q6)(host.site, isBehind ? 'wait' : 'kill');
+			const batchInterval = nextStartValue((0,state_hosts/* hostOf */.w4)(context.observed, host.member), 'backend-batch-interval');
+			return (0,host_restore/* stopForRestore */.Q6)(host.site, batchInterval ? 'wait' : 'kill');
 		});
 };
 const LARGEST_DATABASE = 8 * 1024 ** 3;
 const moveAllOldDataAside = async (items, context) => {
 	const [restore, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
-	const built = (0,restore_record/* revisionBump */.wv)(restore.record);
+	const builtBump = (0,restore_record/* revisionBump */.wv)(restore.record);
 	await awaitOnEachHost(context, hosts, async (host) => {
 		const { member, site } = host;
 		const record = restoreRecordFor(context, member.name, 'begun');
@@ -8138,7 +8167,7 @@ const moveAllOldDataAside = async (items, context) => {
 		if (status.ok || (0,state_hosts/* hostOf */.w4)(context.observed, member).hasMemberData)
 			context.say(`${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${site.layout.dataDir}/member.${record.suffix}`);
 	});
-	if ((0,restore_record/* revisionBump */.wv)(restore.record) !== built)
+	if ((0,restore_record/* revisionBump */.wv)(restore.record) !== builtBump)
 		await buildRestoreDataOn(context, hosts.filter((host) => staysInCluster(context, host)));
 };
 const runRestoreTrial = async (items, context) => {
@@ -8174,7 +8203,7 @@ const startRestoredMembers = async (items, context) => {
 	// A committed restore no longer reads its snapshot. Once the members have started, no run has to continue
 	// the restore, so a later step might never lift the protection.
 	await awaitOnEachHost(context, hosts, ({ site }) => (0,stored_snapshots/* unprotectSnapshots */.sS)(site, context.desired.snapshot.dir));
-	const inTurn = newStartQueue(context);
+	const enqueue = newStartQueue(context);
 	await awaitOnEachHost(context, hosts, async (host) => {
 		const opened = restoreRecordFor(context, host.member.name, 'open');
 		// Another tool's service that was running may be disabled on purpose.
@@ -8183,7 +8212,7 @@ const startRestoredMembers = async (items, context) => {
 			: host.site.layout.adopted && opened.wasRunning
 				? 'start'
 				: 'enable';
-		await inTurn(host.site, () => (0,host_restore/* activateRestoredData */.U0)(host.site, opened, how));
+		await enqueue(host.site, () => (0,host_restore/* activateRestoredData */.U0)(host.site, opened, how));
 		void context.audit(host, `${roll_history/* RESTORED_ENTRY */.AZ} ${record.snapshot.name} as cluster ${record.clusterId}`);
 	});
 	// If members are missing, the plan has no health check, and the others may lack a quorum.
@@ -8220,17 +8249,17 @@ const finishRestore = async (items, context) => {
 const undoRestore = async (context, error) => {
 	const { desired, cleanupSites, warn } = context;
 	const { hasBegun, hooked } = context.restore;
-	const stuck = [];
-	const inTurn = newStartQueue(context);
+	const failedHosts = [];
+	const enqueue = newStartQueue(context);
 	await Promise.all(cleanupSites.map((site) => {
 		const { member: name } = site;
 		const restoreOldData = () => (0,host_restore/* rollBackRestore */.jR)(site, restoreRecordFor(context, name, 'begun'));
-		return (hasBegun ? inTurn(site, restoreOldData) : restoreOldData()).catch((reason) => {
-			stuck.push(name);
+		return (hasBegun ? enqueue(site, restoreOldData) : restoreOldData()).catch((reason) => {
+			failedHosts.push(name);
 			warn((0,src_failure/* errorSentence */.O8)(reason));
 		});
 	}));
-	if (stuck.length === 0 && (hasBegun || hooked))
+	if (failedHosts.length === 0 && (hasBegun || hooked))
 		await Promise.allSettled(cleanupSites.map((site) => (0,stored_snapshots/* unprotectSnapshots */.sS)(site, desired.snapshot.dir)));
 	for (const member of hasBegun ? context.hosts.map(({ member }) => member) : (hooked ?? []))
 		await context
@@ -8238,10 +8267,10 @@ const undoRestore = async (context, error) => {
 			.catch((reason) => warn(`after-member did not complete for ${member.name}: ${(0,src_failure/* errorSentence */.O8)(reason)}`));
 	if (!hasBegun)
 		return (0,apply_context/* withState */.Q2)(error, 'no member was stopped, and no old data was touched');
-	if (stuck.length === 0 || !(error instanceof src_failure/* Failure */.HR))
+	if (failedHosts.length === 0 || !(error instanceof src_failure/* Failure */.HR))
 		return (0,apply_context/* withState */.Q2)(error, 'the old data is back in place, and the members that ran before were started again');
 	return error
-		.withState(`the old data is back in place except on ${stuck.sort().join(', ')}, where etcd may be unable to start`)
+		.withState(`the old data is back in place except on ${failedHosts.sort().join(', ')}, where etcd may be unable to start`)
 		.withFacts({
 		next: restore_record/* CANCEL_OR_FINISH_RESTORE */.CK.next,
 		advice: [restore_record/* CANCEL_OR_FINISH_RESTORE */.CK.advice],
@@ -8314,9 +8343,9 @@ const accessChecksFor = (user, all) => {
 		return [{ action: 'use the permissions of the role root', isAllowed: true }];
 	const prefixesFor = (permission) => user.grants.filter((grant) => (0,users/* grantsAccess */.C8)(grant, permission)).map(({ prefix }) => prefix);
 	const candidates = [...[user, ...all].flatMap(({ grants }) => grants.map(({ prefix }) => prefix)), '/', '~'];
-	const denied = (permission) => {
+	const deniedChecks = (permission) => {
 		const allowed = prefixesFor(permission);
-		const prefix = candidates.find((candidate) => !allowed.some((own) => `${candidate}${TEST_KEY_SUFFIX}`.startsWith(own)));
+		const prefix = candidates.find((candidate) => !allowed.some((granted) => `${candidate}${TEST_KEY_SUFFIX}`.startsWith(granted)));
 		if (prefix === undefined)
 			return [];
 		const testKeys = [testKey(prefix)];
@@ -8324,7 +8353,11 @@ const accessChecksFor = (user, all) => {
 		return [{ action: `${permission} ${(0,keys_keys/* showPrefix */.a0)(`${prefix}${TEST_KEY_SUFFIX}`)}`, isAllowed: false, keys }];
 	};
 	const keys = { reads: prefixesFor('read').map(testKey), deletes: prefixesFor('write').map(testKey) };
-	return [{ action: 'use its keys', isAllowed: true, keys }, ...denied('read'), ...denied('write')];
+	return [
+		{ action: 'use its keys', isAllowed: true, keys },
+		...deniedChecks('read'),
+		...deniedChecks('write'),
+	];
 };
 const accessProblem = ({ action, isAllowed }, error) => {
 	if (error === undefined)
@@ -8335,12 +8368,12 @@ const accessProblem = ({ action, isAllowed }, error) => {
 };
 const testLogins = async (target, credentials, caPem) => {
 	const all = credentials.map(({ user }) => user);
-	const checks = credentials.map((credential) => ({
+	const users = credentials.map((credential) => ({
 		...credential,
 		checks: accessChecksFor(credential.user, all),
 	}));
-	const problems = await testOverGrpc(target, checks).catch((error) => [(0,src_failure/* errorClause */.Y7)(error)]);
-	return problems.length > 0 ? { problems } : testOverGateway(target, checks, caPem);
+	const problems = await testOverGrpc(target, users).catch((error) => [(0,src_failure/* errorClause */.Y7)(error)]);
+	return problems.length > 0 ? { problems } : testOverGateway(target, users, caPem);
 };
 const testOverGrpc = async ({ member, site }, users) => {
 	const calls = users.flatMap(({ user, password, pair, checks }) => checks.map(({ keys }) => ({
@@ -8350,14 +8383,14 @@ const testOverGrpc = async ({ member, site }, users) => {
 		toleratedError: '',
 	})));
 	// These calls go through raft, so the member has applied the changes before any user is tested.
-	const own = [{ args: ['user', 'list'] }, { args: ['auth', 'status'] }];
+	const adminCalls = [{ args: ['user', 'list'] }, { args: ['auth', 'status'] }];
 	const where = { label: 'test the logins', endpoint: member.clientUrl };
-	const [listed, status, ...rest] = await (0,host_users/* runEtcdctlCalls */.A8)(site, where, [...own, ...calls]);
+	const [userList, status, ...rest] = await (0,host_users/* runEtcdctlCalls */.A8)(site, where, [...adminCalls, ...calls]);
 	if (!status)
-		return [`this action cannot log in: ${listed ? (0,replies/* etcdctlError */.W3)(listed) : 'etcdctl did not run'}`];
-	const isOn = (0,replies/* toAnswer */.Gl)(status, api_users/* parseAuthStatus */.Ih);
-	if (!isOn.ok || !isOn.value)
-		return [isOn.ok ? 'authentication is off' : isOn.reason];
+		return [`this action cannot log in: ${userList ? (0,replies/* etcdctlError */.W3)(userList) : 'etcdctl did not run'}`];
+	const authStatus = (0,replies/* toAnswer */.Gl)(status, api_users/* parseAuthStatus */.Ih);
+	if (!authStatus.ok || !authStatus.value)
+		return [authStatus.ok ? 'authentication is off' : authStatus.reason];
 	return users.flatMap(({ user, password, checks }) => {
 		const problems = checks.flatMap((check) => {
 			const result = rest.shift();
@@ -8542,16 +8575,16 @@ const SERVES_WITHOUT_LOGIN = "its JSON gateway serves a client that has not logg
 const requireLogins = async (hosts, context) => {
 	const { credentials, desired, observed, signal } = context;
 	const caPem = [desired.certificates.caPem, ...observed.hosts.map(({ files }) => files.ca?.text ?? '')].join('\n');
-	const tried = await Promise.all(hosts.map(async ({ currentMember: member, site }) => {
+	const results = await Promise.all(hosts.map(async ({ currentMember: member, site }) => {
 		let tries = 0;
 		// A second attempt covers a leader election.
 		const result = await (0,poll/* pollUntil */.g)(() => testLogins({ member, site }, credentials, caPem), ({ problems }) => problems.length === 0 || ++tries === 2, { timeoutMs: Infinity, everyMs: 1000, signal });
 		return { name: member.name, ...result };
 	}));
 	signal.throwIfAborted();
-	const bypassable = tried.flatMap(({ name, servesWithoutLogin }) => servesWithoutLogin ? { where: name, what: SERVES_WITHOUT_LOGIN } : []);
+	const bypassable = results.flatMap(({ name, servesWithoutLogin }) => servesWithoutLogin ? { where: name, what: SERVES_WITHOUT_LOGIN } : []);
 	const failed = [
-		...tried.flatMap(({ name, problems }) => problems.map((what) => ({ where: name, what }))),
+		...results.flatMap(({ name, problems }) => problems.map((what) => ({ where: name, what }))),
 		// A cluster that already allowed this bypass must still be able to change its passwords.
 		...((0,stage/* membersIn */.Jp)(context.plan.stages, 'authentication').length > 0 ? bypassable : []),
 	];
@@ -8564,7 +8597,7 @@ const requireLogins = async (hosts, context) => {
 			kinds: ['login-failed'],
 		});
 	}
-	const untried = tried.filter(({ gatewaySkipReason }) => gatewaySkipReason !== undefined);
+	const untried = results.filter(({ gatewaySkipReason }) => gatewaySkipReason !== undefined);
 	if (untried.length > 0) {
 		const names = untried.map(({ name }) => name).join(', ');
 		context.warn(`passwords were not tested at the JSON gateway of ${names}, only over gRPC: ${untried[0].gatewaySkipReason}`);
@@ -8578,19 +8611,19 @@ const requireLogins = async (hosts, context) => {
 const verifyLogins = async (items, context) => {
 	const { plan, observed, hosts } = context;
 	const hostsIn = (names) => hosts.filter(({ member }) => names.includes(member.name));
-	const [timer] = hostsIn((0,stage/* membersIn */.Jp)(plan.stages, 'authentication'));
+	const [timerHost] = hostsIn((0,stage/* membersIn */.Jp)(plan.stages, 'authentication'));
 	try {
 		await requireLogins((0,apply_context/* hostsOfItems */.hP)(context, items), context);
 	}
 	catch (error) {
 		const stays = 'the users are changed, authentication stays on, and the next deploy tests the logins again';
-		throw (0,apply_context/* withState */.Q2)(error, timer ? await rollBackAndDescribe(context, timer) : stays);
+		throw (0,apply_context/* withState */.Q2)(error, timerHost ? await rollBackAndDescribe(context, timerHost) : stays);
 	}
-	if (timer)
-		await confirmAuthentication(context, timer);
+	if (timerHost)
+		await confirmAuthentication(context, timerHost);
 	const marked = [
 		...observed.hosts.flatMap(({ member, unprovenUsers }) => (unprovenUsers ? member : [])),
-		...(timer ? [] : (0,stage/* membersIn */.Jp)(plan.stages, 'users')),
+		...(timerHost ? [] : (0,stage/* membersIn */.Jp)(plan.stages, 'users')),
 	];
 	await Promise.all(hostsIn(marked).map(({ site }) => (0,files/* removeUsersMarker */.xE)(site)));
 };
@@ -8609,8 +8642,8 @@ const confirmAuthentication = async (context, host) => {
 };
 
 ;// CONCATENATED MODULE: ./src/apply/apply-stages.ts
-// Applies the stages of a plan. `EXECUTORS` maps each stage to its function, and `applyStages` calls them in
-// order. A rolling upgrade consists mainly of the stages `staging` and `roll`.
+// Applies the stages of a plan. A stage is one kind of work on a list of members. `EXECUTORS` maps each to
+// its function, and `applyStages` calls them in order. A rolling upgrade is mainly `staging` and `roll`.
 
 
 
@@ -8762,8 +8795,8 @@ const applyStages = async (operation, stages, context) => {
 	};
 	const probe = stages.some(isRollingRestart) ? context.preparationProbe : undefined;
 	try {
-		for (const chapter of (0,planners/* stageGroupsOf */.O)(operation)) {
-			const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind));
+		for (const group of (0,planners/* stageGroupsOf */.O)(operation)) {
+			const planned = stages.filter(({ kind }) => group.stages.some((record) => record.kind === kind));
 			if (planned.length === 0)
 				continue;
 			// The rolling restart takes over the write probe. Any other stage may change the members it writes to.
@@ -8771,7 +8804,7 @@ const applyStages = async (operation, stages, context) => {
 				await probe?.start();
 			else if (!planned.some(isRollingRestart))
 				await probe?.stop();
-			await applyStageGroup(chapter, planned, context, execute);
+			await applyStageGroup(group, planned, context, execute);
 		}
 	}
 	finally {
@@ -8802,15 +8835,16 @@ var backup = __webpack_require__(87924);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
 var make_plan = __webpack_require__(59526);
 ;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
+// Stores the marker files of unfinished turns on the hosts. A turn is one member's part of a rollout.
 
 
 const sshTurnMarkers = ({ desired, observed, sites }) => {
 	const unfinished = new Map((0,unfinished_turns/* recordedTurns */.d)(observed).map((turn) => [turn.member, turn]));
-	const put = (turn, marker) => {
+	const writeOrDelete = (turn, marker) => {
 		const site = sites.find(({ member }) => member === turn.host);
 		// If the turn renames the service, the next run may find the member under either name.
-		const former = observed.hosts.find(({ member }) => member === turn.host)?.adopted?.layout.serviceName;
-		const services = new Set([site.layout.serviceName, former ?? site.layout.serviceName]);
+		const oldService = observed.hosts.find(({ member }) => member === turn.host)?.adopted?.layout.serviceName;
+		const services = new Set([site.layout.serviceName, oldService ?? site.layout.serviceName]);
 		return (0,turn_marker/* putTurnMarker */.TK)(site, [...services].map((service) => (0,turn_marker/* turnMarkerPath */.$O)(service, turn)), marker);
 	};
 	const hostThatStays = (leaving) => {
@@ -8819,6 +8853,7 @@ const sshTurnMarkers = ({ desired, observed, sites }) => {
 		return staying.find(answers) ?? staying[0] ?? leaving;
 	};
 	return ({ task, members }) => {
+		// A removal is recorded on a host that stays, because the member's host may be gone by the next run.
 		const withMarkerHost = (turn) => {
 			const earlier = unfinished.get(turn.member);
 			if (earlier?.removal)
@@ -8833,12 +8868,12 @@ const sshTurnMarkers = ({ desired, observed, sites }) => {
 			unfinished,
 			save: async (turn) => {
 				const recorded = withMarkerHost(turn);
-				await put(recorded, recorded);
+				await writeOrDelete(recorded, recorded);
 				unfinished.set(turn.member, recorded);
 			},
 			noteSaved: (turn) => void unfinished.set(turn.member, { ...turn, host: turn.member }),
 			delete: async (member) => {
-				await put(unfinished.get(member), undefined);
+				await writeOrDelete(unfinished.get(member), undefined);
 				unfinished.delete(member);
 			},
 		};
@@ -8873,10 +8908,10 @@ const changeClauses = (turn, timeline) => {
 	}
 	const reboot = span('reboot');
 	if (reboot) {
-		const asked = `its host was asked to reboot ${at(reboot.from)}`;
+		const requestClause = `its host was asked to reboot ${at(reboot.from)}`;
 		if (!reboot.ok)
-			return [asked, 'not seen back'];
-		return [asked, `back ${at(reboot.to)} with a new boot ID`, ...recoveryClauses(timeline, reboot)];
+			return [requestClause, 'not seen back'];
+		return [requestClause, `back ${at(reboot.to)} with a new boot ID`, ...recoveryClauses(timeline, reboot)];
 	}
 	if (defragment) {
 		const { sizes } = turn;
@@ -9105,10 +9140,10 @@ const watchCongestion = async (links) => {
 		if (isStopped)
 			return;
 		finishedMs = totalMs();
-		const own = { link, began: performance.now() };
-		pending = own;
+		const current = { link, began: performance.now() };
+		pending = current;
 		void ping(link).then(() => {
-			if (pending === own)
+			if (pending === current)
 				follow(link);
 		});
 	};
@@ -9284,7 +9319,7 @@ const startWriteProbe = async ({ endpoints, everyMs = INTERVAL_MS, tryMs = 1000,
 		return denied ? { kind: 'denied', reason: denied } : { kind: 'unusable', reason: reasons.join('; ') };
 	}
 	let gaps = newWriteGaps(performance.now());
-	let limited = gaps;
+	let limitedGaps = gaps;
 	let wake = () => { };
 	const clock = () => stoppedAt ?? performance.now();
 	let ignoredMs = 0;
@@ -9305,7 +9340,7 @@ const startWriteProbe = async ({ endpoints, everyMs = INTERVAL_MS, tryMs = 1000,
 			const now = performance.now();
 			if (acknowledged) {
 				gaps = withAcknowledgedWrite(gaps, now);
-				limited = withAcknowledgedWrite(limited, now);
+				limitedGaps = withAcknowledgedWrite(limitedGaps, now);
 			}
 			else if (!wasCongested)
 				gaps = withFailedWrite(gaps);
@@ -9321,14 +9356,14 @@ const startWriteProbe = async ({ endpoints, everyMs = INTERVAL_MS, tryMs = 1000,
 		kind: 'running',
 		writeProbe: {
 			gap: () => writeGapSoFar(gaps, clock()),
-			limitedGap: () => writeGapSoFar(limited, clock()),
+			limitedGap: () => writeGapSoFar(limitedGaps, clock()),
 			beginPreparation: async () => {
 				congestion = await watchCongestion(endpoints);
 				congestion.follow(key.currentEndpoint());
 			},
 			endPreparation: () => {
 				congestion?.stop();
-				limited = newWriteGaps(clock());
+				limitedGaps = newWriteGaps(clock());
 			},
 			ignoredMs: () => ignoredMs,
 			takeTurnGap: () => {
@@ -9425,16 +9460,16 @@ const phaseOfGap = (gap, spans) => {
 const startRolloutProbe = async (run, { clusterId, nearQuota = [] }, { sites, tls, atOldAddresses, isEarly }) => {
 	if (!run.inputs.desired.roll.canary || clusterId === '')
 		return undefined;
-	const start = nearQuota.length === 0
+	const probeOrReason = nearQuota.length === 0
 		? await connectWriteProbe(run, sites, tls, atOldAddresses)
 		: `No write probe, so the write gap is not measured: the database of ${nearQuota.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`;
-	if (typeof start === 'string') {
+	if (typeof probeOrReason === 'string') {
 		// The rolling restart tries again, and logs the reason then.
 		if (!isEarly)
-			run.ci.info(start);
+			run.ci.info(probeOrReason);
 		return undefined;
 	}
-	const writeProbe = start;
+	const writeProbe = probeOrReason;
 	if (!writeProbe)
 		return undefined;
 	const from = performance.now();
@@ -9498,8 +9533,8 @@ const preparationProbe = (start) => {
 };
 
 ;// CONCATENATED MODULE: ./src/run/context/context.ts
-// Connects the stages and the engine to a run: builds their contexts, the SSH driver, the policy and the
-// listener.
+// Connects a run to the stages of a plan, and to the engine, which changes members one at a time. Builds
+// their contexts, the SSH driver, the policy and the listener. A turn is one member's part of a rollout.
 
 
 
@@ -9602,13 +9637,13 @@ const context_POLL_MS = 100;
 const CANCEL_GRACE_MS = ending_cancel/* SHUTDOWN_MS */.O0 / 2;
 const REPORT_MS = 1500;
 const CANCEL_DEADLINE_MS = ending_cancel/* SHUTDOWN_MS */.O0 - REPORT_MS;
-const runEngine = async (run, { observed, turns, cleanupSites: all, rolledBack = [], memberCas, requestMs, atOldAddresses = [], gone = [], prepared, }, task, engine, rules = DEFAULT_RULES) => {
+const runEngineOverSsh = async (run, { observed, turns, cleanupSites: allSites, rolledBack = [], memberCas, requestMs, atOldAddresses = [], gone = [], earlyProbe, }, task, engine, rules = DEFAULT_RULES) => {
 	const { desired } = run.inputs;
-	const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member));
-	const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, all);
+	const cleanupSites = allSites.filter(({ member }) => desired.members.some(({ name }) => name === member));
+	const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, allSites);
 	const gateways = (0,gateway/* openGateways */.KZ)(desired, cleanupSites, tls);
 	const loopbacks = new Map(cleanupSites.map((site) => [site.member, (0,metrics_client/* keepAliveClient */.KB)(site)]));
-	const probe = prepared ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }));
+	const probe = earlyProbe ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }));
 	const writeProbe = probe?.writeProbe;
 	const recorder = rolloutListener(run, writeProbe, task);
 	// An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
@@ -9692,7 +9727,7 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 	const { progress, inputs } = run;
 	// The observed address is outdated for a member that this step has restarted or set up again.
 	const restarted = new Set();
-	const locate = (member) => {
+	const withCurrentAddress = (member) => {
 		const host = observed.hosts.find((candidate) => candidate.member === member.name);
 		return host && !restarted.has(member.name) ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member;
 	};
@@ -9709,11 +9744,11 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 		return {
 			...known,
 			get currentMember() {
-				return locate(member);
+				return withCurrentAddress(member);
 			},
 		};
 	});
-	const locateMoving = (members) => members.filter((member) => locate(member) !== member).map(locate);
+	const locateMoving = (members) => members.filter((member) => withCurrentAddress(member) !== member).map(withCurrentAddress);
 	const preparation = preparationProbe(async () => {
 		const { members } = inputs.desired;
 		const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
@@ -9739,9 +9774,19 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 		runEngine: (task, engine, rules, { checked: members, gone } = { checked: inputs.desired.members }) => {
 			const narrowed = (0,run_run/* withDesired */.Be)(run, { ...inputs.desired, members });
 			const atOldAddresses = locateMoving(members);
-			const prepared = preparation.handOver();
+			const earlyProbe = preparation.handOver();
 			const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] });
-			return runEngine(narrowed, { observed, turns, cleanupSites, rolledBack, memberCas, requestMs, atOldAddresses, gone, prepared }, task, engine, rules);
+			return runEngineOverSsh(narrowed, {
+				observed,
+				turns,
+				cleanupSites,
+				rolledBack,
+				memberCas,
+				requestMs,
+				atOldAddresses,
+				gone,
+				earlyProbe,
+			}, task, engine, rules);
 		},
 		record: {
 			snapshot: (taken) => {
@@ -9774,14 +9819,14 @@ const listOldData = async (session, ...where) => {
 	return directories.map((directory) => {
 		const { path, size, isShared } = directory;
 		// With wal-dir, the cluster ID is in another directory that has the same suffix.
-		const logs = [directory, ...directories.filter((other) => suffixOf(other) === suffixOf(directory))];
+		const siblings = [directory, ...directories.filter((other) => suffixOf(other) === suffixOf(directory))];
 		return {
 			member: session.member,
 			name: path.slice(path.lastIndexOf('/') + 1),
 			path,
 			time: (0,old_data/* oldDataTime */.XQ)(path),
 			size,
-			clusterId: logs.flatMap(({ logHead }) => (0,wal/* walIdentity */.h8)(logHead)?.clusterId ?? [])[0] ?? '',
+			clusterId: siblings.flatMap(({ logHead }) => (0,wal/* walIdentity */.h8)(logHead)?.clusterId ?? [])[0] ?? '',
 			...lastRevisionAndIndex(directory),
 			...(isShared && { isShared }),
 		};
@@ -9818,8 +9863,8 @@ const isNameless = (row) => ['', row.id, ...peerAddressesOf(row)].includes(row.n
 const ranOnHost = ({ member, confirmsName, addresses }, row, rows) => {
 	if (confirmsName && row.name === member.name)
 		return true;
-	const own = [...(0,cluster_addresses/* allAddressesOf */.dG)(member), (0,cluster_addresses/* peerAddressOf */.uN)(member), ...addresses].map(cluster_member/* canonicalAddress */.Z5);
-	const isAtHost = (one) => peerAddressesOf(one).some((at) => own.includes(at));
+	const hostAddresses = [...(0,cluster_addresses/* allAddressesOf */.dG)(member), (0,cluster_addresses/* peerAddressOf */.uN)(member), ...addresses].map(cluster_member/* canonicalAddress */.Z5);
+	const isAtHost = (one) => peerAddressesOf(one).some((at) => hostAddresses.includes(at));
 	const alsoMatches = (other) => other.id !== row.id && (other.name === member.name || isAtHost(other));
 	return isNameless(row) && isAtHost(row) && !rows.some(alsoMatches);
 };
@@ -9913,7 +9958,7 @@ const planDestroy = (desired, members) => {
 		desired,
 		observed: NOTHING_OBSERVED,
 		destructions,
-		skipsVerdict: true,
+		skipsVerify: true,
 	});
 	const clientEffects = (0,dependents/* dependentEffects */._9)(stages, members.map((one) => ({ member: one.member, service: one })));
 	return {
@@ -9957,7 +10002,7 @@ const destroyFindings = (target, clusterId) => (0,plan_findings/* withSubject */
 	}),
 ]);
 const sharedDataFindings = (target) => {
-	// A new layout leaves the old unit disabled. Without a unit of its own, a member has no claim to the data.
+	// A disabled unit is harmless, as a new layout leaves one behind, unless the member has no unit itself.
 	const sharer = target.sharers.find(({ isInUse }) => isInUse || target.unit === '');
 	if (sharer === undefined)
 		return [];
@@ -9968,7 +10013,7 @@ const sharedDataFindings = (target) => {
 	});
 };
 const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
-	// Unlike `ranOnHost`, these URLs also match a member that has a name, and a host whose data has no readable ID.
+	// Matching by URL covers cases that `ranOnHost` misses: a named member, and data without a readable ID.
 	const urls = [
 		...members.map(({ peerUrl }) => peerUrl),
 		...found.flatMap(({ home }) => home.peerUrls.split(',')),
@@ -9977,7 +10022,7 @@ const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
 	// The list of a stopped member may be out of date.
 	const running = found.filter(({ isActive, members: rows }) => isActive && rows.length > 0);
 	const rows = (running.length > 0 ? running : found).flatMap((one) => one.members);
-	const emptied = found
+	const emptyHosts = found
 		.filter(({ data }) => data.length === 0)
 		.map(({ member, recordedClusterId, addresses }) => ({
 		member: members.find(({ name }) => name === member),
@@ -9987,7 +10032,7 @@ const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
 	return [...new Map(rows.map((row) => [row.id, row])).values()]
 		.filter(({ id }) => !found.some(({ memberId }) => memberId === id))
 		.filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes((0,cluster_member/* urlHostname */.ry)(url))))
-		.filter((row) => !isInGoneMembers(destroy?.gone ?? [], row) && !emptied.some((host) => ranOnHost(host, row, rows)))
+		.filter((row) => !isInGoneMembers(destroy?.gone ?? [], row) && !emptyHosts.some((host) => ranOnHost(host, row, rows)))
 		.map((row) => ({
 		kind: 'destroy-unlisted',
 		about: { kind: 'listed', row },
@@ -10076,8 +10121,8 @@ const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, start
 		// A host may have got another address since its member was set up.
 		const isByName = choice.kind === 'none' && (givenPlaces.peerPort ?? givenPlaces.clientPort) === undefined;
 		const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName);
-		const own = choice.kind === 'found' ? choice.etcds[index] : named;
-		const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, own, all);
+		const selected = choice.kind === 'found' ? choice.etcds[index] : named;
+		const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, selected, all);
 		const listed = await listOldData(session, {
 			serviceName,
 			directories: [...locations.folders, ...dataDirs],
@@ -10087,11 +10132,11 @@ const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, start
 		const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName);
 		return { member: session.member, serviceName, isLocked, found };
 	});
-	const read = (await Promise.all(listings.map((listing) => listing.catch(warn)))).flat();
+	const results = (await Promise.all(listings.map((listing) => listing.catch(warn)))).flat();
 	return {
-		found: read.flatMap(({ found }) => found).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)),
-		services: Object.fromEntries(read.filter((one) => one.isLocked).map((one) => [one.member, one.serviceName])),
-		unread: desired.members.flatMap(({ name }) => (read.some(({ member }) => member === name) ? [] : name)),
+		found: results.flatMap(({ found }) => found).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)),
+		services: Object.fromEntries(results.filter((one) => one.isLocked).map((one) => [one.member, one.serviceName])),
+		unread: desired.members.flatMap(({ name }) => results.some(({ member }) => member === name) ? [] : name),
 		now: startedAt.toISOString(),
 	};
 };
@@ -10156,7 +10201,7 @@ const endpointsWithData = ({ verdict, cluster }) => {
 };
 const sourceEndpoint = (observed) => (0,change/* preferFollower */.nN)(endpointsWithData(observed));
 const planBackupFromEndpoints = (observed, directory) => {
-	const { verdict, cluster, source: compared } = observed;
+	const { verdict, cluster, source: comparison } = observed;
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
 	const diverged = agreeing ? undefined : (0,blocked/* refusalOfDivergence */.SM)({ hosts: [], links: [], cluster });
 	if (diverged !== undefined)
@@ -10179,9 +10224,9 @@ const planBackupFromEndpoints = (observed, directory) => {
 		units: [],
 		clusterId: cluster.clusterId,
 		notes: [
-			...(compared?.kind === 'same' ? [`${compared.members.join(', ')} hold the same data`] : []),
-			...(compared?.kind === 'unknown'
-				? [`the data of ${source.name} cannot be compared: ${compared.reason}`]
+			...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
+			...(comparison?.kind === 'unknown'
+				? [`the data of ${source.name} cannot be compared: ${comparison.reason}`]
 				: []),
 			'no copy stays on a host, and no older snapshot is deleted',
 		],
@@ -10742,8 +10787,8 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 	run.live.set(`receiving the snapshot of ${name}, whose database has ${(0,format/* formatByteProgress */.d9)(dbSize, undefined)}`);
 	const save = (0,api_etcdctl/* snapshotSave */.ol)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(dbSize, MIN_SAVE_RATE) }, path);
 	await valueOrThrow('cannot save a snapshot', (0,query/* runAndParse */._P)(etcdctl, save, (result) => (0,replies/* toAnswer */.Gl)(result, String)));
-	const witness = dataSourceAt(etcdctl, source);
-	const after = await valueOrThrow(NOT_COMPARED, witness.status());
+	const sourceQueries = dataSourceAt(etcdctl, source);
+	const after = await valueOrThrow(NOT_COMPARED, sourceQueries.status());
 	if (after.memberId !== source.memberId)
 		throw fail(NOT_COMPARED, `another member answers at ${endpoint} now`, {
 			next: "list each member's own URL in endpoints",
@@ -10762,7 +10807,7 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 	const freshness = await checkSnapshotRevision(revision, {
 		before: cluster.statuses.find(({ member }) => member === name).revision,
 		after: after.revision,
-		compacted: async () => (await valueOrThrow(NOT_COMPARED, witness.hash(query/* LATEST_REVISION */.gC, after))).compactRevision,
+		compacted: async () => (await valueOrThrow(NOT_COMPARED, sourceQueries.hash(query/* LATEST_REVISION */.gC, after))).compactRevision,
 	});
 	if (typeof freshness === 'object')
 		throw fail('the snapshot does not match the data of its member', freshness.wrong);
@@ -11024,8 +11069,8 @@ const inspectMemberToDestroy = async ({ session, home, sharers, }) => {
 };
 const planAndDestroy = async (run, located, opened) => {
 	const { desired } = run.inputs;
-	const found = await run.group('Inspect the hosts', () => Promise.all(located.map(inspectMemberToDestroy)));
-	const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, found));
+	const inspected = await run.group('Inspect the hosts', () => Promise.all(located.map(inspectMemberToDestroy)));
+	const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, inspected));
 	if (desired.mode === 'plan')
 		return;
 	const { sites } = (0,locate_sites/* locatedByInputs */.r1)(desired, opened.sessions);
@@ -11033,10 +11078,10 @@ const planAndDestroy = async (run, located, opened) => {
 	const hosts = desired.members.map((member, index) => ({ member, site: sites[index] }));
 	await applyStages('destroy', plan.stages, createStageContext(run, { observed: NOTHING_OBSERVED, hosts, cleanupSites }));
 	if (desired.destroy?.removeData) {
-		const left = await findOldData(run, opened.sessions);
-		run.progress.oldData = left.found.filter(({ isShared }) => !isShared);
+		const remaining = await findOldData(run, opened.sessions);
+		run.progress.oldData = remaining.found.filter(({ isShared }) => !isShared);
 	}
-	else if (found.some(({ data }) => data.length > 0))
+	else if (inspected.some(({ data }) => data.length > 0))
 		run.progress.wayBack = { name: `member.removed-${plan.clusterId}-${(0,format/* fileTimestamp */.NQ)(run.startedAt)}` };
 };
 
@@ -11227,8 +11272,8 @@ const choosePrefixes = (nodes) => {
 	const all = divide(nodes[0])
 		.filter(({ bytes }) => bytes > 0)
 		.sort(largestFirst);
-	const kept = all.slice(0, MAX_ROWS).map(({ prefix }) => prefix);
-	const longestFirst = [...new Set([...kept, ''])].sort((a, b) => b.length - a.length);
+	const largest = all.slice(0, MAX_ROWS).map(({ prefix }) => prefix);
+	const longestFirst = [...new Set([...largest, ''])].sort((a, b) => b.length - a.length);
 	const ownerOfRow = all.map(({ prefix }) => longestFirst.find((owner) => prefix.startsWith(owner)));
 	const rows = longestFirst.map((owner) => sumOfRows(owner, all.filter((_, at) => ownerOfRow[at] === owner)));
 	return { rows: rows.filter(({ bytes }) => bytes > 0).sort(largestFirst), isEstimate };
@@ -11285,9 +11330,9 @@ const countRevision = ({ tree, table, rewritten, largest, counts }, fields) => {
 	const hash = hashOfKey(key, length);
 	// The golden ratio gives each revision of a key a different pseudo-random number.
 	const { id: node } = tree.add(key, bytes, (hash / 2 ** 53 + revision * 0.618033988749895) % 1);
-	const known = table.add(hash, { revision, bytes, isDeletion: value < 0, lease, node });
-	if (known && known.revisions > 1)
-		rewritten.offer(hash, key, known.revisions, known.allBytes);
+	const keyStats = table.add(hash, { revision, bytes, isDeletion: value < 0, lease, node });
+	if (keyStats && keyStats.revisions > 1)
+		rewritten.offer(hash, key, keyStats.revisions, keyStats.allBytes);
 	if (value > 0)
 		largest.offer(hash, key, value, value);
 	counts.revision = Math.max(counts.revision, revision);
@@ -11305,11 +11350,11 @@ const countLiveKeys = (nodes, table) => {
 		sample.revisions += revisions;
 		sample.bytes += allBytes;
 	});
-	const scaled = (part, whole, all) => table.oneIn() === 1 ? part : Math.min(all, Math.round(whole === 0 ? all : (all * part) / whole));
+	const extrapolate = (part, whole, all) => table.oneIn() === 1 ? part : Math.min(all, Math.round(whole === 0 ? all : (all * part) / whole));
 	for (const node of nodes) {
 		const { keys, liveBytes, revisions, bytes } = samples[node.id];
-		node.keys = scaled(keys, revisions, node.revisions);
-		node.liveBytes = scaled(liveBytes, bytes, node.bytes);
+		node.keys = extrapolate(keys, revisions, node.revisions);
+		node.liveBytes = extrapolate(liveBytes, bytes, node.bytes);
 	}
 };
 const summarizeTotals = (totals, isConsistent) => {
@@ -11633,15 +11678,15 @@ const locksOfOtherEtcds = ({ run, sites, observed }) => sites.flatMap((session) 
 	.map((unit) => ({ session, serviceName: unit.slice(0, -'.service'.length) }))
 	.filter(({ serviceName }) => [...run.locks].every((held) => held.target !== session.target || held.serviceName !== serviceName)));
 const restart_restartOrReboot = (operation) => (initialRun) => (0,run_observation/* withCluster */.Bq)(initialRun, async (observe) => {
-	const seen = await observe();
-	const { sites, cleanupSites } = seen;
+	const observation = await observe();
+	const { sites, cleanupSites } = observation;
 	const { observed, plan, target } = await initialRun.group('Plan', async () => {
-		const observed = await withBootFacts(operation, seen);
-		return { observed, ...(0,decide/* decideNextStep */.Ay)(seen.run, observed) };
+		const observed = await withBootFacts(operation, observation);
+		return { observed, ...(0,decide/* decideNextStep */.Ay)(observation.run, observed) };
 	});
 	if (target.mode === 'plan')
 		return;
-	const run = (0,run_run/* withDesired */.Be)(seen.run, target);
+	const run = (0,run_run/* withDesired */.Be)(observation.run, target);
 	const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
 	const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: src_failure/* NOTHING_CHANGED */.Dh };
 	const find = (0,for_changes/* newMemberFinder */.P)(initialRun, sites);
@@ -11660,7 +11705,7 @@ const restart_restartOrReboot = (operation) => (initialRun) => (0,run_observatio
 		caller: { run: run.environment.runUrl, actor: run.environment.actor },
 		observeAgain,
 	};
-	const otherLocks = (0,stage/* membersIn */.Jp)(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(seen) : [];
+	const otherLocks = (0,stage/* membersIn */.Jp)(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(observation) : [];
 	await (0,run_sessions/* withLocks */.X6)(run, otherLocks, () => applyStages(operation, plan.stages, context));
 	await checks.close();
 });
@@ -11700,17 +11745,17 @@ const LOADED_BYTES = 32 * 1024 * 1024;
 const keysPerPage = (keyCount, bytes) => Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((keyCount * LOADED_BYTES) / (bytes + 1))));
 const countSnapshotClients = async ({ contents, keys }, version, counter) => {
 	const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes);
-	// Since 3.7 etcd takes keys without values from its index, which knows no leases, unless it must sort them
-	// by value (server/etcdserver/txn/range.go, FastKeysOnly). So each page is read once more in that way.
+	// Since 3.7, a keys-only read comes from etcd's index, which has no leases. Sorting by value bypasses the
+	// index (server/etcdserver/txn/range.go, FastKeysOnly), so each page is read again with that order.
 	const hidesLeases = (0,cluster_version/* compareMinors */.I2)(version, '3.7.0') >= 0;
 	const withLeases = async (page) => {
 		if (!hidesLeases || page.length === 0)
 			return page;
 		const range = { from: page[0].key, to: `${page.at(-1).key}\0` };
-		const read = await readPages(keys, [range], { limit: page.length, withValues: false, isByValue: true });
-		if (read === undefined)
+		const reply = await readPages(keys, [range], { limit: page.length, withValues: false, isByValue: true });
+		if (reply === undefined)
 			throw valueTooLargeFailure(keys);
-		return read.pages[0].keys;
+		return reply.pages[0].keys;
 	};
 	const page = [];
 	const countPage = async () => {
@@ -11728,12 +11773,12 @@ const countRestoreLoss = async ({ contents, keys }, site, access, onGone) => {
 		const [status, total] = await Promise.all([readStoreStatus(cluster), countKeys(cluster)]);
 		const liveBytes = status.dbSizeInUse || status.dbSize;
 		const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES;
-		const read = (store, keyCount, bytes) => scanKeys(store, { ranges: [keys_keys/* ALL_KEYS */.nX], withValues, maxKeys: keysPerPage(keyCount, bytes) });
+		const scanAll = (store, keyCount, bytes) => scanKeys(store, { ranges: [keys_keys/* ALL_KEYS */.nX], withValues, maxKeys: keysPerPage(keyCount, bytes) });
 		const isSame = (a, b) => withValues
 			? a.value === b.value
 			: a.modRevision === b.modRevision && a.createRevision === b.createRevision;
 		const counter = (0,keys_keys/* lossCounter */.gC)();
-		const pairs = pairKeys(read(keys, contents.keys, contents.sizeInUseBytes), read(cluster, total, liveBytes));
+		const pairs = pairKeys(scanAll(keys, contents.keys, contents.sizeInUseBytes), scanAll(cluster, total, liveBytes));
 		for await (const { saved, live } of pairs) {
 			if (!saved) {
 				counter.add(live.key, 'gone');
@@ -11844,11 +11889,11 @@ const planRestoreKeys = (desired, observed, comparison) => {
 	const { member, snapshot, questions, surveys } = comparison;
 	const { clusterId = '', members: listed = [] } = observed.cluster ?? {};
 	const overwrite = desired.restore?.overwrite === true;
-	const empty = surveys.filter(hasNoKeysInSnapshot);
-	const noKeys = (0,plan_findings/* when */.z)(empty.length > 0, emptyPrefixesFinding(empty));
+	const emptyPrefixes = surveys.filter(hasNoKeysInSnapshot);
+	const noKeys = (0,plan_findings/* when */.z)(emptyPrefixes.length > 0, emptyPrefixesFinding(emptyPrefixes));
 	const findings = [
 		...questions.map(unclearPrefixFinding),
-		...(empty.length === surveys.length ? noKeys : []),
+		...(emptyPrefixes.length === surveys.length ? noKeys : []),
 		...keysOverQuotaFindings(observed, surveys),
 	];
 	if (findings.length > 0)
@@ -11864,28 +11909,28 @@ const planRestoreKeys = (desired, observed, comparison) => {
 			...(line.length > 1 && { among: line.length }),
 		}));
 	});
-	const leftOut = leasedKeyNotes(surveys);
+	const leaseNotes = leasedKeyNotes(surveys);
 	const isLeftOutOnRequest = desired.restore?.leases === 'revoke';
 	const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0);
 	const skipsVerdict = !doAllMembersServe(desired, observed);
-	// If the name has a cluster ID, the choice of the snapshot has already warned.
+	// A snapshot whose name has a cluster ID was already checked when it was chosen.
 	const isForeign = snapshot.clusterId === '' &&
 		!comparison.contents.members.some(({ id }) => listed.some((row) => row.id === id));
 	const plan = {
 		kind: 'ready',
-		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, keysToWrite, skipsVerdict }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, keysToWrite, skipsVerify: skipsVerdict }),
 		summary: total === 0
 			? `no key of ${snapshot.name} needs to be restored into ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}`
 			: `restore ${(0,src_text/* count */.U9)(total, 'key')} from ${snapshot.name} into ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}, without a restart`,
 		units: [],
 		clusterId,
-		notes: [...changedKeyNotes(surveys, overwrite), ...(isLeftOutOnRequest ? leftOut : [])],
+		notes: [...changedKeyNotes(surveys, overwrite), ...(isLeftOutOnRequest ? leaseNotes : [])],
 		warnings: [
 			...(0,plan_findings/* when */.z)(isForeign, `${snapshot.name} is probably from another cluster: it has none of this one's members`),
 			...(0,plan_findings/* when */.z)(skipsVerdict, 'not every member answers, so the run ends without a health check'),
 			...noKeys.map(({ problem }) => problem),
 			...(0,plan_findings/* when */.z)(total === 0 && desired.restore?.from.kind === 'latest', NOTHING_IN_LATEST),
-			...(isLeftOutOnRequest ? [] : leftOut),
+			...(isLeftOutOnRequest ? [] : leaseNotes),
 		],
 	};
 	return (0,unfinished_restore/* withUnfinishedRestore */.kQ)(plan, observed);
@@ -11915,15 +11960,15 @@ const emptyPrefixesFinding = (surveys) => ({
 const ROW_BYTES = 80;
 const keysOverQuotaFindings = (observed, surveys) => {
 	// A value that is slightly larger than a page takes two.
-	const need = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0);
+	const neededBytes = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0);
 	return (observed.cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
 		const quota = (0,risks/* quotaOfMember */.i)(observed, member);
-		if (need === 0 || dbSize + need < quota)
+		if (neededBytes === 0 || dbSize + neededBytes < quota)
 			return [];
 		return {
 			kind: 'keys-exceed-quota',
 			about: (0,plan/* aboutMembers */.zp)(member),
-			problem: `the keys need up to ${(0,cluster_sizes/* inMebibytes */.Ko)(need)}, and its database has ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} of its quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}`,
+			problem: `the keys need up to ${(0,cluster_sizes/* inMebibytes */.Ko)(neededBytes)}, and its database has ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} of its quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}`,
 			next: 'run the defrag operation, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
 		};
 	});
@@ -12156,11 +12201,11 @@ const sourceInSnapshotDir = async (run, request, sessions, wanted, { clusterId, 
 	return makeSnapshotSource(snapshot, () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot), run.live, holder);
 };
 const sourceAtHostPath = async (run, request, sessions, { path, member }) => {
-	const only = member === undefined ? undefined : namedHost(run, sessions, member);
+	const onlyHost = member === undefined ? undefined : namedHost(run, sessions, member);
 	const oldDataDir = (0,old_data/* parseOldDataDirectory */.UH)(path);
 	const { holder, facts, found } = await (oldDataDir === ''
-		? findByPath(run, only ? [only] : sessions, path)
-		: findInOldData(run, sessions, { folder: oldDataDir, member: only?.member }));
+		? findByPath(run, onlyHost ? [onlyHost] : sessions, path)
+		: findInOldData(run, sessions, { folder: oldDataDir, member: onlyHost?.member }));
 	// Old data never had a digest, and never left its disk. Its member would have started from this very file.
 	const allowUnhashed = request.allowUnhashed || oldDataDir !== '';
 	const snapshot = {
@@ -12215,18 +12260,18 @@ const prepareSource = async (run) => {
 		};
 	}
 	return (sessions, context) => openAndLogSnapshotSource(run, src_failure/* NOTHING_CHANGED */.Dh, async () => {
-		const { placed = run, pinned, destroyedId } = context;
+		const { locatedRun = run, pinned, destroyedId } = context;
 		const clusterId = selectedClusterId(context);
 		const open = () => {
 			if (from.kind === 'path')
-				return sourceAtHostPath(placed, request, sessions, pinned ?? from);
+				return sourceAtHostPath(locatedRun, request, sessions, pinned ?? from);
 			if (from.kind === 'name' && (0,old_data/* parseOldDataDirectory */.UH)(from.name) !== '')
-				return sourceAtHostPath(placed, request, sessions, pinned ?? { path: from.name });
+				return sourceAtHostPath(locatedRun, request, sessions, pinned ?? { path: from.name });
 			const wanted = pinned ? { kind: 'name', name: pinned.name } : from;
 			return sourceInSnapshotDir(run, request, sessions, { from: wanted, clusterId, destroyedId, dir: policy.dir }, context);
 		};
 		if (!pinned)
-			warnOfUnreadHosts(placed, request, sessions);
+			warnOfUnreadHosts(locatedRun, request, sessions);
 		const source = await open();
 		if (pinned && pinned.sha256 !== source.snapshot.sha256) {
 			const why = 'it has changed since an earlier run of this restore used it';
@@ -12259,7 +12304,7 @@ const prepareSource = async (run) => {
 
 
 const restoreKeys = async (initialRun) => {
-	const choose = await prepareSource(initialRun);
+	const chooseSource = await prepareSource(initialRun);
 	return (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites, cleanupSites) => {
 		const { desired } = run.inputs;
 		const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name));
@@ -12267,8 +12312,8 @@ const restoreKeys = async (initialRun) => {
 		const refusal = refusalOfWrites(desired, observed);
 		if (refusal)
 			await showPlan(run, observed, refusal);
-		const source = await choose(sites, {
-			placed: run,
+		const source = await chooseSource(sites, {
+			locatedRun: run,
 			clusterId: observed.cluster?.clusterId ?? '',
 			machines: observed.hosts.map(({ machine }) => machine),
 		});
@@ -12362,7 +12407,7 @@ var point_of_no_return = __webpack_require__(66128);
 
 
 
-const hasUnitInUse = (host) => host.service.unit !== undefined && !(0,evidence/* hasRetiredUnit */.YC)(host);
+const hasUnitInUse = (host) => host.service.unit !== undefined && !(0,bootstrap_evidence/* hasRetiredUnit */.YC)(host);
 const minorBeforeRestore = ({ desired, observed }, snapshot) => {
 	const hosts = observed.hosts.map((host) => (hasUnitInUse(host) ? host : { ...host, binaries: {} }));
 	const { minor, isAssumed } = (0,point_of_no_return/* oldestAcceptedMinor */.U7)(desired, { ...observed, hosts });
@@ -12376,8 +12421,8 @@ const installedRelease = ({ desired, observed }, snapshot) => {
 		const version = binaries.etcd?.version;
 		return version && (service.unit !== undefined || ranOldData(version)) ? version : [];
 	});
-	const readers = installed.filter((version) => (0,cluster_version/* compareMinors */.I2)(version, `${snapshot.minor}.0`) >= 0);
-	return (0,cluster_version/* lowestVersion */.fN)(readers.length > 0 ? readers : installed);
+	const compatible = installed.filter((version) => (0,cluster_version/* compareMinors */.I2)(version, `${snapshot.minor}.0`) >= 0);
+	return (0,cluster_version/* lowestVersion */.fN)(compatible.length > 0 ? compatible : installed);
 };
 const restoreVersion = (situation, snapshot) => {
 	const { release, minor } = snapshot;
@@ -12404,19 +12449,23 @@ const stopAfterFindings = (situation, snapshot) => {
 		return [];
 	const { version } = desired.release;
 	const withoutVersion = { ...desired, release: { ...desired.release, version: '' } };
-	const kept = restoreVersion({ ...situation, desired: withoutVersion }, snapshot);
-	const previous = (0,releases_upgrade/* canBumpRevision */.qK)(kept) ? kept : (upgrade_rules/* BEST_PATCH */.Gd[(0,cluster_version/* minorOf */.Hs)(kept)] ?? kept);
+	const defaultVersion = restoreVersion({ ...situation, desired: withoutVersion }, snapshot);
+	const previous = (0,releases_upgrade/* canBumpRevision */.qK)(defaultVersion)
+		? defaultVersion
+		: (upgrade_rules/* BEST_PATCH */.Gd[(0,cluster_version/* minorOf */.Hs)(defaultVersion)] ?? defaultVersion);
 	const canDowngrade = (0,cluster_version/* isDowngrade */.qk)([version], previous) && !desired.layout.adopted;
-	const undo = canDowngrade ? `restore with version ${previous}` : undefined;
+	const undoAdvice = canDowngrade ? `restore with version ${previous}` : undefined;
 	const upgrade = upgradeCompletedByRestore(situation, snapshot);
 	if (upgrade)
-		return [(0,point_of_no_return/* stopAfterExceededFinding */.Xf)(upgrade, version, (0,cluster_version/* minorOf */.Hs)(previous) === upgrade.from ? undo : undefined)];
+		return [
+			(0,point_of_no_return/* stopAfterExceededFinding */.Xf)(upgrade, version, (0,cluster_version/* minorOf */.Hs)(previous) === upgrade.from ? undoAdvice : undefined),
+		];
 	// Do not advise a patch release that cannot restore.
 	return (0,plan_findings/* when */.z)(canDowngrade && previous === installedRelease(situation, snapshot), {
 		kind: 'stage-cannot-pause',
 		about: (0,plan/* aboutInput */.qj)('stop-after'),
 		problem: `cannot pause a restore, which would upgrade every member to ${version}`,
-		next: `to complete the upgrade, run without stop-after; to undo it, ${undo}`,
+		next: `to complete the upgrade, run without stop-after; to undo it, ${undoAdvice}`,
 		advice: { set: { 'stop-after': '' } },
 	});
 };
@@ -12488,9 +12537,9 @@ const AUTH_ENABLED = 'authentication is on in the snapshot: users, passwords and
 const accessWarnings = (old, snapshot) => {
 	const current = old.find(({ isOn }) => isOn) ?? old[0];
 	const names = (0,keys_keys/* listSample */.no)([...(snapshot.users?.keys() ?? [])].reduce(keys_keys/* sampleWithKey */.gY, keys_keys/* NO_KEYS */.vu));
-	const users = (0,plan_findings/* when */.z)(names !== '', `the snapshot brings these users, with their passwords and permissions of that time: ${names}`);
+	const userWarnings = (0,plan_findings/* when */.z)(names !== '', `the snapshot brings these users, with their passwords and permissions of that time: ${names}`);
 	if (!snapshot.isOn && !current?.isOn)
-		return users;
+		return userWarnings;
 	const changes = current && [
 		...accountChanges('users', current.users, snapshot.users),
 		...accountChanges('roles', current.roles, snapshot.roles),
@@ -12499,14 +12548,14 @@ const accessWarnings = (old, snapshot) => {
 		snapshot.isOn ? AUTH_ENABLED : AUTH_DISABLED,
 		...(0,plan_findings/* when */.z)(current?.isOn === false, 'the restore enables authentication: clients without a user are locked out'),
 		...(changes?.length ? [changes.join('; ')] : []),
-		...users,
+		...userWarnings,
 	];
 };
 const mayAcceptMemberCertificates = ({ desired, observed }, users) => desired.members.some((member) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if ((0,cluster_member/* isPlainUrl */.Aj)(member.clientUrl) || (host.adopted && (0,authentication/* ignoresCertificateNames */.py)(host)))
 		return false;
-	// In the action's own layout, the restore replaces a certificate that has another subject.
+	// In etcd-deploy's layout, the restore replaces a certificate that has another subject.
 	const kept = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : [];
 	const names = [
 		...kept.map((file) => (0,access/* commonNameOf */.K)(file?.text ?? '')),
@@ -12583,25 +12632,25 @@ const hostsWithoutData = ({ desired, observed }) => (0,cluster_desired/* staying
 	const confirmsName = name === member.name;
 	// After a move, a unit keeps its first peer URL, unless the member has `listen=` or `peer=`.
 	const firstUrls = confirmsName ? settings.urls('initial-advertise-peer-urls') : [];
-	const former = firstUrls.map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl }));
-	return { member, confirmsName, addresses: [...addresses, ...former] };
+	const oldAddresses = firstUrls.map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl }));
+	return { member, confirmsName, addresses: [...addresses, ...oldAddresses] };
 });
 const oldMembersNotInHosts = (situation, inSnapshot) => {
 	const { cluster, offlineData = [] } = situation.observed;
 	const recorded = (0,old_cluster/* uncommittedRestore */.On)(situation)?.members ?? {};
-	const known = [
+	const knownRows = [
 		...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
 		...(0,old_cluster/* recordedMembersWithHosts */.hJ)(situation, recorded)
 			.filter(({ host }) => host === undefined)
 			.map(({ name, peerUrl }) => ({ id: '', name, peerUrls: [peerUrl], clientUrls: [], isLearner: false })),
 	];
-	const isUnknown = known.length === 0 && Object.keys(recorded).length === 0;
-	const rows = isUnknown && inSnapshot.some((row) => isOnHosts(situation, row)) ? inSnapshot : known;
+	const hasNoList = knownRows.length === 0 && Object.keys(recorded).length === 0;
+	const rows = hasNoList && inSnapshot.some((row) => isOnHosts(situation, row)) ? inSnapshot : knownRows;
 	const elsewhere = rows.filter((row) => !isOnHosts(situation, row));
-	const emptied = hostsWithoutData(situation);
+	const emptyHosts = hostsWithoutData(situation);
 	return [...new Map(elsewhere.map((row) => [row.peerUrls.join(), row])).values()].map((row) => ({
 		...row,
-		ranOnHosts: emptied.some((host) => ranOnHost(host, row, rows)),
+		ranOnHosts: emptyHosts.some((host) => ranOnHost(host, row, rows)),
 	}));
 };
 const outsiderFindings = ({ desired, asked }, found) => found
@@ -12679,13 +12728,13 @@ const withPeerNamesAllowed = ({ certificates, layouts }, hosts) => {
 const refusalOfRestore = (findings) => (0,blocked/* blockedIfAny */.mV)('the snapshot cannot be restored now', findings);
 const withRestoreTarget = (situation, { version, token }) => {
 	const [{ observed }, desired] = [situation, (0,networks/* withSourceAddressesKept */.gp)(situation.desired, situation.observed)];
-	const kept = (0,release_and_token/* withKeptFlags */.q6)((0,release_and_token/* withToken */.ub)(desired, desired.etcd.clusterToken || token), desired, observed);
-	return { ...situation, desired: { ...kept, release: { ...desired.release, version } } };
+	const withFlags = (0,release_and_token/* withKeptFlags */.q6)((0,release_and_token/* withToken */.ub)(desired, desired.etcd.clusterToken || token), desired, observed);
+	return { ...situation, desired: { ...withFlags, release: { ...desired.release, version } } };
 };
 const planRestoredHosts = (situation, now) => withPeerNamesAllowed(situation.desired, situation.desired.members.map((member) => planRestoredHost(situation, member, now)));
 const preflightFindings = (situation, snapshot, now) => {
 	const { desired, observed } = situation;
-	const risks = (0,release_and_token/* blockNewUnsafeFlags */.BU)((0,blocked/* blocked */.Z5)('', {}), { ...desired, operation: 'deploy' }, observed);
+	const flagCheck = (0,release_and_token/* blockNewUnsafeFlags */.BU)((0,blocked/* blocked */.Z5)('', {}), { ...desired, operation: 'deploy' }, observed);
 	return [
 		...releaseFindings(desired.release.version, snapshot, observed.hosts.some(({ adopted }) => adopted)),
 		...stopAfterFindings(situation, snapshot),
@@ -12693,7 +12742,7 @@ const preflightFindings = (situation, snapshot, now) => {
 		...(desired.layouts
 			? []
 			: [...(0,common_name/* peerNameFindings */.W8)(desired, observed), ...(0,common_name/* nameListFindings */.WK)(desired, desired)]),
-		...(risks.kind === 'blocked' && !(0,old_cluster/* uncommittedRestore */.On)(situation) ? risks.findings : []),
+		...(flagCheck.kind === 'blocked' && !(0,old_cluster/* uncommittedRestore */.On)(situation) ? flagCheck.findings : []),
 		...((0,old_cluster/* uncommittedRestore */.On)(situation) ? [] : (0,v2_keys/* v2RestoreFindings */.Le)(desired, observed)),
 		...(0,networks/* networkFindings */.n)(desired, { ...observed, links: [] }),
 		...restoreHostFindings(situation, snapshot, now),
@@ -12712,7 +12761,7 @@ const planRestore = (situation, verified, now) => {
 	]);
 	if (refusal)
 		return refusal;
-	const everyone = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ name }) => name);
+	const allNames = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ name }) => name);
 	const isUnprepared = ({ member, host, differences }) => !(0,cluster_desired/* layoutOf */.aH)(desired, member).adopted && differences.length + (0,differences_differences/* directoryDifferences */.C6)(desired, host).length > 0;
 	const clusterId = (0,old_cluster/* oldClusterId */.Rk)(situation);
 	const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false;
@@ -12724,9 +12773,9 @@ const planRestore = (situation, verified, now) => {
 			revokesLeases: situation.asked.leases === 'revoke',
 			unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
 			building: desired.members.map(({ name }) => name),
-			stopping: everyone,
-			closed: everyone,
-			opening: everyone,
+			stopping: allNames,
+			closed: allNames,
+			opening: allNames,
 		}),
 		summary: `restore ${snapshot.name} to ${(0,cluster_desired/* describeCluster */.K$)(desired)}${clusterId && `, in place of cluster ${clusterId}`}`,
 		...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
@@ -12737,8 +12786,8 @@ const planRestore = (situation, verified, now) => {
 	};
 	return (0,empty_hosts/* blockEmptyHosts */.k)(plan, desired);
 };
-const readyRestorePlan = ({ desired, observed }, firstStarts, restore, isWhole = true) => {
-	const backsUp = isWhole && restore.opening.length > 0 && desired.snapshot.when !== 'never';
+const readyRestorePlan = ({ desired, observed }, firstStarts, restore, hasAllMembers = true) => {
+	const backsUp = hasAllMembers && restore.opening.length > 0 && desired.snapshot.when !== 'never';
 	const snapshotOn = backsUp
 		? { member: desired.members[0].name, reason: 'the first backup of the restored cluster' }
 		: undefined;
@@ -12751,7 +12800,7 @@ const readyRestorePlan = ({ desired, observed }, firstStarts, restore, isWhole =
 			firstStarts,
 			restore,
 			snapshotOn,
-			skipsVerdict: !isWhole,
+			skipsVerify: !hasAllMembers,
 		}),
 		units: firstStarts.map(({ member, unit }) => ({ member: member.name, settled: unit })),
 	};
@@ -12803,7 +12852,7 @@ const restoreWarnings = (situation, verified) => {
 	const { snapshot, contents } = verified;
 	const { release } = situation.desired;
 	const isClone = !contents.members.some((row) => isOnHosts(situation, row));
-	const unlinked = situation.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData);
+	const onDeletedFiles = situation.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData);
 	return [
 		...[describeLossToEmptySnapshot(situation, verified) ?? []].flat(),
 		...(0,v2_keys/* v2RestoreWarnings */._m)(situation.observed),
@@ -12818,7 +12867,7 @@ const restoreWarnings = (situation, verified) => {
 		(0,cluster_version/* minorOf */.Hs)(snapshot.release) === (0,cluster_version/* minorOf */.Hs)(release.version) &&
 			(0,cluster_version/* isDowngrade */.qk)([snapshot.release], release.version), `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`),
 		...(0,plan_findings/* when */.z)(!isClone && (0,old_cluster/* hostsWithMember */.kq)(situation).length === 0 && (0,old_cluster/* oldRevision */.hz)(situation) === '', 'no old data shows the last revision: it is raised by a billion or more, but restart all clients if they may have seen a higher one'),
-		...unlinked.map(({ member }) => `${member} runs on deleted files: its data is lost when it stops, and cannot be recovered`),
+		...onDeletedFiles.map(({ member }) => `${member} runs on deleted files: its data is lost when it stops, and cannot be recovered`),
 	];
 };
 const newRestoreRecord = (situation, { snapshot, contents }, token) => {
@@ -12881,6 +12930,7 @@ const planResumedRestore = (situation, record, now) => {
 		return (0,blocked/* blocked */.Z5)('an earlier restore must be finished first', { findings });
 	const opening = isDone ? [] : participants.map(({ member }) => member);
 	const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name));
+	// `closed` hosts cannot start their service yet, and `opening` hosts start it on the new data.
 	const restore = {
 		sha256: snapshot.sha256,
 		unprepared: [],
@@ -12998,9 +13048,9 @@ var stages_bootstrap = __webpack_require__(54533);
 const testSnapshotBeforeRestore = async (situation, { snapshot, deliver }, copy) => {
 	const { run, desired } = situation;
 	await deliver([copy]);
-	const first = planRestoredHosts(situation, run.startedAt)[0];
-	const binaries = (0,stages_bootstrap/* needsRelease */.Do)(first)
-		? { machine: first.host.machine, version: desired.release.version }
+	const firstHost = planRestoredHosts(situation, run.startedAt)[0];
+	const binaries = (0,stages_bootstrap/* needsRelease */.Do)(firstHost)
+		? { machine: firstHost.host.machine, version: desired.release.version }
 		: 'installed';
 	// etcdutl opens some files whose revision it cannot raise.
 	const bump = (0,restore_record/* revisionBump */.wv)({ revision: '0', oldRevision: '' });
@@ -13011,11 +13061,11 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, deliver }, copy)
 			answers: (await (0,offline_data/* idIfReachable */.Q)(copy.session, row)).length > 0,
 		}));
 		const { login } = copy.session;
-		const tried = login && contents.access.isOn ? await scratch.tryLogin(login) : undefined;
+		const loginResult = login && contents.access.isOn ? await scratch.tryLogin(login) : undefined;
 		return {
 			snapshot,
 			contents,
-			loginRefusal: tried && (0,status_answers/* authenticationRefusal */.dz)(tried.stderr),
+			loginRefusal: loginResult && (0,status_answers/* authenticationRefusal */.dz)(loginResult.stderr),
 			outsiders: await Promise.all(probes),
 			...(await readClientsAndKeyLoss(situation, scratch)),
 		};
@@ -13117,13 +13167,13 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 
 
 const restore_restore = async (initialRun) => {
-	const choose = await prepareSource(initialRun);
+	const chooseSource = await prepareSource(initialRun);
 	await (0,run_observation/* withCluster */.Bq)(initialRun, async (observe) => {
 		const situation = await readRestoreSituation(await observe(), (0,digest/* settingsDigest */.KI)(initialRun.inputs.desired));
-		const earlier = (0,old_cluster/* committedRestore */.Hz)(situation) ?? (0,old_cluster/* repeatedRestore */.Zf)(situation);
-		return earlier
-			? continueRestore(withRestoreTarget(situation, earlier), earlier)
-			: beginRestore(situation, choose);
+		const record = (0,old_cluster/* committedRestore */.Hz)(situation) ?? (0,old_cluster/* repeatedRestore */.Zf)(situation);
+		return record
+			? continueRestore(withRestoreTarget(situation, record), record)
+			: beginRestore(situation, chooseSource);
 	});
 };
 const readRestoreSituation = async (observation, settings) => {
@@ -13206,13 +13256,13 @@ const continueRestore = async (situation, record) => {
 	if (desired.mode === 'do')
 		await applyRestore(situation, plan, { record });
 };
-const beginRestore = async (seen, choose) => {
+const beginRestore = async (seen, chooseSource) => {
 	const { run, sites } = seen;
 	refuseRestoreOnFindings(seen, ownershipFindings(seen));
 	refuseRestoreOnFindings(seen, (0,old_cluster/* identityFindings */.XN)(seen));
-	const begun = (0,old_cluster/* uncommittedRestore */.On)(seen);
-	const pinned = begun && (0,old_cluster/* asksForSameRestore */.y1)(seen, begun) ? begun.snapshot : undefined;
-	const source = await choose(sites, { ...factsForSnapshotChoice(seen), pinned });
+	const interrupted = (0,old_cluster/* uncommittedRestore */.On)(seen);
+	const pinned = interrupted && (0,old_cluster/* asksForSameRestore */.y1)(seen, interrupted) ? interrupted.snapshot : undefined;
+	const source = await chooseSource(sites, { ...factsForSnapshotChoice(seen), pinned });
 	const token = (0,external_node_crypto_.randomBytes)(16).toString('hex');
 	const situation = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token });
 	refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt));
@@ -13225,7 +13275,7 @@ const beginRestore = async (seen, choose) => {
 		}));
 		const record = newRestoreRecord(situation, verified, token);
 		recordRestoreForReport(run, record);
-		const continued = begun && isSameRestore(begun, record) ? begun : undefined;
+		const continued = interrupted && isSameRestore(interrupted, record) ? interrupted : undefined;
 		const { plan, digest } = await publishAndCheckApproval(situation, planRestore(situation, verified, run.startedAt), continued);
 		if (mode === 'plan')
 			return;
@@ -13243,7 +13293,7 @@ const factsForSnapshotChoice = (situation) => {
 	];
 	const inUnits = hosts.flatMap((host) => ['initial-advertise-peer-urls', 'listen-peer-urls'].flatMap((flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.urls(flag) ?? []));
 	return {
-		placed: (0,run_run/* withDesired */.Be)(situation.run, situation.desired),
+		locatedRun: (0,run_run/* withDesired */.Be)(situation.run, situation.desired),
 		clusterId: (0,old_cluster/* oldClusterId */.Rk)(situation),
 		machines: hosts.map(({ machine }) => machine),
 		destroyedId: (0,data_history/* firstDestroyedMember */.O)(hosts)?.clusterId,
@@ -13319,4 +13369,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -273,7 +273,7 @@ const withLazyHeadings = (log) => {
 	const showHeading = () => {
 		const section = sections.at(-1);
 		if (section)
-			section.shown ??= log.group(section.title, () => section.ended);
+			section.closed ??= log.group(section.title, () => section.ended);
 	};
 	const belowHeading = (print) => (line) => {
 		showHeading();
@@ -291,7 +291,7 @@ const withLazyHeadings = (log) => {
 		finally {
 			sections.splice(sections.indexOf(section), 1);
 			end();
-			await section.shown;
+			await section.closed;
 		}
 	};
 	return {
@@ -669,17 +669,17 @@ const KEPT_INPUTS = [
 ];
 const isGiven = ({ leftOut = [] }, input) => !leftOut.includes(input);
 const stayingAndLeavingMembers = ({ members, leaving = [], }) => [...members, ...leaving];
-const withMembersReplaced = (desired, everyone) => {
+const withMembersReplaced = (desired, replacements) => {
 	const { members, leaving, force, etcd } = desired;
 	const rename = (about) => {
 		const index = stayingAndLeavingMembers(desired).findIndex(({ name }) => name === about.member);
-		return { ...about, member: everyone[index]?.name ?? about.member };
+		return { ...about, member: replacements[index]?.name ?? about.member };
 	};
 	return {
 		...desired,
 		...(etcd.inherited && { etcd: { ...etcd, inherited: etcd.inherited.map(rename) } }),
-		members: everyone.slice(0, members.length),
-		...(leaving && { leaving: everyone.slice(members.length) }),
+		members: replacements.slice(0, members.length),
+		...(leaving && { leaving: replacements.slice(members.length) }),
 		...(force && { force: rename(force) }),
 	};
 };
@@ -749,7 +749,7 @@ const SPACE = /[ \t]*/y;
 const SPACES = /[ \t]/;
 const SINGLE = /'[^']*'?/y;
 const DOUBLE = /"(?:\\[^]|[^"\\])*\\?"?/y;
-const BARE = /(?:\\[^]|[^\\\n\r])*\\?/y;
+const UNQUOTED = /(?:\\[^]|[^\\\n\r])*\\?/y;
 const offsetAfterMatch = (pattern, text, at) => {
 	pattern.lastIndex = at;
 	return pattern.test(text) ? pattern.lastIndex : at;
@@ -762,7 +762,7 @@ const parseValueAt = (text, from) => {
 		pieces.push(text[at] === '"' ? unescapeDoubleQuoted(text.slice(at, end)) : stripQuotes(text.slice(at, end)));
 		at = offsetAfterMatch(SPACE, text, end);
 	}
-	const end = offsetAfterMatch(BARE, text, at);
+	const end = offsetAfterMatch(UNQUOTED, text, at);
 	return { text: [...pieces, unescapeUnquoted(text.slice(at, end))].join(''), end };
 };
 const stripQuotes = (quoted) => quoted.slice(1, quoted.length > 1 && quoted.endsWith(quoted[0] ?? '') ? -1 : undefined);
@@ -777,10 +777,10 @@ const unescapeUnquoted = (text) => {
 };
 const lineCounter = (text) => {
 	let line = 1;
-	let seen = 0;
+	let offset = 0;
 	return (at) => {
-		for (; seen < at; seen++)
-			if (text[seen] === '\n')
+		for (; offset < at; offset++)
+			if (text[offset] === '\n')
 				line++;
 		return line;
 	};
@@ -1303,7 +1303,7 @@ const describeUnfinishedTurn = (turn) => {
 /* harmony export */   zx: function() { return /* binding */ NEAR_QUOTA_ADVICE; }
 /* harmony export */ });
 const MIN_MS = 60_000;
-const timeForBytes = (bytes, slowest) => MIN_MS + Math.ceil((bytes / slowest) * 1000);
+const timeForBytes = (bytes, bytesPerSecond) => MIN_MS + Math.ceil((bytes / bytesPerSecond) * 1000);
 const SLOWEST_DISK = 4 * 1024 * 1024;
 const timeForDatabase = (dbSize) => timeForBytes(dbSize, SLOWEST_DISK);
 const MAX_QUOTA_SHARE = 0.8;
@@ -1637,7 +1637,7 @@ const DEAD_LINK_ADVICE = 'search its journal for "dial", then check firewalls an
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Jf: function() { return /* binding */ canLoseMembers; },
+/* harmony export */   LS: function() { return /* binding */ hasStaleRaftBug; },
 /* harmony export */   Od: function() { return /* binding */ sameMembers; },
 /* harmony export */   PX: function() { return /* binding */ judgeRaftAgreement; },
 /* harmony export */   Pi: function() { return /* binding */ OUTDATED_LIST_ADVICE; },
@@ -1651,13 +1651,13 @@ const DEAD_LINK_ADVICE = 'search its journal for "dial", then check firewalls an
 /* harmony import */ var _version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
 
 
-const canLoseMembers = (version) => (0,_version_js__WEBPACK_IMPORTED_MODULE_1__/* .minorOf */ .Hs)(version) === '3.6';
-const judgeRaftAgreement = (seen, listed) => {
-	if (seen === undefined)
+const hasStaleRaftBug = (version) => (0,_version_js__WEBPACK_IMPORTED_MODULE_1__/* .minorOf */ .Hs)(version) === '3.6';
+const judgeRaftAgreement = (observed, listed) => {
+	if (observed === undefined)
 		return 'unknown';
-	if (seen.now !== undefined && !sameRaftMembers(seen.now, raftMembersOf(listed)))
+	if (observed.now !== undefined && !sameRaftMembers(observed.now, raftMembersOf(listed)))
 		return 'no';
-	const { snapshot } = seen;
+	const { snapshot } = observed;
 	return snapshot !== undefined && !sameRaftMembers(snapshot.raft, snapshot.listed) ? 'until-restart' : 'yes';
 };
 const raftMembersOf = (listed) => {
@@ -1666,13 +1666,13 @@ const raftMembersOf = (listed) => {
 };
 const sameRaftMembers = (a, b) => idSetKey(a.voters) === idSetKey(b.voters) && idSetKey(a.learners) === idSetKey(b.learners);
 const idSetKey = (ids) => [...ids].sort().join();
-const findRaftMismatch = (member, seen, listed) => {
-	const works = judgeRaftAgreement(seen, listed);
+const findRaftMismatch = (member, observed, listed) => {
+	const works = judgeRaftAgreement(observed, listed);
 	if (works === 'no')
 		return {
 			member,
 			works,
-			says: `uses an outdated member list: ${describeRaftMismatch(seen.now, listed)}`,
+			says: `uses an outdated member list: ${describeRaftMismatch(observed.now, listed)}`,
 		};
 	if (works !== 'until-restart')
 		return undefined;
@@ -1680,13 +1680,13 @@ const findRaftMismatch = (member, seen, listed) => {
 };
 const OUTDATED_LIST_ADVICE = 'run deploy, which repairs it; until then, do not restart, add or remove any member';
 const OUTDATED_LIST_STEP = { next: OUTDATED_LIST_ADVICE, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .advisedRun */ .oF)('deploy') };
-const describeRaftMismatch = (now, listed) => {
+const describeRaftMismatch = (raft, listed) => {
 	const joinNames = (rows) => rows.map(({ name, id }) => name || id).join(' and ');
-	const known = [...now.voters, ...now.learners];
-	const missing = listed.filter(({ id }) => !known.includes(id));
-	const removed = known.filter((id) => !listed.some((row) => row.id === id));
-	const learners = listed.filter(({ id, isLearner }) => !isLearner && now.learners.includes(id));
-	const voters = listed.filter(({ id, isLearner }) => isLearner && now.voters.includes(id));
+	const raftIds = [...raft.voters, ...raft.learners];
+	const missing = listed.filter(({ id }) => !raftIds.includes(id));
+	const removed = raftIds.filter((id) => !listed.some((row) => row.id === id));
+	const learners = listed.filter(({ id, isLearner }) => !isLearner && raft.learners.includes(id));
+	const voters = listed.filter(({ id, isLearner }) => isLearner && raft.voters.includes(id));
 	return [
 		...(missing.length > 0 ? [`it leaves out ${joinNames(missing)}`] : []),
 		...(removed.length > 0
@@ -2204,8 +2204,8 @@ const buildNotification = (inputs, outcome, errorText = '') => {
 		const isAppliedByMerge = outcome.operation === 'plan' && digest !== '' && (0,plan_kind/* planKind */.yM)(outcome.plan) !== 'none';
 		const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : isAppliedByMerge ? howToApply(digest) : '';
 		// Labels for control characters take space, so they must be in place before the plan is shortened.
-		const shown = (0,report_redact/* redactAll */.$I)({ ...outcome, operation: planOperation(outcome), ...(isAppliedByMerge && { planDigest: undefined }) }, { redact: src_text/* visible */.RK, redactName: src_text/* visible */.RK });
-		const markdown = hint + (0,report_outputs/* renderOutputs */.$)(shown)['plan-markdown'];
+		const printable = (0,report_redact/* redactAll */.$I)({ ...outcome, operation: planOperation(outcome), ...(isAppliedByMerge && { planDigest: undefined }) }, { redact: src_text/* visible */.RK, redactName: src_text/* visible */.RK });
+		const markdown = hint + (0,report_outputs/* renderOutputs */.$)(printable)['plan-markdown'];
 		return { kind: 'comment', ...about, digest, markdown };
 	}
 	if (failure === undefined) {
@@ -2307,8 +2307,8 @@ const clusterFiles = ({ file, cluster }) => {
 		return [];
 	const config = (0,external_node_path_.resolve)(file.path);
 	const root = (0,git/* repositoryRoot */.Hn)(config) ?? (0,git/* realPath */.Ye)((0,external_node_path_.resolve)(process.env['GITHUB_WORKSPACE'] ?? ''));
-	const named = [...cluster.values.values()].flatMap(({ text }) => (0,chosen_cluster/* referencedFiles */.Rc)(text));
-	const paths = [config, ...named.map((path) => (0,external_node_path_.resolve)(config, '..', path.trim()))];
+	const referenced = [...cluster.values.values()].flatMap(({ text }) => (0,chosen_cluster/* referencedFiles */.Rc)(text));
+	const paths = [config, ...referenced.map((path) => (0,external_node_path_.resolve)(config, '..', path.trim()))];
 	const { GITHUB_RUN_ATTEMPT: attempt, GITHUB_WORKFLOW_REF: ref = '' } = process.env;
 	const workflow = Number(attempt) > 1 ? /\.\w+\/workflows\/[^/@]+(?=@)/.exec(ref) : null;
 	const files = new Set([...paths.map((path) => (0,external_node_path_.relative)(root, (0,git/* realPath */.Ye)(path))), ...(workflow ?? [])]);
@@ -2377,8 +2377,8 @@ const runOperation = async (job, { yes }) => {
 		}
 		const parse = (found, keyring) => readJobInputs({ ...job, source: found }, keyring);
 		if (clusterName !== undefined) {
-			const { performOnConfiguredCluster: performDescribed } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 82387));
-			return performDescribed({ ...job, clusterName, isApproved: yes, signal, start, parse });
+			const { performOnConfiguredCluster: performConfigured } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 82387));
+			return performConfigured({ ...job, clusterName, isApproved: yes, signal, start, parse });
 		}
 		const { readWithFoundKeys } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 35993));
 		const { inputs, log } = await readWithFoundKeys({ ...job, signal, parse });
@@ -3341,8 +3341,8 @@ const latencyOf = (buckets, earlier, heartbeatMs) => {
 	if (samples <= 0)
 		return { samples: 0, overHeartbeat: 0 };
 	const quantile = (share) => rows.find(({ upTo }) => upTo >= share * samples).ms;
-	const inTime = rows.find(({ ms }) => ms >= heartbeatMs)?.upTo ?? samples;
-	return { samples, medianMs: quantile(0.5), p99Ms: quantile(0.99), overHeartbeat: samples - inTime };
+	const onTimeCount = rows.find(({ ms }) => ms >= heartbeatMs)?.upTo ?? samples;
+	return { samples, medianMs: quantile(0.5), p99Ms: quantile(0.99), overHeartbeat: samples - onTimeCount };
 };
 const hasHadSlowSync = (text) => latencyOf((0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .samplesOf */ .lc)(text, METRICS.logSyncs), [], _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__/* .SLOW_MS */ .lm.logSyncs).overHeartbeat > 0;
 const SERVER_ERRORS = [
@@ -3374,7 +3374,8 @@ const parseVitalMetrics = (readings, { now, heartbeatMs, electionMs }) => {
 	const [start, hasLeader] = [gaugeIn(last, 'start'), gaugeIn(last, 'hasLeader')];
 	if (start === undefined || hasLeader === undefined)
 		return undefined;
-	// The start is computed from the time of the boot, which moves when the clock is set.
+	// After a restart, count from zero. The start time derives from the boot time, so setting the clock shifts
+	// it a little.
 	const earlier = Math.abs((gaugeIn(first, 'start') ?? 0) - start) < 2 ? first : [];
 	const samplesFor = (samples, metric) => samples.filter(({ name }) => name === METRICS[metric]);
 	const histogram = (metric) => ({
@@ -3386,13 +3387,13 @@ const parseVitalMetrics = (readings, { now, heartbeatMs, electionMs }) => {
 		sinceStart: read(last),
 	});
 	// The commit index survives a restart (etcd server/etcdserver/raft.go), so only its growth is a count.
-	const [from, to = 0] = [gaugeIn(earlier, 'commitIndex'), gaugeIn(last, 'commitIndex')];
+	const [firstCommit, lastCommit = 0] = [gaugeIn(earlier, 'commitIndex'), gaugeIn(last, 'commitIndex')];
 	const writes = counter((samples) => (gaugeIn(samples, 'puts') ?? 0) + (gaugeIn(samples, 'deletes') ?? 0));
 	const logSyncs = histogram('logSyncs');
 	const raftEntriesPlus = (metric) => {
 		const { window, sinceStart } = counter((samples) => gaugeIn(samples, metric) ?? 0);
 		return {
-			window: window + (from ? Math.max(0, to - from) : writes.window),
+			window: window + (firstCommit ? Math.max(0, lastCommit - firstCommit) : writes.window),
 			// Entries that change no key, such as those of leases, show only as syncs.
 			sinceStart: sinceStart + Math.max(writes.sinceStart, logSyncs.sinceStart.samples),
 		};
@@ -3497,11 +3498,11 @@ const isNamedIn = (flags, flag) => flags.some(({ name }) => name === flag.name);
 const configDefaultsFor = (set, { theirs, now }, { runs, version }) => {
 	if (theirs.config === undefined)
 		return [];
-	const forTheirs = (lacksDefaults(version) ? theirs.all : [])
+	const theirDefaults = (lacksDefaults(version) ? theirs.all : [])
 		.filter((setting) => !isNamedIn(set, setting))
 		.flatMap(({ name, value = '' }) => (0,config_keys/* configDefaultsNeededBy */.VG)({ name, value }))
 		.filter((flag) => !lacksDefaults(runs) || isNamedIn(now.all, flag));
-	return [...set.flatMap(config_keys/* configDefaultsNeededBy */.VG), ...forTheirs]
+	return [...set.flatMap(config_keys/* configDefaultsNeededBy */.VG), ...theirDefaults]
 		.filter((flag) => !isNamedIn([...set, ...theirs.all], flag))
 		.filter((flag) => lacksDefaults(version) || isNamedIn(now.all, flag));
 };
@@ -3510,15 +3511,16 @@ const configDefaultsFor = (set, { theirs, now }, { runs, version }) => {
 var desired = __webpack_require__(90672);
 ;// CONCATENATED MODULE: ./src/etcd/drop-in/local-listener.ts
 
-const listenerEdits = (flags, wanted, orElse = '') => {
+const listenerEdits = (flags, isWanted, orElse = '') => {
 	const name = 'listen-client-urls';
 	const urls = (0,desired/* lastFlag */.p3)(flags, name)?.split(',') ?? [];
 	const others = urls.filter((url) => !/^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/.test(url));
-	if (wanted === undefined || wanted === others.length < urls.length)
+	// `others` is shorter than `urls` if the member already has the listener.
+	if (isWanted === undefined || isWanted === others.length < urls.length)
 		return { set: [], findings: [] };
 	const port = /:(\d+)\/?$/.exec(others[0] ?? '')?.[1];
 	const taken = others.find((url) => ['127.0.0.1', 'localhost', '0.0.0.0', '[::]'].some((host) => url.endsWith(`//${host}:${port}`)));
-	if (port === undefined || (wanted && taken !== undefined)) {
+	if (port === undefined || (isWanted && taken !== undefined)) {
 		const why = taken ? `it already listens at ${taken}` : 'no other client port of it is known';
 		const problem = `local-http-listener cannot be applied, because ${why}`;
 		return {
@@ -3526,7 +3528,7 @@ const listenerEdits = (flags, wanted, orElse = '') => {
 			findings: [{ kind: 'listener-taken', problem, next: `leave it out${orElse}` }],
 		};
 	}
-	const value = [...others, ...(wanted ? [`http://127.0.0.1:${port}`] : [])].join(',');
+	const value = [...others, ...(isWanted ? [`http://127.0.0.1:${port}`] : [])].join(',');
 	return { set: [{ name, value }], findings: [] };
 };
 
@@ -3558,11 +3560,11 @@ const mergeWithRecordedRequests = ({ units }, theirs, spec) => {
 };
 const recordedDisablingFlags = (recorded, theirs, { version, args = [] }) => {
 	// A step with SNAPSHOT_COUNT prepares for the next minor.
-	const next = args.includes(upgrade_flags/* SNAPSHOT_COUNT */.DR) && upgrade_rules/* HOPS */.Jq.find(({ from }) => from === (0,cluster_version/* minorOf */.Hs)(version));
-	const goal = next ? next.minimumTo : version;
+	const nextHop = args.includes(upgrade_flags/* SNAPSHOT_COUNT */.DR) && upgrade_rules/* HOPS */.Jq.find(({ from }) => from === (0,cluster_version/* minorOf */.Hs)(version));
+	const targetVersion = nextHop ? nextHop.minimumTo : version;
 	return recorded.filter((flag) => {
 		const original = theirs.find(({ name }) => name === flag.name);
-		const blocks = original && (0,upgrade_flags/* isDropped */.h0)(goal, flag) && (0,upgrade_flags/* translateFlag */.bE)(goal, original) === undefined;
+		const blocks = original && (0,upgrade_flags/* isDropped */.h0)(targetVersion, flag) && (0,upgrade_flags/* translateFlag */.bE)(targetVersion, original) === undefined;
 		return blocks && !(0,upgrade_flags/* isAlreadySetIn */.Y)(args, flag);
 	});
 };
@@ -3585,9 +3587,9 @@ const recordedDisablingFlags = (recorded, theirs, { version, args = [] }) => {
 const settingAsFlag = ({ name, value = '' }) => ({ name, value });
 const dropInFlagEdits = (theirs, requests, spec) => {
 	const { args = [], peers = [], metricsUrls, localHttpListener } = requests;
-	const known = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag);
-	const tls = (0,settings_tls/* tlsEdits */.hP)([...known, ...peers], requests.tls, localHttpListener);
-	const listener = listenerEdits([...known, ...tls], localHttpListener, spec.orElse);
+	const theirFlags = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag);
+	const tls = (0,settings_tls/* tlsEdits */.hP)([...theirFlags, ...peers], requests.tls, localHttpListener);
+	const listener = listenerEdits([...theirFlags, ...tls], localHttpListener, spec.orElse);
 	const requested = [
 		...args,
 		...peers,
@@ -3600,32 +3602,32 @@ const dropInFlagEdits = (theirs, requests, spec) => {
 	const notOverridden = theirs.filter(({ name }) => !set.has(name));
 	// etcd 3.6 exits if a setting is there under both its old and its new name.
 	const duplicates = notOverridden.filter((flag) => isRequestedUnderOtherName(settingAsFlag(flag), requested));
-	const all = [
+	const merged = [
 		...notOverridden.filter((flag) => !duplicates.includes(flag)),
 		...[...set].map(([name, value]) => ({ name, value, source: 'etcd-args', from: 'flag' })),
 	];
 	// A setting that the running release ignores stays ignored, unless a drop-in has translated it.
-	const needsTranslation = (test, flag, isInEffect) => test(spec.version, settingAsFlag(flag)) &&
-		(isInEffect || requests.translated.includes(flag.name) || !test(spec.runs, settingAsFlag(flag)));
-	const tooNew = all.filter((flag) => needsTranslation(downgrade_flags/* isTooNew */.lA, flag, false));
-	const dropped = [
-		...all.filter((flag) => needsTranslation(upgrade_flags/* isDropped */.h0, flag, flag.from === 'flag')),
+	const needsTranslation = (isUnsupported, flag, isInEffect) => isUnsupported(spec.version, settingAsFlag(flag)) &&
+		(isInEffect || requests.translated.includes(flag.name) || !isUnsupported(spec.runs, settingAsFlag(flag)));
+	const tooNew = merged.filter((flag) => needsTranslation(downgrade_flags/* isTooNew */.lA, flag, false));
+	const unsupported = [
+		...merged.filter((flag) => needsTranslation(upgrade_flags/* isDropped */.h0, flag, flag.from === 'flag')),
 		...tooNew,
 	];
 	const translate = (flag) => (tooNew.includes(flag) ? downgrade_flags/* translateForDowngrade */.P4 : upgrade_flags/* translateFlag */.bE)(spec.version, flag);
-	const staying = all.filter((flag) => !dropped.includes(flag)).map(settingAsFlag);
-	for (const { name } of dropped)
+	const keptFlags = merged.filter((flag) => !unsupported.includes(flag)).map(settingAsFlag);
+	for (const { name } of unsupported)
 		set.delete(name);
-	for (const successor of dropped.flatMap((flag) => translate(flag) ?? [])) {
-		if ((0,upgrade_flags/* isAlreadySetIn */.Y)(staying, successor))
+	for (const successor of unsupported.flatMap((flag) => translate(flag) ?? [])) {
+		if ((0,upgrade_flags/* isAlreadySetIn */.Y)(keptFlags, successor))
 			continue;
-		const gates = set.get(upgrade_flags/* GATES */.JH) ?? staying.find(({ name }) => name === upgrade_flags/* GATES */.JH)?.value;
+		const gates = set.get(upgrade_flags/* GATES */.JH) ?? keptFlags.find(({ name }) => name === upgrade_flags/* GATES */.JH)?.value;
 		set.set(successor.name, successor.name === upgrade_flags/* GATES */.JH && gates ? `${gates},${successor.value}` : successor.value);
 	}
-	const untranslatable = dropped.filter((flag) => translate(flag) === undefined);
+	const untranslatable = unsupported.filter((flag) => translate(flag) === undefined);
 	return {
 		set: [...set].map(([name, value]) => ({ name, value })),
-		removed: [...duplicates, ...dropped].map(({ name }) => name),
+		removed: [...duplicates, ...unsupported].map(({ name }) => name),
 		findings: [
 			...listener.findings,
 			...untranslatable.map((flag) => droppedSettingFinding(flag, spec, tooNew.includes(flag))),
@@ -3658,7 +3660,7 @@ const moveEditsToConfigCopy = (start, theirs, edits, { version, folder, orElse =
 	if (text !== undefined && edits.set.length === 0)
 		return { onLine: { ...edits, removed } };
 	const copy = text === undefined ? undefined : (0,config_keys/* editConfigText */.kJ)(text, edits.set, edits.removed);
-	const keyless = edits.set.flatMap((flag) => {
+	const noKeyFindings = edits.set.flatMap((flag) => {
 		const why = (0,config_keys/* whyNotInConfigFile */.vR)(flag, version);
 		const problem = `it reads only ${path}, and --${flag.name} ${why}`;
 		return why === undefined
@@ -3670,7 +3672,7 @@ const moveEditsToConfigCopy = (start, theirs, edits, { version, folder, orElse =
 		problem: `${path} cannot be read, or is not plain YAML or JSON`,
 		next: 'make it readable for the member, and write its values without anchors',
 	};
-	const findings = [...edits.findings, ...keyless, ...(copy === undefined ? [unreadable] : [])];
+	const findings = [...edits.findings, ...noKeyFindings, ...(copy === undefined ? [unreadable] : [])];
 	const set = [{ name: 'config-file', value: `${folder}/${foreign_start/* CONFIG_COPY */.fV}` }];
 	return { onLine: { set, removed, findings }, config: `# Copy of ${path}\n${drop_in_text/* DROP_IN_HEAD */.bT}\n${copy ?? ''}` };
 };
@@ -3684,9 +3686,9 @@ const execStartFindings = (start, { line }, { removed }, { orElse = '' }) => {
 		const next = `put 10- before the name of that file, then run ${(0,advised_command/* shell */.vf) `systemctl daemon-reload`}`;
 		return [{ kind: 'drop-in-overridden', problem, next }];
 	}
-	const written = new Set(line.args.flatMap(({ name, value }) => (value === undefined ? [] : [name])));
+	const literalNames = new Set(line.args.flatMap(({ name, value }) => (value === undefined ? [] : [name])));
 	return (0,foreign_start/* execStartFlags */.ZX)(start, line)
-		.filter(({ name, from }) => removed.includes(name) && (from === 'expansion' || !written.has(name)))
+		.filter(({ name, from }) => removed.includes(name) && (from === 'expansion' || !literalNames.has(name)))
 		.map(({ name }) => ({
 		kind: 'flag-from-variable',
 		problem: `--${name} must be removed, but comes from a variable in ExecStart= of ${line.path}`,
@@ -3706,9 +3708,9 @@ const dropInUnknownFlagFindings = ({ set }, { version }) => set.flatMap((flag) =
 		];
 });
 const BOOTSTRAP_FLAG = /^(?:initial-cluster|initial-advertise-peer-urls|discovery)/;
-const settingChanges = (now, next, requested) => {
+const settingChanges = (current, next, requested) => {
 	const valuesOf = ({ all }) => new Map(all.map(({ name, value = redact/* NOT_SHOWN */.a6 }) => [name, (0,config_keys/* canonicalValue */.ij)({ name, value })]));
-	const [before, after] = [valuesOf(now), valuesOf(next)];
+	const [before, after] = [valuesOf(current), valuesOf(next)];
 	return [...new Set([...before.keys(), ...after.keys()])]
 		.filter((name) => (requested.includes(name) || !BOOTSTRAP_FLAG.test(name)) && before.get(name) !== after.get(name))
 		.map((name) => {
@@ -3716,7 +3718,7 @@ const settingChanges = (now, next, requested) => {
 		return { name, clause: `--${name}: ${shown(before.get(name))} -> ${shown(after.get(name))}` };
 	});
 };
-const unmetRequests = (requests, now, changed) => {
+const unmetRequests = (requests, current, changed) => {
 	const { args = [], metricsUrls, localHttpListener } = requests;
 	const rows = [
 		[
@@ -3724,7 +3726,7 @@ const unmetRequests = (requests, now, changed) => {
 			[...args, ...args.flatMap(config_keys/* configDefaultsNeededBy */.VG)].some(({ name }) => changed.includes(name)),
 		],
 		['metrics-urls', metricsUrls !== undefined && changed.includes('listen-metrics-urls')],
-		['local-http-listener', listenerEdits(now.known, localHttpListener).set.length > 0],
+		['local-http-listener', listenerEdits(current.known, localHttpListener).set.length > 0],
 	];
 	return rows.flatMap(([input, isUnmet]) => (isUnmet ? input : []));
 };
@@ -3745,13 +3747,13 @@ const withDropInFiles = ({ units, configs = [] }, folder, files) => {
 	};
 };
 const planDropIn = (start, spec) => {
-	const now = (0,foreign_start/* foreignSettings */.UA)(start);
+	const current = (0,foreign_start/* foreignSettings */.UA)(start);
 	const theirs = (0,foreign_start/* foreignSettings */.UA)(start, withDropInFiles(start, spec.folder));
 	const requests = mergeWithRecordedRequests(start, theirs.all, spec);
 	const flagEdits = dropInFlagEdits(theirs.all, requests, spec);
 	const edits = {
 		...flagEdits,
-		set: [...flagEdits.set, ...configDefaultsFor(flagEdits.set, { theirs, now }, spec)],
+		set: [...flagEdits.set, ...configDefaultsFor(flagEdits.set, { theirs, now: current }, spec)],
 	};
 	const program = requests.program ?? theirs.program;
 	const unchanged = {
@@ -3764,7 +3766,7 @@ const planDropIn = (start, spec) => {
 	};
 	const isSet = (flag) => theirs.all.some((one) => one.name === flag.name && (0,config_keys/* canonicalValue */.ij)(settingAsFlag(one)) === (0,config_keys/* canonicalValue */.ij)(flag));
 	const isAlreadyInEffect = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0;
-	if (isAlreadyInEffect && program === now.program && !start.units.some(foreign_start/* isOurOverrideFile */.bA))
+	if (isAlreadyInEffect && program === current.program && !start.units.some(foreign_start/* isOurOverrideFile */.bA))
 		return unchanged;
 	const { onLine, config } = moveEditsToConfigCopy(start, theirs, edits, spec);
 	const obstacles = [
@@ -3777,29 +3779,29 @@ const planDropIn = (start, spec) => {
 	const dropIn = (0,drop_in_text/* renderDropIn */.Fl)(start, theirs, { ...requests, translated: edits.removed }, onLine);
 	const files = config === undefined ? { dropIn } : { dropIn, config };
 	const next = (0,foreign_start/* foreignSettings */.UA)(start, withDropInFiles(start, spec.folder, files));
-	const forPeers = (spec.peers ?? []).map(({ name }) => name);
-	const changed = settingChanges(now, next, forPeers);
+	const peerFlagNames = (spec.peers ?? []).map(({ name }) => name);
+	const changed = settingChanges(current, next, peerFlagNames);
 	const isForTls = (name) => spec.tls !== undefined &&
-		(spec.tls.flags.some((flag) => flag.name === name) || (0,settings_tls/* keepsAddresses */.$W)(name, now.known, next.known));
-	const names = changed.map(({ name }) => name).filter((name) => !forPeers.includes(name));
+		(spec.tls.flags.some((flag) => flag.name === name) || (0,settings_tls/* keepsAddresses */.$W)(name, current.known, next.known));
+	const changedNames = changed.map(({ name }) => name).filter((name) => !peerFlagNames.includes(name));
 	// Without its copy the member cannot start, so every setting seems new.
-	const isCopyLost = now.config !== undefined && now.config.text === undefined;
+	const isCopyLost = current.config !== undefined && current.config.text === undefined;
 	const findings = isCopyLost
 		? []
 		: [
-			...riskyUnitChangeFindings(names.filter((name) => !isForTls(name)), theirs),
-			...(0,settings_tls/* clientCertAuthFindings */.Gc)(spec.args ?? [], now.known, next.known),
-			...(0,validate/* rejectedSettingFindings */.bw)({ version: spec.version, settings: next }, { version: spec.runs, settings: start.argv && now }),
+			...riskyUnitChangeFindings(changedNames.filter((name) => !isForTls(name)), theirs),
+			...(0,settings_tls/* clientCertAuthFindings */.Gc)(spec.args ?? [], current.known, next.known),
+			...(0,validate/* rejectedSettingFindings */.bw)({ version: spec.version, settings: next }, { version: spec.runs, settings: start.argv && current }),
 		];
 	const changes = [
 		...(isCopyLost ? [`${foreign_start/* CONFIG_COPY */.fV} is missing`] : changed.map(({ clause }) => clause)),
-		...(unresolvedStartArguments(now) === unresolvedStartArguments(next)
+		...(unresolvedStartArguments(current) === unresolvedStartArguments(next)
 			? []
 			: [`ExecStart= in ${theirs.line.path} has changed`]),
 	];
-	const isChange = changes.length > 0 || next.program !== now.program;
-	const unmet = isCopyLost ? [] : unmetRequests(requests, now, names);
-	const endsTemporaryFlag = names.includes(upgrade_flags/* SNAPSHOT_COUNT */.DR.name) && now.value(upgrade_flags/* SNAPSHOT_COUNT */.DR.name) === upgrade_flags/* SNAPSHOT_COUNT */.DR.value;
+	const isChange = changes.length > 0 || next.program !== current.program;
+	const unmet = isCopyLost ? [] : unmetRequests(requests, current, changedNames);
+	const endsTemporaryFlag = changedNames.includes(upgrade_flags/* SNAPSHOT_COUNT */.DR.name) && current.value(upgrade_flags/* SNAPSHOT_COUNT */.DR.name) === upgrade_flags/* SNAPSHOT_COUNT */.DR.value;
 	return {
 		...unchanged,
 		findings,
@@ -3953,16 +3955,18 @@ const NO_EXIT_REASON = { ended: '', fatalMessage: '' };
 const MAX_LENGTH = 300;
 const exitReasonInJournal = (journal) => {
 	const lines = journal.split('\n').flatMap((line) => {
-		const [, from, message] = PREFIX.exec(line) ?? [];
+		const [, from, message] = JOURNAL_LINE.exec(line) ?? [];
 		return from === undefined || message === undefined ? [] : [{ from, message }];
 	});
 	const isSystemd = ({ from }) => /^(?:systemd\b|\()/.test(from);
-	const unitLines = lines.filter((line) => isSystemd(line) && UNIT.test(line.message));
-	const bySystemd = unitLines.map(({ message }) => message.replace(UNIT, ''));
-	const byEtcd = lines.filter((line) => !isSystemd(line)).map(({ message }) => message);
-	const problems = byEtcd.flatMap(parseLoggedProblem);
-	const ended = describeExit(bySystemd);
-	const fatalMessage = fatalLogText(problems) || (ended && (failedSystemdStep(bySystemd) || finalPlainLine(byEtcd, ended)));
+	const unitLines = lines.filter((line) => isSystemd(line) && UNIT_PREFIX.test(line.message));
+	const systemdMessages = unitLines.map(({ message }) => message.replace(UNIT_PREFIX, ''));
+	const etcdMessages = lines.filter((line) => !isSystemd(line)).map(({ message }) => message);
+	const problems = etcdMessages.flatMap(parseLoggedProblem);
+	const ended = describeExit(systemdMessages);
+	// Without a fatal line, an exit may still be explained by a failed step of systemd or by etcd's last line.
+	const fatalMessage = fatalLogText(problems) ||
+		(ended && (failedSystemdStep(systemdMessages) || finalPlainLine(etcdMessages, ended)));
 	const lastWarning = ended === '' && fatalMessage === '' ? latestProblemText(problems) : '';
 	const clause = (text) => withDocsHint(sanitizeClause(text));
 	return {
@@ -3994,24 +3998,24 @@ const withDocsHint = (fatalMessage) => {
 	return hint === undefined ? fatalMessage : `${fatalMessage}: ${hint}`;
 };
 const mainLoggedError = (output) => sanitizeClause(fatalLogText(output.split('\n').flatMap(parseLoggedProblem)));
-const PREFIX = /^\d{4}-\S+ \S+ ([^\s:]+): (.*)$/;
-const UNIT = /^\S+\.service: /;
-const describeExit = (bySystemd) => {
+const JOURNAL_LINE = /^\d{4}-\S+ \S+ ([^\s:]+): (.*)$/;
+const UNIT_PREFIX = /^\S+\.service: /;
+const describeExit = (systemdMessages) => {
 	// The control process is what the unit runs before and after etcd (ExecStartPre= and the like).
-	const exit = bySystemd.findLast((message) => message.startsWith('Main process exited, ')) ??
-		bySystemd.findLast((message) => message.startsWith('Control process exited, '));
+	const exit = systemdMessages.findLast((message) => message.startsWith('Main process exited, ')) ??
+		systemdMessages.findLast((message) => message.startsWith('Control process exited, '));
 	const [, code, status = '', name = ''] = /code=(\w+), status=(\d+)\/([\w/+-]+)/.exec(exit ?? '') ?? [];
-	const outOfMemory = bySystemd.some((message) => /\bOOM killer\b|'oom-kill'/.test(message));
+	const outOfMemory = systemdMessages.some((message) => /\bOOM killer\b|'oom-kill'/.test(message));
 	if (code === 'exited') {
 		return Number(status) >= 200 ? describeStartFailure(Number(status), name) : `exited with status ${status}`;
 	}
 	if (code !== undefined)
 		return `was killed by SIG${name}${outOfMemory ? ', because memory had run out' : ''}`;
-	return bySystemd.some((message) => /^Failed with result 'protocol'/.test(message))
+	return systemdMessages.some((message) => /^Failed with result 'protocol'/.test(message))
 		? 'exited with status 0 before it was ready'
 		: '';
 };
-const failedSystemdStep = (bySystemd) => bySystemd.find((message) => /^(?:Failed to|Failed at step|Unable to) /.test(message)) ?? '';
+const failedSystemdStep = (systemdMessages) => systemdMessages.find((message) => /^(?:Failed to|Failed at step|Unable to) /.test(message)) ?? '';
 const parseLoggedProblem = (message) => {
 	if (message.startsWith('{'))
 		return parseZapProblem((0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .jsonFields */ .yX)(message));
@@ -4029,7 +4033,7 @@ const FATAL_MESSAGES = [
 	// The default logger of etcd 3.4.
 	/^(?:error verifying flags, |the member has been permanently removed from the cluster$)/,
 ];
-const effectiveSeverity = (logged, message) => FATAL_MESSAGES.some((pattern) => pattern.test(message)) ? 'end' : logged;
+const effectiveSeverity = (loggedSeverity, message) => FATAL_MESSAGES.some((pattern) => pattern.test(message)) ? 'end' : loggedSeverity;
 const WRAPPER_MESSAGES = [
 	'discovery failed',
 	'failed to start etcd',
@@ -4046,11 +4050,11 @@ const ZAP_SEVERITIES = new Map([
 	['warn', 'warning'],
 ]);
 const parseZapProblem = (fields) => {
-	const logged = ZAP_SEVERITIES.get(fields['level']);
-	if (!logged)
+	const loggedSeverity = ZAP_SEVERITIES.get(fields['level']);
+	if (!loggedSeverity)
 		return [];
 	const msg = typeof fields['msg'] === 'string' ? fields['msg'] : '';
-	const severity = effectiveSeverity(logged, msg);
+	const severity = effectiveSeverity(loggedSeverity, msg);
 	if (typeof fields['error'] === 'string') {
 		const { error } = fields;
 		return [{ severity, text: WRAPPER_MESSAGES.includes(msg) ? error : `${msg}: ${error}` }];
@@ -4134,10 +4138,10 @@ const upToClosingQuote = (text) => {
 		.trim();
 	return plain.length <= MAX_LENGTH ? plain : `${plain.slice(0, MAX_LENGTH - 1)}\u2026`;
 };
-const MAX_DEPTH = 7;
+const MAX_BACKSLASHES = 7;
 const backslashesBefore = (text, index) => {
 	let depth = 0;
-	while (depth < MAX_DEPTH && text[index - depth - 1] === '\\')
+	while (depth < MAX_BACKSLASHES && text[index - depth - 1] === '\\')
 		depth++;
 	return depth;
 };
@@ -4152,12 +4156,12 @@ const rejectedPeers = (journal) => {
 			/^[^"]*, not ([0-9a-fA-F.:]+)/.exec(text.split('certificate is valid for ', 2)[1] ?? '')?.[1];
 		if (from === undefined)
 			continue;
-		const holder = [
+		const certificateNames = [
 			...text.matchAll(/(?:ip-addresses|dns-names)":\[([^\]]*)\]|(?:IPAddresses|DNSNames) \[([^\]]*)\]/g),
 		]
 			.flatMap(([, json = '', plain = '']) => [...`${json}${plain}`.matchAll(/"([^"]+)"/g)])
 			.map(([, name = '']) => name);
-		found.set(`${from} ${holder.join()}`, { from, holder });
+		found.set(`${from} ${certificateNames.join()}`, { from, holder: certificateNames });
 	}
 	return [...found.values()];
 };
@@ -4565,15 +4569,15 @@ const checkFlag = (version, flag, allFlags = []) => {
 	const worst = rules.find(({ verdict }) => verdict === 'refused') ?? rules[0];
 	if (worst?.verdict === 'refused')
 		return checkFromRule(worst, flag);
-	const absent = version === '' ? undefined : whyFlagUnknown(version, flag);
-	if (absent !== undefined)
-		return objection('refused', absent);
+	const whyUnknown = version === '' ? undefined : whyFlagUnknown(version, flag);
+	if (whyUnknown !== undefined)
+		return objection('refused', whyUnknown);
 	if (worst !== undefined)
 		return checkFromRule(worst, flag);
-	const later = removalFor(flag);
-	return later === undefined || !acceptsReplacement(version, later.instead)
+	const futureRemoval = removalFor(flag);
+	return futureRemoval === undefined || !acceptsReplacement(version, futureRemoval.instead)
 		? undefined
-		: objection('warned', `was removed in ${later.since}: use ${later.instead} instead`);
+		: objection('warned', `was removed in ${futureRemoval.since}: use ${futureRemoval.instead} instead`);
 };
 const checkFromRule = ({ verdict, clause, fix, appliesTo }, { name, value }) => ({
 	verdict,
@@ -4674,16 +4678,16 @@ const readMetricsUrl = (url) => {
 const isWildcardUrl = ({ host }) => host === '0.0.0.0' || host === '[::]';
 const isLoopbackMetricsUrl = ({ host }) => host.startsWith('127.') || host === '[::1]';
 const coversLoopback = (url, port = METRICS_PORT) => {
-	const read = readMetricsUrl(url);
-	return (read?.scheme === 'http' &&
-		read.port === port &&
-		(isWildcardUrl(read) || ['127.0.0.1', 'localhost'].includes(read.host)));
+	const parts = readMetricsUrl(url);
+	return (parts?.scheme === 'http' &&
+		parts.port === port &&
+		(isWildcardUrl(parts) || ['127.0.0.1', 'localhost'].includes(parts.host)));
 };
 const listenMetricsUrls = ({ etcd }, member) => {
 	const address = /^https:\/\/(.*):\d+$/.exec((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .localUrl */ .xU)(member, member.clientUrl))?.[1] ?? '';
 	const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(OWN_ADDRESS, address));
-	const covered = urls.some((url) => coversLoopback(url, etcd.metricsPort));
-	return [...new Set(covered ? urls : [metricsUrlAt(etcd.metricsPort), ...urls])].join(',');
+	const isCovered = urls.some((url) => coversLoopback(url, etcd.metricsPort));
+	return [...new Set(isCovered ? urls : [metricsUrlAt(etcd.metricsPort), ...urls])].join(',');
 };
 const metricsPorts = ({ metricsUrls = [], metricsPort = METRICS_PORT, }) => [
 	...new Set([metricsPort, ...metricsUrls.flatMap((url) => readMetricsUrl(url)?.port ?? [])]),
@@ -4738,11 +4742,11 @@ const memberFlags = (desired, member, options = {}) => {
 	limitPeerPort(desired, args);
 	// The list below always sets this flag.
 	args.delete('client-cert-auth');
-	const kept = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]));
-	const token = kept.get(TOKEN_FLAG) ?? etcd.clusterToken;
+	const keptValues = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]));
+	const token = keptValues.get(TOKEN_FLAG) ?? etcd.clusterToken;
 	// Our values would change a cluster that has run with etcd's own, for example by compacting its history.
-	const tuning = TUNING.filter(({ name }) => inherited === undefined || args.has(name)).map(({ name, value }) => ({ name, value: args.get(name) ?? kept.get(name) ?? value }));
-	const tuned = new Set(TUNING.map(({ name }) => name));
+	const tuning = TUNING.filter(({ name }) => inherited === undefined || args.has(name)).map(({ name, value }) => ({ name, value: args.get(name) ?? keptValues.get(name) ?? value }));
+	const tuningNames = new Set(TUNING.map(({ name }) => name));
 	const flags = [
 		{ name: 'name', value: member.name },
 		{ name: 'cert-file', value: paths.serverCertificate },
@@ -4770,7 +4774,7 @@ const memberFlags = (desired, member, options = {}) => {
 		{ name: 'client-cert-auth', value: 'true' },
 		{ name: 'peer-client-cert-auth', value: 'true' },
 		{ name: 'listen-metrics-urls', value: listenMetricsUrls(desired, member) },
-		...[...args].filter(([name]) => !tuned.has(name)).map(([name, value]) => ({ name, value })),
+		...[...args].filter(([name]) => !tuningNames.has(name)).map(([name, value]) => ({ name, value })),
 	];
 	return flags.map(({ name, value }) => ({ name, value: options.kept?.get(name) ?? value }));
 };
@@ -5077,15 +5081,15 @@ const successorOf = (flag) => {
 	// The levels of single packages cannot be expressed as one level.
 	if (flag.name === 'log-package-levels')
 		return undefined;
-	const [, name, fixed] = /^--([a-z\d-]+)(?:=(.+))?$/.exec((0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__/* .findRemoval */ .WH)(flag.name)?.instead ?? '') ?? [];
+	const [, name, fixedValue] = /^--([a-z\d-]+)(?:=(.+))?$/.exec((0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__/* .findRemoval */ .WH)(flag.name)?.instead ?? '') ?? [];
 	if (name === undefined)
 		return undefined;
-	if (fixed === undefined)
+	if (fixedValue === undefined)
 		return { name, value: flag.value };
 	const value = (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .canonicalValue */ .ij)(flag);
 	if (name === GATES)
-		return { name, value: `${gateName(fixed)}=${value}` };
-	return value === 'false' ? undefined : { name, value: fixed };
+		return { name, value: `${gateName(fixedValue)}=${value}` };
+	return value === 'false' ? undefined : { name, value: fixedValue };
 };
 const gateName = (gate) => gate.split('=')[0]?.trim() ?? '';
 const isAlreadySetIn = (flags, flag) => flags.some(({ name, value }) => name === flag.name && (name !== GATES || value.split(',').map(gateName).includes(gateName(flag.value))));
@@ -5241,8 +5245,8 @@ const BAD_RELEASES = [
 	},
 ];
 const oldLogObstacle = ({ oldLog }, release) => {
-	const [version, reads] = [release, oldLog?.readSince ?? ''].map(_cluster_version_js__WEBPACK_IMPORTED_MODULE_0__/* .parseVersion */ .ot);
-	return version !== undefined && reads !== undefined && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_0__/* .compareVersions */ .Zy)(version, reads) >= 0
+	const [version, firstReader] = [release, oldLog?.readSince ?? ''].map(_cluster_version_js__WEBPACK_IMPORTED_MODULE_0__/* .parseVersion */ .ot);
+	return version !== undefined && firstReader !== undefined && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_0__/* .compareVersions */ .Zy)(version, firstReader) >= 0
 		? undefined
 		: oldLog;
 };
@@ -5287,8 +5291,8 @@ const checkDowngrade = ({ to, allowDowngrade }, members) => {
 	if (hop !== undefined && hop.from !== target) {
 		return refuseUpgrade(`etcd is downgraded one minor version at a time, and ${from} to ${target} skips ${hop.from}`, `downgrade to ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.from] ?? hop.from} first${allowDowngrade ? '' : ', with allow-downgrade set to true'}`);
 	}
-	const ready = members.every(({ storageVersion = '', downgradeTo = '' }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(storageVersion) === target && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgradeTo) === target);
-	if (ready) {
+	const isDataReady = members.every(({ storageVersion = '', downgradeTo = '' }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(storageVersion) === target && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgradeTo) === target);
+	if (isDataReady) {
 		const notes = [`a downgrade to ${target} is enabled, and the data is ready for it`];
 		return { ok: true, minor: false, notes };
 	}
@@ -5317,9 +5321,10 @@ const pathBetween = (from, to) => {
 		const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find((candidate) => candidate.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(at));
 		if (hop === undefined || isNewerRelease(at, to))
 			return [];
-		const stop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.from] ?? hop.recommendedFrom;
-		if (isNewerRelease(hop.minimumFrom, at) || (isNewerRelease(hop.recommendedFrom, at) && isPinned(stop)))
-			path.push(stop);
+		const bestPatch = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.from] ?? hop.recommendedFrom;
+		if (isNewerRelease(hop.minimumFrom, at) ||
+			(isNewerRelease(hop.recommendedFrom, at) && isPinned(bestPatch)))
+			path.push(bestPatch);
 		if (hop.to !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to))
 			path.push(_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.to] ?? hop.minimumTo);
 		else
@@ -5374,62 +5379,62 @@ const UPDATE_PATCH_FIRST = `deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_
 const memberNames = (facts) => facts.map(({ member }) => member).join(', ');
 const checkUpgrade = (request) => {
 	const { to, flags } = request;
-	const known = request.from.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(version) !== undefined);
-	const [oldest] = [...known].sort((a, b) => compareReleases(a.version, b.version));
+	const members = request.from.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(version) !== undefined);
+	const [oldest] = [...members].sort((a, b) => compareReleases(a.version, b.version));
 	if (oldest === undefined) {
 		return refuseUpgrade('no member reports its version', 'bring up a member that does, then run again');
 	}
 	const [clause] = (0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .unknownFlags */ .kX)(to, flags);
 	if (clause !== undefined)
 		return { ...refuseUpgrade(`etcd ${to} ${clause}`, 'correct that flag in etcd-args'), setsFlags: [] };
-	const downgrading = known.find(({ downgradeTo = '' }) => downgradeTo !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgradeTo) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to));
+	const downgrading = members.find(({ downgradeTo = '' }) => downgradeTo !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgradeTo) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to));
 	if (downgrading?.downgradeTo !== undefined) {
 		return refuseUpgrade(`a downgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgrading.downgradeTo)} is enabled in etcd, and the cluster stays at that version until the downgrade is cancelled`, `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl downgrade cancel`} or set version to a release of ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgrading.downgradeTo)}`);
 	}
-	const changing = known.filter(({ version }) => version !== to);
+	const changing = members.filter(({ version }) => version !== to);
 	if (changing.length === 0)
 		return { ok: true, minor: false, notes: [] };
-	const bad = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BAD_RELEASES */ .R3.find(({ first, last }) => compareReleases(first, to) <= 0 && compareReleases(to, last) <= 0);
-	if (bad?.refused === true) {
-		return refuseWithPath(`etcd ${to} ${bad.why}`, pathBetween(oldest.version, _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)] ?? to));
+	const badRange = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BAD_RELEASES */ .R3.find(({ first, last }) => compareReleases(first, to) <= 0 && compareReleases(to, last) <= 0);
+	if (badRange?.refused === true) {
+		return refuseWithPath(`etcd ${to} ${badRange.why}`, pathBetween(oldest.version, _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)] ?? to));
 	}
 	const check = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(oldest.version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)
-		? checkPatchChange(known, to)
+		? checkPatchChange(members, to)
 		: compareReleases(oldest.version, to) > 0
-			? checkDowngrade(request, known)
-			: checkMinorUpgrade(request, known, oldest.version);
-	if (!check.ok || bad === undefined)
+			? checkDowngrade(request, members)
+			: checkMinorUpgrade(request, members, oldest.version);
+	if (!check.ok || badRange === undefined)
 		return check;
-	return { ...check, notes: [...check.notes, `etcd ${to} ${bad.why}`] };
+	return { ...check, notes: [...check.notes, `etcd ${to} ${badRange.why}`] };
 };
-const checkPatchChange = (known, to) => {
-	const ahead = known.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to));
-	const answersOnOldMinor = known.some((member) => !ahead.includes(member) && member.storageVersion !== undefined);
-	const unready = ahead.find(({ storageVersion = '' }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareMinors */ .I2)(storageVersion, to) > 0);
-	if (unready !== undefined && !answersOnOldMinor) {
-		const early = known.filter((member) => !ahead.includes(member));
+const checkPatchChange = (members, to) => {
+	const onNewerMinor = members.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to));
+	const answersOnOldMinor = members.some((member) => !onNewerMinor.includes(member) && member.storageVersion !== undefined);
+	const withNewerData = onNewerMinor.find(({ storageVersion = '' }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareMinors */ .I2)(storageVersion, to) > 0);
+	if (withNewerData !== undefined && !answersOnOldMinor) {
+		const onOldMinor = members.filter((member) => !onNewerMinor.includes(member));
 		return {
-			...refuseUpgrade(`${memberNames(early)} cannot start on ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)}, because the data has the format of ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(unready.version)}`, `first deploy ${unready.version}, then downgrade with allow-downgrade set to true`),
-			advice: { set: { version: unready.version }, isFirst: true },
+			...refuseUpgrade(`${memberNames(onOldMinor)} cannot start on ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)}, because the data has the format of ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(withNewerData.version)}`, `first deploy ${withNewerData.version}, then downgrade with allow-downgrade set to true`),
+			advice: { set: { version: withNewerData.version }, isFirst: true },
 		};
 	}
-	const changing = known.filter(({ keepsVersion }) => !keepsVersion);
-	const newer = changing.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to) && compareReleases(version, to) > 0);
+	const changing = members.filter(({ keepsVersion }) => !keepsVersion);
+	const onNewerPatch = changing.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to) && compareReleases(version, to) > 0);
 	const notes = [
-		...ahead
+		...onNewerMinor
 			.filter((member) => changing.includes(member))
 			.map(({ member, version }) => `${member} is downgraded from ${version}, which etcd allows only while another member still runs ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)}`),
-		...(newer.length === 0
+		...(onNewerPatch.length === 0
 			? []
 			: [
-				`${newer.map(({ member }) => member).join(', ')} ${newer.length === 1 ? 'is' : 'are'} downgraded from ${[
-					...new Set(newer.map(({ version }) => version)),
+				`${onNewerPatch.map(({ member }) => member).join(', ')} ${onNewerPatch.length === 1 ? 'is' : 'are'} downgraded from ${[
+					...new Set(onNewerPatch.map(({ version }) => version)),
 				].join(', ')} to ${to}: fixes made in between are lost`,
 			]),
 	];
 	return { ok: true, minor: false, notes };
 };
-const checkMinorUpgrade = ({ to, facts = {} }, known, oldest) => {
+const checkMinorUpgrade = ({ to, facts = {} }, members, oldest) => {
 	const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find(({ from }) => from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(oldest));
 	const path = pathBetween(oldest, to);
 	if (hop === undefined) {
@@ -5438,10 +5443,10 @@ const checkMinorUpgrade = ({ to, facts = {} }, known, oldest) => {
 	if (hop.to !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)) {
 		return refuseWithPath(`etcd is upgraded one minor version at a time, and ${oldest} to ${to} skips ${hop.to}`, path);
 	}
-	const old = known.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) === hop.from);
-	const below = old.filter(({ version }) => compareReleases(version, hop.minimumFrom) < 0);
-	if (below.length > 0) {
-		return refuseWithPath(`${below.map(({ member, version }) => `${member} runs ${version}`).join(', ')}, and ${hop.to} accepts members only from ` +
+	const old = members.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) === hop.from);
+	const tooOld = old.filter(({ version }) => compareReleases(version, hop.minimumFrom) < 0);
+	if (tooOld.length > 0) {
+		return refuseWithPath(`${tooOld.map(({ member, version }) => `${member} runs ${version}`).join(', ')}, and ${hop.to} accepts members only from ` +
 			`${hop.minimumFrom} on: ${hop.why}`, path);
 	}
 	if (compareReleases(to, hop.minimumTo) < 0) {
@@ -5550,7 +5555,7 @@ const isNestedTooDeeply = (text) => {
 	}
 	return NESTED_ITEMS.test(text);
 };
-const flattenSettings = (document, map, group = false) => map.items
+const flattenSettings = (document, map, isNested = false) => map.items
 	.map(({ key, value }) => [scalarText(key), (0,_yaml_js__WEBPACK_IMPORTED_MODULE_0__/* .yaml */ .o)().isAlias(value) ? value.resolve(document) : value])
 	.sort(([one = ''], [other = '']) => (one < other ? -1 : one > other ? 1 : 0))
 	.flatMap(([key, value]) => {
@@ -5558,7 +5563,7 @@ const flattenSettings = (document, map, group = false) => map.items
 	if (name === undefined)
 		return [];
 	if ((0,_yaml_js__WEBPACK_IMPORTED_MODULE_0__/* .yaml */ .o)().isMap(value)) {
-		if (group)
+		if (isNested)
 			return [];
 		return flattenSettings(document, value, true).map(([inner, text]) => [`${name}.${inner}`, text]);
 	}
@@ -5836,16 +5841,16 @@ const matchesNoProxy = (rule, { address, port }) => {
 	const network = makeNetwork(start, Number(bits));
 	if (network) {
 		// The largest IPv6 networks contain all mapped IPv4 addresses, but Go does not match those.
-		const isSix = (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIPv6)(start) && Number(bits) < MAPPED_BITS;
-		return containsAddress(network, address) && !(isSix && containsAddress(allOfIpv4(), address));
+		const coversMappedIpv4 = (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIPv6)(start) && Number(bits) < MAPPED_BITS;
+		return containsAddress(network, address) && !(coversMappedIpv4 && containsAddress(allOfIpv4(), address));
 	}
-	const [, bracketed, bare, wanted = ''] = HOST_AND_PORT.exec(text) ?? [];
+	const [, bracketed, bare, rulePort = ''] = HOST_AND_PORT.exec(text) ?? [];
 	const host = bracketed ?? bare ?? text;
-	if (host === '' || (wanted !== '' && wanted !== String(port)))
+	if (host === '' || (rulePort !== '' && rulePort !== String(port)))
 		return false;
-	const one = makeNetwork(host);
-	if (one || (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)(address) !== 0)
-		return one !== undefined && containsAddress(one, address);
+	const ruleAddress = makeNetwork(host);
+	if (ruleAddress || (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)(address) !== 0)
+		return ruleAddress !== undefined && containsAddress(ruleAddress, address);
 	const domain = host.replace(/^\*(?=\.)/, '');
 	const name = address.toLowerCase();
 	return domain.startsWith('.') ? name.endsWith(domain) : name === domain || name.endsWith(`.${domain}`);
@@ -5917,23 +5922,23 @@ const misadvertisedUrls = (settings) => socketsIn((0,_cluster_desired_js__WEBPAC
 });
 const servesClientsWithTls = (settings) => socketsOf(settings, 'listen-client-urls').some(({ isPlain }) => !isPlain);
 const isEveryAddress = (address) => ['', '0.0.0.0', '::'].includes(address);
-const matchesListenAddress = (named, { address, port }) => {
-	if (named.port !== port)
+const matchesListenAddress = (configured, { address, port }) => {
+	if (configured.port !== port)
 		return false;
-	if (isEveryAddress(named.address))
+	if (isEveryAddress(configured.address))
 		return isEveryAddress(address);
-	if (named.address === 'localhost')
+	if (configured.address === 'localhost')
 		return (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .isLoopbackAddress */ .Ow)(address);
-	return named.address === address || !(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .isIpAddress */ .oX)(named.address);
+	return configured.address === address || !(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .isIpAddress */ .oX)(configured.address);
 };
 const describeSocket = ({ address, port }) => `${address.includes(':') ? `[${address}]` : address}:${port}`;
 const checkSockets = (settings, sockets) => {
-	const named = Object.entries(LISTENERS).flatMap(([flag, fallback]) => socketsIn(((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(settings, flag) ?? '') || fallback).map((socket) => ({ ...socket, flag })));
+	const configured = Object.entries(LISTENERS).flatMap(([flag, fallback]) => socketsIn(((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(settings, flag) ?? '') || fallback).map((socket) => ({ ...socket, flag })));
 	// The kernel chooses a port for 0.
-	if (sockets === undefined || named.some(({ port }) => !port))
+	if (sockets === undefined || configured.some(({ port }) => !port))
 		return { mismatches: [], unchecked: ['at which addresses it listens'] };
-	const surplus = sockets.filter((socket) => !named.some((one) => matchesListenAddress(one, socket)));
-	const missing = named.filter((one) => !sockets.some((socket) => matchesListenAddress(one, socket)));
+	const surplus = sockets.filter((socket) => !configured.some((one) => matchesListenAddress(one, socket)));
+	const missing = configured.filter((one) => !sockets.some((socket) => matchesListenAddress(one, socket)));
 	const mismatches = [
 		...surplus.map((socket) => ({
 			kind: 'port-still-open',
@@ -6082,21 +6087,21 @@ const hasOnlyPublicSettings = (line) => {
 	return given.length > 0 && given.every(({ name }) => PUBLIC_SETTINGS.includes(name));
 };
 const redactUnitLines = (lines) => {
-	// Tracks the setting that the next line continues. A comment may be a setting that was commented out.
-	const open = { setting: '', comment: '' };
+	// The key that the next line continues. Comments are tracked apart: they may be commented-out settings.
+	const openKeys = { setting: '', comment: '' };
 	return lines.map((line) => {
 		const blanks = line.length - line.trimStart().length;
 		const lead = line.slice(0, /^[#;]/.test(line.slice(blanks)) ? blanks + 1 : blanks);
 		const text = line.slice(lead.length);
 		const kind = lead.trim() === '' ? 'setting' : 'comment';
-		const before = open[kind];
-		const [, head = '', name = ''] = before === '' ? (/^(\s*([A-Za-z]+)\s*=\s*)/.exec(text) ?? []) : [];
-		const key = before || name;
-		open[kind] = /\\\r?$/.test(text) ? key : '';
+		const continuedKey = openKeys[kind];
+		const [, head = '', name = ''] = continuedKey === '' ? (/^(\s*([A-Za-z]+)\s*=\s*)/.exec(text) ?? []) : [];
+		const key = continuedKey || name;
+		openKeys[kind] = /\\\r?$/.test(text) ? key : '';
 		const value = text.slice(head.length);
 		if (key === '' || value === '')
 			return line;
-		return lead + head + (before === '' ? redactValue(key, value) : redactContinuation(key, value));
+		return lead + head + (continuedKey === '' ? redactValue(key, value) : redactContinuation(key, value));
 	});
 };
 const redactContinuation = (key, value) => SECRET_SETTING.test(key) || COMMAND.test(key) ? redactLine(value) : redactText(value);
@@ -6153,13 +6158,13 @@ const resolveSettings = (sources) => {
 	if (configSetting === undefined)
 		return buildSettings(sources, given, undefined);
 	const { value: path = 'its config file' } = configSetting;
-	const keys = sources
+	const configSettings = sources
 		.readConfig?.(path)
 		?.map((key) => ({ ...key, from: 'config file', source: path }));
-	return buildSettings(sources, keys ?? (sources.ignoresUnreadConfig ? given : []), {
+	return buildSettings(sources, configSettings ?? (sources.ignoresUnreadConfig ? given : []), {
 		path: resolvePath(sources.folder, path),
 		source: configSetting.from === 'variable' ? `${path} (${configSetting.source})` : path,
-		isRead: keys !== undefined,
+		isRead: configSettings !== undefined,
 	});
 };
 const buildSettings = ({ argv, folder }, given, configFile) => {
@@ -6307,9 +6312,9 @@ const atAddressIn = (settings, member) => {
 		return member;
 	if (isAtAddressesOf(settings, member))
 		return member;
-	const first = (...flags) => settings.urls(...flags).find((url) => !WILDCARD_ADDRESSES.includes(hostAndPort(url)?.host ?? '0.0.0.0'));
-	const clientUrl = first('advertise-client-urls', 'listen-client-urls') ?? member.clientUrl;
-	const peerUrl = first('initial-advertise-peer-urls', 'listen-peer-urls') ?? member.peerUrl;
+	const firstUrl = (...flags) => settings.urls(...flags).find((url) => !WILDCARD_ADDRESSES.includes(hostAndPort(url)?.host ?? '0.0.0.0'));
+	const clientUrl = firstUrl('advertise-client-urls', 'listen-client-urls') ?? member.clientUrl;
+	const peerUrl = firstUrl('initial-advertise-peer-urls', 'listen-peer-urls') ?? member.peerUrl;
 	return { ...member, address: hostAndPort(clientUrl)?.host ?? member.address, clientUrl, peerUrl };
 };
 const hostAndPort = (url) => {
@@ -6414,12 +6419,12 @@ const tlsEdits = (settings, request, keepsLoopback = false) => {
 		]);
 		return { name, value: [...new Set(urls)].join(',') };
 	};
-	const closes = step === 'close';
+	const closesPlain = step === 'close';
 	const forClients = [
-		edit('listen-client-urls', (url) => !closes || (keepsLoopback && isOnLoopback(url))),
+		edit('listen-client-urls', (url) => !closesPlain || (keepsLoopback && isOnLoopback(url))),
 		// Patroni and clients with auto-sync follow the advertised URLs, even if they have no certificate yet.
 		// The flag is always set, because etcd does not start with listeners and no advertised URL.
-		edit('advertise-client-urls', () => !closes, closes),
+		edit('advertise-client-urls', () => !closesPlain, closesPlain),
 	];
 	const forPeers = [edit('listen-peer-urls', () => false), edit('initial-advertise-peer-urls', () => false)];
 	return [
@@ -6694,14 +6699,14 @@ const authenticationInDatabase = (lines) => {
 const knownMembers = (lines, ownId, moves = []) => {
 	const bucket = readDatabase(lines);
 	const rows = moves.reduce(withMove, [...(bucket('members')?.values() ?? [])].flatMap(parseMemberRow));
-	const state = bucket('meta')?.get('confState');
-	const configuration = state === undefined ? [] : parseConfState(state);
+	const confState = bucket('meta')?.get('confState');
+	const configuration = confState === undefined ? [] : parseConfState(confState);
 	const members = configuration.flatMap((entry) => {
 		const row = rows.find(({ id }) => id === entry.id);
 		return row === undefined ? [] : [{ ...row, ...entry }];
 	});
-	const isCurrent = members.some(({ id }) => id === ownId) && members.length === configuration.length;
-	if (!isCurrent)
+	const isConfigValid = members.some(({ id }) => id === ownId) && members.length === configuration.length;
+	if (!isConfigValid)
 		return { rows, members: rows, perhaps: [] };
 	const isKnown = (row) => members.some(({ id, peerUrls }) => id === row.id || peerUrls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .hasPeerUrl */ .Wc)(row, url)));
 	return { rows, members: nameStartedMembers(members, rows), perhaps: rows.filter((row) => !isKnown(row)) };
@@ -7035,8 +7040,8 @@ const recordsInWalTail = (tail) => {
 		if (size <= 0)
 			continue;
 		const next = at + 8 + Math.ceil(size / 8) * 8;
-		const reaches = chained.has(next) || next === last || (next < last && recordSizeAt(tail, next) === 0);
-		const record = reaches ? decodeRecord(tail.subarray(at + 8, at + 8 + size)) : undefined;
+		const reachesEnd = chained.has(next) || next === last || (next < last && recordSizeAt(tail, next) === 0);
+		const record = reachesEnd ? decodeRecord(tail.subarray(at + 8, at + 8 + size)) : undefined;
 		if (record === undefined)
 			continue;
 		chained.set(at, { next, ...record });
@@ -7182,30 +7187,30 @@ const firstNonFlagIndex = ({ args }) => {
 	return at < 0 ? args.length : at;
 };
 const execStartFlags = (start, line) => {
-	const running = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .parseFlags */ .bQ)(start.argv ?? []);
-	const inEffect = parseStartLine(start.units);
+	const processFlags = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .parseFlags */ .bQ)(start.argv ?? []);
+	const currentLine = parseStartLine(start.units);
 	const valuesOf = (flag) => {
 		const isThisFlag = ({ name }) => name === flag;
-		const words = inEffect.args.filter(isThisFlag);
-		const values = [...(running.get(`--${flag}`) ?? [])];
-		const at = inEffect.args.slice(0, firstNonFlagIndex(inEffect)).filter(isThisFlag).length;
-		const expanded = values.splice(at, Math.max(values.length - words.length, 0));
+		const unitArgs = currentLine.args.filter(isThisFlag);
+		const values = [...(processFlags.get(`--${flag}`) ?? [])];
+		const expansionStart = currentLine.args.slice(0, firstNonFlagIndex(currentLine)).filter(isThisFlag).length;
+		const expanded = values.splice(expansionStart, Math.max(values.length - unitArgs.length, 0));
 		return {
 			expanded,
-			unwritten: values[words.findLastIndex(({ value }) => value === undefined)] ?? values[0],
+			unwritten: values[unitArgs.findLastIndex(({ value }) => value === undefined)] ?? values[0],
 		};
 	};
 	const mayHaveExpansions = line.program === '' || line.args.some(({ name }) => name === '');
 	const source = line.path;
-	const expanded = [...running.keys()]
+	const expanded = [...processFlags.keys()]
 		.filter((flag) => mayHaveExpansions && !(0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .isPositional */ .jA)(flag))
 		.map((flag) => flag.slice(2))
 		.flatMap((name) => valuesOf(name).expanded.map((value) => ({ name, value, source, from: 'expansion' })));
-	const written = (args) => args
+	const toSettings = (args) => args
 		.filter(({ name }) => name !== '')
 		.map(({ name, value = valuesOf(name).unwritten }) => ({ name, value, source, from: 'flag' }));
 	const at = firstNonFlagIndex(line);
-	return [...written(line.args.slice(0, at)), ...expanded, ...written(line.args.slice(at))];
+	return [...toSettings(line.args.slice(0, at)), ...expanded, ...toSettings(line.args.slice(at))];
 };
 const foreignSettings = (start, { units, configs = [] } = start) => {
 	const line = parseStartLine(units);
@@ -7306,8 +7311,8 @@ const startSettings = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .m
 	const variables = [...values].map(([name, value]) => ({ name, value, source: name }));
 	if (config !== undefined) {
 		// The host has found the file, even if the command line shows it only through an unknown variable.
-		const named = [argv[0] ?? '', `--config-file=${config.path}`];
-		return (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .resolveSettings */ .Mo)({ argv: named, folder, readConfig: () => (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .settingsInConfig */ .P5)(config) });
+		const configArgv = [argv[0] ?? '', `--config-file=${config.path}`];
+		return (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .resolveSettings */ .Mo)({ argv: configArgv, folder, readConfig: () => (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .settingsInConfig */ .P5)(config) });
 	}
 	// If no config file could be read, flags and variables are at least a hint.
 	return (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .resolveSettings */ .Mo)({ argv, variables, folder, ignoresUnreadConfig: true });
@@ -7460,8 +7465,8 @@ const PLAIN = /^[A-Za-z0-9_@:/.,=+[\]-]+$/;
 const quoteArgument = (text) => quoteWord(text.replaceAll('$', '$$$$'));
 const quoteBinaryPath = (path) => quoteWord(path);
 const quoteWord = (text) => {
-	const specified = quotePath(text);
-	return PLAIN.test(specified) ? specified : `"${[...specified].map(escapeCharacter).join('')}"`;
+	const escaped = quotePath(text);
+	return PLAIN.test(escaped) ? escaped : `"${[...escaped].map(escapeCharacter).join('')}"`;
 };
 const quotePath = (path) => path.replaceAll('%', '%%');
 const escapeCharacter = (character) => {
@@ -7789,10 +7794,10 @@ const INTEGER_UNITS = [
 const checkInteger = ({ name, value }) => {
 	const [min, max] = RANGES.get(name.replace(/^experimental-/, '')) ?? UNSIGNED;
 	const isInRange = (number) => number >= min && number <= max;
-	const inRange = `use a number from ${min} to ${max}`;
+	const rangeAdvice = `use a number from ${min} to ${max}`;
 	const parsed = (0,go_syntax/* parseGoInteger */.AJ)(value);
 	if (parsed !== undefined && !isInRange(parsed))
-		return { problem: 'is out of range', next: inRange };
+		return { problem: 'is out of range', next: rangeAdvice };
 	// strconv.ParseUint accepts no sign.
 	if (parsed !== undefined)
 		return min >= 0n && /^[+-]/.test(value)
@@ -7806,7 +7811,7 @@ const checkInteger = ({ name, value }) => {
 		: `is not a whole number${unit === undefined ? '' : ` of ${unit}`}`;
 	if (!Number.isSafeInteger(intended))
 		return { problem, next: 'use only digits' };
-	return { problem, next: isInRange(intended) ? `use ${intended}` : inRange };
+	return { problem, next: isInRange(intended) ? `use ${intended}` : rangeAdvice };
 };
 const durationAdvice = (value) => {
 	if (/^\d{1,6}$/.test(value))
@@ -8043,7 +8048,7 @@ const STRING_CHECKS = new Map(Object.entries({
 
 const conflictIf = (applies, flags, problem, next) => (applies ? [{ flags, problem, next }] : []);
 const isFlagOn = ({ get }, name) => (0,go_syntax/* parseGoBoolean */.aH)(get(name, 'false') ?? '');
-const fiveHeartbeats = ({ get, names }) => {
+const needsFiveHeartbeats = ({ get, names }) => {
 	const heartbeat = (0,go_syntax/* parseGoInteger */.AJ)(get('heartbeat-interval', '100') ?? '');
 	const election = (0,go_syntax/* parseGoInteger */.AJ)(get('election-timeout', '1000') ?? '');
 	if (heartbeat === undefined || election === undefined || 5n * heartbeat <= election)
@@ -8085,14 +8090,14 @@ const PERSIST = `${CHECKPOINT}-persist`;
 const persistNeedsCheckpoint = (context) => {
 	const { get, names } = context;
 	const gates = new Map(gateEntries(get(upgrade_flags/* GATES */.JH) ?? ''));
-	const stateOf = (gate, flag) => {
+	const isEnabled = (gate, flag) => {
 		if (names.includes(flag))
 			return isFlagOn(context, flag);
 		const isKnown = get(flag) !== undefined && get(upgrade_flags/* GATES */.JH) !== undefined;
 		return gates.get(gate) ?? (isKnown ? gates.get('AllAlpha') === true : undefined);
 	};
-	const isGate = !names.includes(PERSIST);
-	return conflictIf(stateOf('LeaseCheckpointPersist', PERSIST) && stateOf('LeaseCheckpoint', CHECKPOINT) === false, isGate ? [upgrade_flags/* GATES */.JH, CHECKPOINT] : [PERSIST, CHECKPOINT, upgrade_flags/* GATES */.JH], 'persists lease checkpoints, which are disabled', `also set ${isGate ? 'LeaseCheckpoint' : `--${CHECKPOINT}`}=true`);
+	const isSetByGate = !names.includes(PERSIST);
+	return conflictIf(isEnabled('LeaseCheckpointPersist', PERSIST) && isEnabled('LeaseCheckpoint', CHECKPOINT) === false, isSetByGate ? [upgrade_flags/* GATES */.JH, CHECKPOINT] : [PERSIST, CHECKPOINT, upgrade_flags/* GATES */.JH], 'persists lease checkpoints, which are disabled', `also set ${isSetByGate ? 'LeaseCheckpoint' : `--${CHECKPOINT}`}=true`);
 };
 const mentionsGate = ({ get, usesFlags }, gate) => {
 	const gates = get(upgrade_flags/* GATES */.JH) ?? '';
@@ -8170,7 +8175,7 @@ const logRotation = (context) => {
 	];
 };
 const COMBINATIONS = [
-	fiveHeartbeats,
+	needsFiveHeartbeats,
 	onlyTls13,
 	http2CipherSuite,
 	onePeerFilter,
@@ -8215,13 +8220,13 @@ const findRejected = (settings, { isComplete, ...scope }) => {
 			return given.has(name) || !isComplete ? given.get(name) : fallback;
 		},
 	});
-	const all = contextWithout([]);
+	const fullContext = contextWithout([]);
 	const invalid = [...given].flatMap(([name, value]) => {
-		const objection = value === undefined ? undefined : checkFlagValue({ name, value }, all);
+		const objection = value === undefined ? undefined : checkFlagValue({ name, value }, fullContext);
 		return objection ? [{ ...objection, flags: [name] }] : [];
 	});
-	const valid = contextWithout(invalid.map(({ flags }) => flags[0]));
-	return [...invalid, ...COMBINATIONS.flatMap((rule) => rule(valid))].map(({ flags, problem, next }) => ({
+	const validContext = contextWithout(invalid.map(({ flags }) => flags[0]));
+	return [...invalid, ...COMBINATIONS.flatMap((rule) => rule(validContext))].map(({ flags, problem, next }) => ({
 		flags,
 		problem: (0,src_text/* visibleLine */.P8)(problem),
 		next: (0,src_text/* visibleLine */.P8)(next),
@@ -8376,10 +8381,10 @@ const ignoreInGit = async (directory, patterns, warn) => {
 
 
 const raisedAlarms = ({ endpoints, members, alarms = [] }) => {
-	const own = endpoints.flatMap(({ name, endpoint, memberId, alarms: raised }) => raised.map((alarm) => ({ by: name || endpoint, memberId, alarm })));
+	const ofEndpoints = endpoints.flatMap(({ name, endpoint, memberId, alarms: raised }) => raised.map((alarm) => ({ by: name || endpoint, memberId, alarm })));
 	const others = alarms.filter(({ memberId }) => memberId === '' || !endpoints.some((checked) => checked.memberId === memberId));
 	const raiserName = ({ memberId }) => memberId === '' ? 'the cluster' : members.find(({ id }) => id === memberId)?.name || memberId;
-	return [...own, ...others.map((entry) => ({ by: raiserName(entry), ...entry }))];
+	return [...ofEndpoints, ...others.map((entry) => ({ by: raiserName(entry), ...entry }))];
 };
 const firstDownEndpoint = ({ endpoints }) => endpoints.find(({ down }) => down);
 const memberWithOutdatedRaft = ({ atOdds }) => atOdds?.find(({ works }) => works === 'no')?.member;
@@ -8436,10 +8441,10 @@ const slownessAdvice = (embed = (clause) => clause) => ({
 const rootCauseAdvice = ({ findings }) => {
 	const causes = findings.filter(({ isRootCause }) => isRootCause);
 	const firstCauseFor = (member) => causes.find(({ members }) => members.includes(member));
-	const first = causes.filter((cause, index) => index === 0 ||
+	const firstCauses = causes.filter((cause, index) => index === 0 ||
 		cause.members.length === 0 ||
 		cause.members.some((member) => firstCauseFor(member) === cause));
-	return (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .joinSteps */ .c9)(first);
+	return (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .joinSteps */ .c9)(firstCauses);
 };
 const healthNextStep = (verdict, { queriedFrom }) => {
 	if (verdict.divergence !== undefined)
@@ -8567,14 +8572,14 @@ const outageCauses = ({ members, alarms }, healthCauses, hasRootCause) => {
 			: []),
 	];
 };
-const withStepOfRootCause = (merged, health) => {
-	const parts = merged.members.map((name) => health.find((finding) => diagnosisKind(finding) === merged.kind && finding.members.includes(name) && finding.rootCause));
-	return parts.length > 0 && parts.every((part) => part !== undefined)
-		? { ...merged, next: (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .joinSteps */ .c9)(parts.map(asCause)).next }
+const withRootCauseAdvice = (merged, healthFindings) => {
+	const symptoms = merged.members.map((name) => healthFindings.find((finding) => diagnosisKind(finding) === merged.kind && finding.members.includes(name) && finding.rootCause));
+	return symptoms.length > 0 && symptoms.every((part) => part !== undefined)
+		? { ...merged, next: (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .joinSteps */ .c9)(symptoms.map(asCause)).next }
 		: merged;
 };
 const RAISE_QUOTA_ADVICE = 'raise --quota-backend-bytes (docs/defragmentation.md)';
-const estimateSpaceUsage = ({ database, members }) => {
+const estimateSpaceShares = ({ database, members }) => {
 	const source = members.find(({ name }) => name === database?.member);
 	if (database === undefined || source === undefined)
 		return undefined;
@@ -8591,7 +8596,7 @@ const estimateSpaceUsage = ({ database, members }) => {
 	};
 };
 const adviceWhenFull = (examination) => {
-	const shares = estimateSpaceUsage(examination);
+	const shares = estimateSpaceShares(examination);
 	return shares && (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .isNearQuota */ .Bw)(shares.live, shares.source.quota ?? 0)
 		? `delete keys that are not needed (deletes still work), and only then ${_rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .RECOVER_SPACE_ADVICE */ .zy}; if all are needed, disarm the alarm and ${RAISE_QUOTA_ADVICE}`
 		: _rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .RECOVER_SPACE_ADVICE */ .zy;
@@ -8599,8 +8604,8 @@ const adviceWhenFull = (examination) => {
 const databaseFullCauses = (examination, healthCauses) => {
 	const { members, alarms } = examination;
 	const hasSpaceAlarm = alarms.includes('NOSPACE');
-	const reported = healthCauses.flatMap((one) => (one.kind === 'database-full' ? one.members : []));
-	const full = members.filter(({ name, dbSize = 0, quota = 0 }) => hasSpaceAlarm ? (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .isNearQuota */ .Bw)(dbSize, quota) : reported.includes(name));
+	const warnedMembers = healthCauses.flatMap((one) => (one.kind === 'database-full' ? one.members : []));
+	const full = members.filter(({ name, dbSize = 0, quota = 0 }) => hasSpaceAlarm ? (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .isNearQuota */ .Bw)(dbSize, quota) : warnedMembers.includes(name));
 	if (!hasSpaceAlarm && full.length === 0)
 		return [];
 	const sizes = full.map(({ name, dbSize = 0, quota = 0 }) => `${name} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(dbSize)}${quota > 0 ? ` of ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(quota)}` : ''}`);
@@ -8621,11 +8626,11 @@ const describeCompaction = ({ members, database }) => {
 	const isKnown = members.some(({ autoCompaction }) => autoCompaction !== undefined);
 	const agoMs = lastCompactionAgoMs(members);
 	const when = agoMs === Infinity ? '' : `, ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(agoMs)} ago`;
-	const last = database?.compactedRevision
+	const lastCompaction = database?.compactedRevision
 		? `the last compaction was at revision ${database.compactedRevision} of ${database.revision}${when}`
 		: 'there has been no compaction';
 	const automatic = `auto-compaction is ${setting ?? (isKnown ? 'off' : 'unknown')}`;
-	return database ? `${automatic}, and ${last}` : automatic;
+	return database ? `${automatic}, and ${lastCompaction}` : automatic;
 };
 const lastCompactionAgoMs = (members) => Math.min(...members.map(({ compactedAgoMs = Infinity }) => compactedAgoMs));
 const historyCause = (examination, database, naming) => {
@@ -8653,7 +8658,7 @@ const historyCause = (examination, database, naming) => {
 	};
 };
 const contentCauses = (examination, naming) => {
-	const shares = estimateSpaceUsage(examination);
+	const shares = estimateSpaceShares(examination);
 	if (shares === undefined)
 		return [];
 	const { database, source, live, history } = shares;
@@ -8667,7 +8672,7 @@ const contentCauses = (examination, naming) => {
 		.map((row) => `${describePrefix(row)} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(row.liveBytes)} in ${(0,_format_js__WEBPACK_IMPORTED_MODULE_10__/* .withCommas */ .rX)(row.keys)} ${row.keys === 1 ? 'key' : 'keys'}, ${percentOf(row.liveBytes, liveBytes)} of the live data`);
 	const keys = isTopDominant ? `the keys under ${top.prefix}` : 'live keys';
 	const usage = source.quota ? `, which uses ${percentOf(source.dbSize, source.quota)} of its quota` : '';
-	const large = {
+	const largePrefixCause = {
 		kind: 'large-prefix',
 		members: [],
 		cause: isHalfFull ? `${keys} fill the database` : `${keys} take most of the database${usage}`,
@@ -8675,7 +8680,7 @@ const contentCauses = (examination, naming) => {
 		next: `${isHalfFull ? '' : 'if that size is expected, do nothing; otherwise '}delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'the defrag operation with recover-space: true' : 'a compaction and the defrag operation'}. If all are needed, keep the database below 80 % of its quota, or ${RAISE_QUOTA_ADVICE}`,
 	};
 	return [
-		...((isTopDominant || isHalfFull) && (0,_rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .isLargeShare */ .T4)(live, source) ? [large] : []),
+		...((isTopDominant || isHalfFull) && (0,_rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .isLargeShare */ .T4)(live, source) ? [largePrefixCause] : []),
 		...((0,_rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .isLargeShare */ .T4)(history, source) ? [historyCause(examination, database, naming)] : []),
 	];
 };
@@ -8717,51 +8722,51 @@ const examinationNotes = ({ members, database, windowMs }, healthCauses) => {
 		...(database?.estimates ?? []).map((estimate) => `these are estimates: ${estimate}`),
 	];
 };
-const findCauses = (examination, health, naming = {}) => {
-	const healthCauses = health.map(asCause);
-	const roots = health.filter(({ isRootCause }) => isRootCause).map(asCause);
-	const hasRootCause = (name) => roots.some(({ kind, members }) => kind === 'member-down' && members.includes(name));
+const findCauses = (examination, healthFindings, naming = {}) => {
+	const healthCauses = healthFindings.map(asCause);
+	const rootCauses = healthFindings.filter(({ isRootCause }) => isRootCause).map(asCause);
+	const hasRootCause = (name) => rootCauses.some(({ kind, members }) => kind === 'member-down' && members.includes(name));
 	const merged = [
-		...outageCauses(examination, healthCauses, hasRootCause).map((cause) => withStepOfRootCause(cause, health)),
-		...(roots.some(({ kind }) => kind === 'database-full')
+		...outageCauses(examination, healthCauses, hasRootCause).map((cause) => withRootCauseAdvice(cause, healthFindings)),
+		...(rootCauses.some(({ kind }) => kind === 'database-full')
 			? []
 			: databaseFullCauses(examination, healthCauses)),
 	];
 	const isMerged = ({ kind, members }) => kind === 'member-down' || kind === 'no-leader'
 		? members.length > 0
 		: merged.some((one) => one.kind === kind);
-	const others = (severity) => health
+	const unmergedCauses = (severity) => healthFindings
 		.filter((finding) => finding.severity === severity && !finding.isRootCause)
 		.map(asCause)
 		.filter((cause) => !isMerged(cause));
 	return {
 		findings: [
-			...roots,
+			...rootCauses,
 			...merged,
-			...others('error'),
+			...unmergedCauses('error'),
 			...contentCauses(examination, naming),
 			...leaseCauses(examination, naming),
-			...others('warning'),
+			...unmergedCauses('warning'),
 		],
 		prefixes: examination.database?.prefixes ?? [],
 		notes: examinationNotes(examination, healthCauses),
 		...examination,
 	};
 };
-const allFindings = ({ findings, alarms }, health) => {
-	const errors = [
+const allFindings = ({ findings, alarms }, healthFindings) => {
+	const errorKinds = [
 		'member-down',
 		'no-leader',
 		'corrupt',
 		...(alarms.includes('NOSPACE') ? ['database-full'] : []),
 	];
 	return [
-		...health,
+		...healthFindings,
 		...findings
-			.filter(({ kind }) => !health.some((finding) => diagnosisKind(finding) === kind))
+			.filter(({ kind }) => !healthFindings.some((finding) => diagnosisKind(finding) === kind))
 			.map((cause) => ({
 			...cause,
-			severity: errors.includes(cause.kind) ? 'error' : 'warning',
+			severity: errorKinds.includes(cause.kind) ? 'error' : 'warning',
 		})),
 	];
 };
@@ -8807,15 +8812,15 @@ const expiryProblem = (pems, { caPem, issuerPem = caPem, renewBeforeMs, caChange
 	const days = (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__/* .daysUntil */ .AQ)(first.notAfter, now);
 	if (days * _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .DAY_MS */ .sO >= renewBeforeMs)
 		return undefined;
-	const expires = days < 0 ? `expired at ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTimestamp */ .Ey)(first.notAfter)}` : `expires in ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(days, 'day')}`;
+	const expiryClause = days < 0 ? `expired at ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTimestamp */ .Ey)(first.notAfter)}` : `expires in ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(days, 'day')}`;
 	const directory = pems.find(({ selfMadeIn }) => selfMadeIn)?.selfMadeIn;
 	if (directory !== undefined)
 		return {
-			cause: `a certificate that etcd has made itself ${expires}, and etcd does not renew it`,
+			cause: `a certificate that etcd has made itself ${expiryClause}, and etcd does not renew it`,
 			next: `on one member at a time, delete ${directory} and restart etcd`,
 		};
-	const ca = first.ca && (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__/* .daysUntil */ .AQ)(first.ca.notAfter, now) <= days ? first.ca : undefined;
-	const description = `${ca ? 'the CA of the members' : 'a certificate'} ${expires}`;
+	const expiringCa = first.ca && (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__/* .daysUntil */ .AQ)(first.ca.notAfter, now) <= days ? first.ca : undefined;
+	const description = `${expiringCa ? 'the CA of the members' : 'a certificate'} ${expiryClause}`;
 	if (pems.some(({ isInContainer }) => isInContainer))
 		return { cause: description, next: 'renew it with the tool that set up the containers' };
 	if (caChange?.step === 'trust')
@@ -8823,18 +8828,18 @@ const expiryProblem = (pems, { caPem, issuerPem = caPem, renewBeforeMs, caChange
 			cause: description,
 			next: 'finish the CA rotation before that (ca-rotation: finish), or the members will reject each other',
 		};
-	if (ca === undefined || caChange)
+	if (expiringCa === undefined || caChange)
 		return { cause: description, next: 'deploy with ca-cert and ca-key renews it' };
-	const hasSuccessor = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .latestReissue */ .Wb)(ca, (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .certificatesIn */ .Yc)(caPem), now) !== ca ||
+	const hasNewCaInInputs = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .latestReissue */ .Wb)(expiringCa, (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .certificatesIn */ .Yc)(caPem), now) !== expiringCa ||
 		(issuerPem !== '' &&
 			(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .issuerIn */ .NM)(first.certificate, issuerPem) === undefined &&
-			!(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleContains */ ._g)(caPem, ca.pem));
+			!(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleContains */ ._g)(caPem, expiringCa.pem));
 	if (days < 0)
 		return {
 			cause: description,
 			next: 'run plan with a valid CA in ca-cert to get the recovery steps (docs/ca-rotation.md)',
 		};
-	return hasSuccessor
+	return hasNewCaInInputs
 		? {
 			cause: `${description}, and they do not use the CA certificate in ca-cert yet`,
 			next: 'run deploy, which installs it or lists the manual steps (docs/ca-rotation.md)',
@@ -8908,29 +8913,29 @@ const ONE_CLUSTER = (0,rule/* clusterRule */.pR)({
 		// The member list also has the ID.
 		return (input.state.clusterId === '' && (0,rule/* gapIfNoneAnswers */.dW)(input)) || (0,signal/* knownSignal */.GK)(input.state.clusterId);
 	},
-	evaluate: (actual, input) => {
-		const expected = input.expected.clusterId;
-		const split = clusterIdConflicts(input);
+	evaluate: (actualId, input) => {
+		const expectedId = input.expected.clusterId;
+		const conflicts = clusterIdConflicts(input);
 		const ids = input.answers?.endpoints.map((endpoint) => (0,verdict/* responderIds */.Xf)(endpoint)?.clusterId) ?? [];
-		const isWrong = expected !== '' && actual !== expected && !ids.includes(expected);
-		const wrongCluster = actual
-			? `this is cluster ${actual}, expected cluster ${expected}`
-			: `no endpoint reports the expected cluster ${expected}`;
+		const isWrong = expectedId !== '' && actualId !== expectedId && !ids.includes(expectedId);
+		const wrongCluster = actualId
+			? `this is cluster ${actualId}, expected cluster ${expectedId}`
+			: `no endpoint reports the expected cluster ${expectedId}`;
 		const strays = strayMembers(ids, input);
-		const errors = (0,rule/* clusterErrors */.mT)('cluster', [...split, ...(isWrong ? [wrongCluster] : [])], {
+		const errors = (0,rule/* clusterErrors */.mT)('cluster', [...conflicts, ...(isWrong ? [wrongCluster] : [])], {
 			next: 'list the members of one cluster, and check expect-cluster-id',
 		}).map((error) => (strays.length === 0 ? error : { ...error, ...strayMemberAdvice(strays, input) }));
 		return [...errors, ...splitWithEqualIds(input)];
 	},
 });
 const splitWithEqualIds = ({ answers }) => {
-	const causes = (0,group_by/* groupBy */.$)(answers?.endpoints ?? [], (endpoint) => (0,verdict/* responderIds */.Xf)(endpoint)?.memberId ?? '').flatMap((endpoints) => describeDisagreement(endpoints, 'are separate clusters with the same IDs, as they list one member differently', ownListEntry));
+	const causes = (0,group_by/* groupBy */.$)(answers?.endpoints ?? [], (endpoint) => (0,verdict/* responderIds */.Xf)(endpoint)?.memberId ?? '').flatMap((endpoints) => describeDisagreement(endpoints, 'are separate clusters with the same IDs, as they list one member differently', selfListing));
 	return (0,rule/* clusterErrors */.mT)('cluster', causes, {
 		next: 'each of them was bootstrapped on its own, so take a snapshot of each (etcdctl snapshot save) and decide which data to keep; then stop the others, move their data directories aside, and add them as new members',
 		nextRun: null,
 	}).map((error) => ({ ...error, explains: { kinds: ['members', 'peer-link'], members: [] } }));
 };
-const ownListEntry = (endpoint) => {
+const selfListing = (endpoint) => {
 	const listed = endpoint.ownList?.ok ? endpoint.ownList.value.members : [];
 	const entry = listed.find(({ id }) => id === (0,verdict/* responderIds */.Xf)(endpoint)?.memberId);
 	return entry && `${entry.name} at ${entry.clientUrls.join(', ')}`;
@@ -8974,10 +8979,10 @@ const ONE_LEADER = (0,rule/* clusterRule */.pR)({
 			return leaderless;
 		const disagreeOn = (what, field) => describeDisagreement(answers.endpoints, what, ({ status }) => status.ok ? status.value[field] : undefined);
 		const isUnlisted = state.leader !== '' && answers.members.ok && !state.members.some(({ id }) => id === state.leader);
-		const unlisted = isUnlisted ? [`the leader ${state.leader} is not in the member list`] : [];
+		const unlistedCauses = isUnlisted ? [`the leader ${state.leader} is not in the member list`] : [];
 		return [
 			...leaderless,
-			...(0,rule/* clusterErrors */.mT)('leader', [...disagreeOn('do not agree on a leader', 'leader'), ...unlisted], (0,advice/* slownessAdvice */.JZ)()),
+			...(0,rule/* clusterErrors */.mT)('leader', [...disagreeOn('do not agree on a leader', 'leader'), ...unlistedCauses], (0,advice/* slownessAdvice */.JZ)()),
 			...(0,rule/* clusterErrors */.mT)('term', disagreeOn('disagree on the raft term', 'raftTerm'), (0,advice/* slownessAdvice */.JZ)()),
 		];
 	},
@@ -9689,12 +9694,12 @@ var peer_links = __webpack_require__(67265);
 
 const LINKS = { kind: 'peer-link', subject: 'peer connections' };
 const disconnectedMembers = (links, { state, members }) => {
-	const connected = links.flatMap(({ peers }) => (peers ? [peers] : []));
+	const peerLists = links.flatMap(({ peers }) => (peers ? [peers] : []));
 	const isChecked = ({ name, memberId }) => members.some((one) => one.name === name || one.health.memberId === memberId);
-	const ids = links.filter((link) => !isChecked(link)).map(({ memberId }) => memberId);
-	return connected.length === 0
+	const uncheckedIds = links.filter((link) => !isChecked(link)).map(({ memberId }) => memberId);
+	return peerLists.length === 0
 		? []
-		: state.members.filter(({ id }) => ids.includes(id) && !connected.flat().includes(id));
+		: state.members.filter(({ id }) => uncheckedIds.includes(id) && !peerLists.flat().includes(id));
 };
 const PEER_LINKS = (0,rule/* clusterRule */.pR)({
 	...LINKS,
@@ -9721,11 +9726,13 @@ const PEER_LINKS = (0,rule/* clusterRule */.pR)({
 	gaps: (links, { members }) => {
 		if (links.length === 1)
 			return [];
-		const unlisted = links.map(({ name }) => name).filter((name) => !members.some((one) => one.name === name));
+		const uncheckedNames = links
+			.map(({ name }) => name)
+			.filter((name) => !members.some((one) => one.name === name));
 		return [
 			...(0,rule/* memberGaps */.m$)(LINKS, members, members.map(({ metrics }) => metrics)),
-			...(unlisted.length > 0
-				? [(0,rule/* ruleGap */.jr)(LINKS, (0,signal/* expectedGap */.Jz)(`endpoints has no URL of ${unlisted.join(', ')}`))]
+			...(uncheckedNames.length > 0
+				? [(0,rule/* ruleGap */.jr)(LINKS, (0,signal/* expectedGap */.Jz)(`endpoints has no URL of ${uncheckedNames.join(', ')}`))]
 				: []),
 		];
 	},
@@ -10008,7 +10015,7 @@ const fileObstacles = (member, missing) => missing.length === 0
 			`do not restart ${member} before you have restored the missing files; the deploy operation writes those that it manages`,
 		],
 	];
-const ownerObstacles = (member, foreign) => foreign.map(({ path, uid }) => [
+const ownerObstacles = (member, paths) => paths.map(({ path, uid }) => [
 	`another user owns ${path}, so etcd cannot write there and may crash at any time`,
 	`run ${(0,advised_command/* shell */.vf) `chown -R ${uid} ${path}`} on ${member}`,
 ]);
@@ -10118,8 +10125,8 @@ const CLUSTER_VERSION = (0,rule/* clusterRule */.pR)({
 			: 'the members run different minor releases, and none reports that version');
 	},
 	evaluate: ({ downgradeTo, heldAt, endpoints }) => {
-		const ahead = endpoints.filter(({ version }) => version !== '' && (0,cluster_version/* minorOf */.Hs)(version) !== heldAt);
-		const versionLag = `the cluster version is still ${heldAt}, but a newer release runs on ${ahead.map(({ name, endpoint }) => name || endpoint).join(', ')}`;
+		const newerMembers = endpoints.filter(({ version }) => version !== '' && (0,cluster_version/* minorOf */.Hs)(version) !== heldAt);
+		const versionLag = `the cluster version is still ${heldAt}, but a newer release runs on ${newerMembers.map(({ name, endpoint }) => name || endpoint).join(', ')}`;
 		const finding = { kind: 'cluster-version', severity: 'warning', members: [] };
 		if (downgradeTo !== undefined) {
 			const cause = `a downgrade to etcd ${downgradeTo} is enabled, and the cluster accepts no new members until it is finished${heldAt === undefined ? '' : `; ${versionLag}`}`;
@@ -10219,6 +10226,7 @@ const uncheckedWarnings = (gaps, errors) => {
 			return [];
 		const { members, reason } = unexpected;
 		const names = members.filter((member) => !hasError(member)).map(({ name }) => name);
+		// An empty name stands for the whole cluster, which gets a warning only if there is no error at all.
 		return (members.length + errors.length === 0 ? [''] : names).map((name) => ({ name, subject, reason }));
 	});
 	return (0,group_by/* groupBy */.$)(unexplained, ({ name }) => name).map((group) => {
@@ -10253,8 +10261,8 @@ const evaluateHealth = (signals) => {
 	});
 	// A permanent alert would hide new alerts, so advice about the cluster's setup is only a note.
 	const isNote = ({ isAdvice }) => isAdvice === true && !input.reportsPast;
-	const all = results.flatMap((result) => result.findings);
-	const unranked = all.filter((finding) => !isNote(finding));
+	const allFindings = results.flatMap((result) => result.findings);
+	const unranked = allFindings.filter((finding) => !isNote(finding));
 	const gaps = results.flatMap((result) => result.gaps);
 	const findings = (0,ranking/* rankFindings */.J)([...unranked, ...uncheckedWarnings(gaps, unranked.filter(health_finding/* isError */.bJ))]);
 	const errors = findings.filter(health_finding/* isError */.bJ);
@@ -10263,7 +10271,7 @@ const evaluateHealth = (signals) => {
 	const notes = [
 		...(answers && !expected.members ? membershipNotes(answers) : []),
 		...(mixedVersions === undefined ? [] : [mixedVersions]),
-		...all.filter(isNote).map(health_finding/* findingMessage */.pG),
+		...allFindings.filter(isNote).map(health_finding/* findingMessage */.pG),
 	];
 	return {
 		healthy: errors.length === 0,
@@ -10304,8 +10312,10 @@ const ruleOutcome = (kind, { findings, gaps }) => {
 };
 const evaluateAnswers = (answers, expected) => evaluateHealth({ answers, expected, from: expected.members ? 'hosts' : 'endpoints', atOdds: [] });
 const withSkippedChecks = (verdict, texts = []) => {
-	const more = texts.map((text) => ({ kind: 'during-run', text }));
-	return more.length === 0 ? verdict : { ...verdict, unchecked: [...(verdict.unchecked ?? []), ...more] };
+	const skipped = texts.map((text) => ({ kind: 'during-run', text }));
+	return skipped.length === 0
+		? verdict
+		: { ...verdict, unchecked: [...(verdict.unchecked ?? []), ...skipped] };
 };
 
 
@@ -10545,17 +10555,17 @@ const explains = (cause, symptom) => {
 		(symptom.members.length > 0 && symptom.members.every((member) => members.includes(member))));
 };
 const rankFindings = (all) => {
-	const findings = all.filter((one) => !all.some((cause) => cause.kind === one.kind && explains(cause, one)));
+	const distinct = all.filter((one) => !all.some((cause) => cause.kind === one.kind && explains(cause, one)));
 	const causeChain = (finding, seen = []) => {
-		const cause = findings.find((one) => !seen.includes(one) && explains(one, finding));
+		const cause = distinct.find((one) => !seen.includes(one) && explains(one, finding));
 		return [...(cause ? causeChain(cause, [...seen, finding]) : []), finding];
 	};
-	return [...new Set(findings.flatMap((finding) => causeChain(finding)))].map((finding) => {
+	return [...new Set(distinct.flatMap((finding) => causeChain(finding)))].map((finding) => {
 		const root = causeChain(finding)[0];
 		if (root !== finding)
 			return asSymptomOf(root, finding);
 		const isRootCause = finding.explains !== undefined &&
-			findings.some((one) => one.severity === 'error' && (one === finding || explains(finding, one)));
+			distinct.some((one) => one.severity === 'error' && (one === finding || explains(finding, one)));
 		return isRootCause ? { ...finding, isRootCause } : finding;
 	});
 };
@@ -10795,21 +10805,22 @@ const isCausedByDeploy = (span, downtimes) => {
 	return stops.length > 0 && stops.every(({ isByDeploy }) => isByDeploy);
 };
 const clusterOutages = (members) => {
-	const stopped = (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .timesWithoutQuorum */ .Kn)(members.map((downtimes) => downtimes.filter(isStop)));
-	const certain = (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .timesWithoutQuorum */ .Kn)(members)
-		.filter((span) => span.to - span.from >= ELECTION_MS || stopped.some((one) => (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)(one, span)))
+	const stopOutages = (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .timesWithoutQuorum */ .Kn)(members.map((downtimes) => downtimes.filter(isStop)));
+	const certainOutages = (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .timesWithoutQuorum */ .Kn)(members)
+		.filter((span) => span.to - span.from >= ELECTION_MS || stopOutages.some((one) => (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)(one, span)))
 		.filter((span) => hasEnded(span) && !isCausedByDeploy(span, members.flat()));
-	const possible = members.map((downtimes) => downtimes.map(({ from, to, earliest }) => ({ from: earliest ?? from, to })));
-	return (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .timesWithoutQuorum */ .Kn)(possible).flatMap((span) => {
-		const first = certain.find((one) => (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)(one, span));
+	// The start of a power loss is not known exactly, so each outage also gets its earliest possible start.
+	const widestDowntimes = members.map((downtimes) => downtimes.map(({ from, to, earliest }) => ({ from: earliest ?? from, to })));
+	return (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .timesWithoutQuorum */ .Kn)(widestDowntimes).flatMap((span) => {
+		const first = certainOutages.find((one) => (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)(one, span));
 		return first && hasEnded(span) ? { from: first.from, to: span.to, earliest: span.from } : [];
 	});
 };
 const reportedDowntimes = (downtimes, outages) => {
-	const external = downtimes.filter((downtime) => hasEnded(downtime) && !downtime.isByDeploy);
+	const notByDeploy = downtimes.filter((downtime) => hasEnded(downtime) && !downtime.isByDeploy);
 	// The rule `restarts` counts crashes.
-	const cleanStops = external.filter(({ reason }) => reason === 'stop' || reason === 'reboot');
-	return external.filter((downtime) => outages.some((outage) => (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)(outage, downtime))
+	const cleanStops = notByDeploy.filter(({ reason }) => reason === 'stop' || reason === 'reboot');
+	return notByDeploy.filter((downtime) => outages.some((outage) => (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)(outage, downtime))
 		? isStop(downtime)
 		: downtime.to - downtime.from > TOLERATED_MS[downtime.reason] ||
 			(cleanStops.length > 1 && cleanStops.includes(downtime)));
@@ -11008,15 +11019,15 @@ const NO_MAINTENANCE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .clusterRule *
 	title: 'No other run is working on the cluster',
 	subject: 'other runs',
 	signal: ({ otherRun }) => otherRun && (0,_signal_js__WEBPACK_IMPORTED_MODULE_2__/* .knownSignal */ .GK)(otherRun),
-	evaluate: (holder) => [
+	evaluate: (lockHolder) => [
 		{
 			kind: 'maintenance',
 			severity: 'warning',
 			members: [],
 			cause: 'another run of etcd-deploy has locked the cluster for maintenance',
-			evidence: (0,_cluster_lock_holder_js__WEBPACK_IMPORTED_MODULE_3__/* .describeLockHolder */ .H)(holder),
+			evidence: (0,_cluster_lock_holder_js__WEBPACK_IMPORTED_MODULE_3__/* .describeLockHolder */ .H)(lockHolder),
 			next: 'let that run finish without changing anything by hand, and then check again',
-			...(!NON_DISRUPTIVE_OPERATIONS.includes(holder.operation ?? '') && { explains: DISRUPTION }),
+			...(!NON_DISRUPTIVE_OPERATIONS.includes(lockHolder.operation ?? '') && { explains: DISRUPTION }),
 		},
 	],
 });
@@ -11177,7 +11188,7 @@ const SERVING = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .clusterRule */ .pR)(
 		if (members.length === 0)
 			return (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .clusterErrors */ .mT)('endpoints', ['there is no endpoint to check'], { next: 'set hosts or endpoints' });
 		return members.flatMap(({ name, health }, index) => (answers
-			? answerProblems(answers.endpoints[index], state.alarms ?? [], areAllRejected(answers))
+			? answerProblems(answers.endpoints[index], state.alarms ?? [], doAllFailTls(answers))
 			: selfCheckProblems(health, ports[index], ports)).map((problem) => withAdvice(problem, [name], input)));
 	},
 	gaps: (_, { answers, ports }) => [
@@ -11233,12 +11244,12 @@ const endpointCause = (endpoint, predicate) => {
 const selfCheckProblems = (health, { report }, all) => {
 	if (!health.down)
 		return [];
-	const state = (0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .isPortInaccessible */ .jm)(health.error) ? 'cannot be checked' : 'is unhealthy';
+	const predicate = (0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .isPortInaccessible */ .jm)(health.error) ? 'cannot be checked' : 'is unhealthy';
 	const mayBeUp = [_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_SESSION */ .tC, _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_FORWARDING */ .WM].includes(health.error) && !(0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .areInaccessibleDown */ .uW)(all);
 	return [
 		{
 			kind: mayBeUp ? 'status' : 'down',
-			...endpointCause(health, `${state}: ${health.error}`),
+			...endpointCause(health, `${predicate}: ${health.error}`),
 			...(health.error === _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_SESSION */ .tC && { symptom: 'host-unreachable' }),
 			...(health.error === _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_FORWARDING */ .WM && { symptom: 'no-forwarding' }),
 			...(report.ok && !report.value.hasLeader && { symptom: 'no-leader' }),
@@ -11249,9 +11260,9 @@ const uncheckedAtMetricsPorts = (ports) => {
 	const withoutCheck = ports
 		.filter(({ report, check }) => report.ok && check === undefined)
 		.map(({ name }) => name);
-	const quorum = `a read through ${withoutCheck.join(', ')}: before etcd 3.4.29 the metrics port only shows that there is a leader`;
+	const quorumText = `a read through ${withoutCheck.join(', ')}: before etcd 3.4.29 the metrics port only shows that there is a leader`;
 	return [
-		...(withoutCheck.length > 0 ? [{ kind: 'quorum', text: quorum }] : []),
+		...(withoutCheck.length > 0 ? [{ kind: 'quorum', text: quorumText }] : []),
 		{ kind: 'client-port', text: 'whether clients can connect: the client port and its TLS' },
 		{ kind: 'writes', text: 'whether a write succeeds: the metrics port only serves a read' },
 	];
@@ -11259,20 +11270,22 @@ const uncheckedAtMetricsPorts = (ports) => {
 const answerProblems = (answers, alarms, isResetTlsError) => {
 	const { health } = answers;
 	const status = answers.identity ?? answers.status;
-	const ownError = (0,_state_js__WEBPACK_IMPORTED_MODULE_3__/* .healthError */ .hH)(health, []);
+	const endpointError = (0,_state_js__WEBPACK_IMPORTED_MODULE_3__/* .healthError */ .hH)(health, []);
 	if (isLoginSlow(answers))
-		return [{ kind: 'down', ...endpointCause(answers, `${_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_LOGIN */ .CF}: ${ownError}`), symptom: 'slow-login' }];
-	if (ownError === _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_ALARM_LIST */ .Ny)
+		return [
+			{ kind: 'down', ...endpointCause(answers, `${_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_LOGIN */ .CF}: ${endpointError}`), symptom: 'slow-login' },
+		];
+	if (endpointError === _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_ALARM_LIST */ .Ny)
 		return [
 			{
 				kind: 'latency',
-				...endpointCause(answers, `serves reads, but a write through it timed out: ${ownError}`),
+				...endpointCause(answers, `serves reads, but a write through it timed out: ${endpointError}`),
 			},
 		];
-	if (ownError !== '') {
+	if (endpointError !== '') {
 		const cause = health.ok && health.value.cause !== '' ? ` (${health.value.cause})` : '';
-		const message = `${ownError}${cause}`;
-		return alarms.length > 0 && ownError.startsWith(_state_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARM_PREFIX */ .X8)
+		const message = `${endpointError}${cause}`;
+		return alarms.length > 0 && endpointError.startsWith(_state_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARM_PREFIX */ .X8)
 			? []
 			: [
 				{
@@ -11304,7 +11317,7 @@ const isStatusLoginSlow = (reason) => reason === _cluster_status_answers_js__WEB
 	(reason.includes('failed to getToken') && reason.includes(_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .DEADLINE_EXCEEDED */ .ro));
 const TLS_ERROR = /(?:tls|x509): /;
 const CONNECTION_RESET = 'connection reset by peer';
-const areAllRejected = ({ endpoints }) => endpoints.every(({ health }) => problemKindOfError(health.ok ? `${health.value.error} ${health.value.cause}` : health.reason, 'down') === 'tls');
+const doAllFailTls = ({ endpoints }) => endpoints.every(({ health }) => problemKindOfError(health.ok ? `${health.value.error} ${health.value.cause}` : health.reason, 'down') === 'tls');
 const problemKindOfError = (message, otherwise, isResetTlsError = true) => {
 	if ((0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(message) !== undefined)
 		return 'authentication';
@@ -11366,7 +11379,9 @@ const FAST_DISKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_5__/* .memberRule */ .Rc
 			? (0,_signal_js__WEBPACK_IMPORTED_MODULE_8__/* .expectedGap */ .Jz)('earlier syncs were slow, and nothing was written during the check; the diagnose operation shows them')
 			: metrics;
 	},
-	evaluate: (members, input) => [true, false].flatMap((isOutage) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .combinedFinding */ .XC)(members.filter((member) => isOutage ===
+	evaluate: (members, input) => 
+	// One error for the members that their disk has taken down, and one warning for the others.
+	[true, false].flatMap((isOutage) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .combinedFinding */ .XC)(members.filter((member) => isOutage ===
 		(member.health.down && (member.signal.stalls.window > 0 || isSyncHanging(member, input)))), (member) => slowDiskEvidence(member, input), (names, slowMembers) => ({
 		...(isOutage
 			? { severity: 'error', explains: _ranking_js__WEBPACK_IMPORTED_MODULE_4__/* .OUTAGE */ .c }
@@ -11405,12 +11420,12 @@ const syncedNothingWithLeader = ({ keptLeader, speed, windowMs, electionMs }) =>
 const hasOtherCause = ({ name, signal }, { links = [] }) => signal.isDefragmenting ||
 	(0,_slow_link_js__WEBPACK_IMPORTED_MODULE_7__/* .slowRoundTrips */ .k)(signal).length > 0 ||
 	(0,_cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_9__/* .deadLinks */ .GK)(links).some((link) => link.from === name || link.to.includes(name));
-const slowSyncsSinceStart = (signal, reportsPast) => {
+const slowSyncsSinceStart = (signal, includeRare) => {
 	const { speed, stalls } = signal;
 	const { sinceStart } = speed.logSyncs;
 	if (stalls.sinceStart >= sinceStart.samples / 100 && (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .isFrequent */ .bm)(stalls.sinceStart, signal, 15 * _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg))
 		return describeStalls(signal, 'sinceStart');
-	const type = SYNC_TYPES.find((candidate) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .isFrequent */ .bm)(countHarmfulSyncs(speed[candidate].sinceStart, candidate), signal, reportsPast ? Infinity : _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg));
+	const type = SYNC_TYPES.find((candidate) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .isFrequent */ .bm)(countHarmfulSyncs(speed[candidate].sinceStart, candidate), signal, includeRare ? Infinity : _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg));
 	return type && describeSyncs(signal, type, 'sinceStart');
 };
 const hasSlowMedian = ({ medianMs = 0 }, type) => medianMs / 2 >= _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_MS */ .lm[type];
@@ -11478,15 +11493,15 @@ const FAST_LINKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule */ .Rc
 		if (links.length === 0)
 			return [];
 		const { signal } = links[0];
-		const ends = [...new Set(links.flatMap(({ from, to }) => [from, to]))];
-		const common = ends.filter((name) => links.every(({ from, to }) => from === name || to === name));
+		const linkEnds = [...new Set(links.flatMap(({ from, to }) => [from, to]))];
+		const inAllLinks = linkEnds.filter((name) => links.every(({ from, to }) => from === name || to === name));
 		// etcd wants a heartbeat of about one round trip, and accepts an election timeout of 50 s at most.
 		const heartbeatMs = Math.min(5000, 100 * Math.ceil(Math.max(...links.map(({ ms }) => ms)) / 100));
 		return [
 			{
 				severity: 'warning',
-				members: common.length === 1 ? common : ends,
-				cause: `the network ${common.length === 1 ? `to ${common[0]}` : `between ${ends.join(', ')}`} is too slow for this cluster's timeouts`,
+				members: inAllLinks.length === 1 ? inAllLinks : linkEnds,
+				cause: `the network ${inAllLinks.length === 1 ? `to ${inAllLinks[0]}` : `between ${linkEnds.join(', ')}`} is too slow for this cluster's timeouts`,
 				evidence: `a round trip takes ${links.map(({ from, to, ms }) => `${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .shortMs */ .xc)(ms)} from ${from} to ${to}`).join(', ')}; an election timeout of ${signal.electionMs} ms allows ${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .shortMs */ .xc)((0,_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__/* .roundTripLimitMs */ .RF)(signal))}`,
 				next: `look for other traffic on that link; if it is the distance, deploy with the lines --heartbeat-interval=${heartbeatMs} and --election-timeout=${10 * heartbeatMs} in etcd-args`,
 			},
@@ -11589,8 +11604,8 @@ const describeStatusDenied = (answers) => {
 };
 const toEndpointHealth = (answers, listed, alarms) => {
 	const { endpoint, name, health, status } = answers;
-	const entry = health.ok ? health.value : undefined;
-	const facts = status.ok ? status.value : undefined;
+	const healthEntry = health.ok ? health.value : undefined;
+	const statusEntry = status.ok ? status.value : undefined;
 	const memberId = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_1__/* .responderIds */ .Xf)(answers)?.memberId ?? '';
 	const error = healthError(health, alarms);
 	return {
@@ -11598,15 +11613,15 @@ const toEndpointHealth = (answers, listed, alarms) => {
 		name: name || (listed.find(({ id }) => id === memberId)?.name ?? ''),
 		memberId,
 		healthy: error === '',
-		took: entry?.took ?? '',
-		tookMs: entry?.tookMs,
-		isLeader: memberId !== '' && facts?.leader === memberId,
-		isLearner: facts?.isLearner ?? false,
-		version: facts?.version ?? '',
-		dbSize: facts?.dbSize ?? 0,
-		dbSizeQuota: facts?.dbSizeQuota,
-		raftTerm: facts?.raftTerm ?? '',
-		raftIndex: facts?.raftIndex ?? '',
+		took: healthEntry?.took ?? '',
+		tookMs: healthEntry?.tookMs,
+		isLeader: memberId !== '' && statusEntry?.leader === memberId,
+		isLearner: statusEntry?.isLearner ?? false,
+		version: statusEntry?.version ?? '',
+		dbSize: statusEntry?.dbSize ?? 0,
+		dbSizeQuota: statusEntry?.dbSizeQuota,
+		raftTerm: statusEntry?.raftTerm ?? '',
+		raftIndex: statusEntry?.raftIndex ?? '',
 		alarms: alarms
 			.filter((alarm) => memberId !== '' && alarm.memberId === memberId)
 			.map(({ alarm }) => alarm),
@@ -11737,48 +11752,51 @@ const eventsSinceJoin = ({ events }) => {
 const isNewMember = ({ events }) => events.some(({ type }) => type === 'created');
 const CLEAN_STOP_REASONS = ['stop', 'reboot', 'unknown'];
 const findDowntimes = (journal) => {
-	const all = [];
-	const openReason = () => (all.at(-1)?.to === Infinity ? all.at(-1).reason : undefined);
-	const updateLast = (change) => void all.push({ ...all.pop(), ...change });
+	const downtimes = [];
+	const ongoingReason = () => (downtimes.at(-1)?.to === Infinity ? downtimes.at(-1).reason : undefined);
+	const updateLast = (change) => void downtimes.push({ ...downtimes.pop(), ...change });
 	const begin = (reason, from, earliest) => {
-		if (openReason() === 'no-leader')
+		if (ongoingReason() === 'no-leader')
 			updateLast({ to: earliest ?? from });
-		if (!openReason())
-			all.push({ reason, from, to: Infinity, earliest });
+		if (!ongoingReason())
+			downtimes.push({ reason, from, to: Infinity, earliest });
 	};
 	// etcd-deploy's entries can be older than the unit's first start.
 	const firstStart = journal.events.find(({ type }) => type === 'started')?.at ?? Infinity;
 	const firstRaftEvent = journal.events.find(({ type }) => /^(?:created|loaded|\w+-leader)$/.test(type));
 	for (const event of eventsSinceJoin(journal)) {
 		const { type, at, aliveAt } = event;
-		const [open, waitsForLeader] = [openReason(), ['no-leader', 'unknown'].includes(openReason() ?? '')];
+		const [ongoing, waitsForLeader] = [
+			ongoingReason(),
+			['no-leader', 'unknown'].includes(ongoingReason() ?? ''),
+		];
 		if (type === 'stopping')
 			begin('stop', at);
 		else if (type === 'crashed')
 			begin('crash', at);
-		else if (type === 'booted' && open === 'stop')
+		else if (type === 'booted' && ongoing === 'stop')
 			updateLast({ reason: 'reboot' });
 		else if (type === 'booted' && firstStart < at)
 			begin('power-loss', at, aliveAt);
-		else if (type === 'started' && open && !waitsForLeader)
+		else if (type === 'started' && ongoing && !waitsForLeader)
 			updateLast({ to: at });
-		else if (type === 'loaded' && !open)
-			begin(all.length === 0 ? 'unknown' : 'no-leader', at);
-		else if (type === 'lost-leader' && !open)
+		else if (type === 'loaded' && !ongoing)
+			begin(downtimes.length === 0 ? 'unknown' : 'no-leader', at);
+		else if (type === 'lost-leader' && !ongoing)
 			begin('no-leader', at);
 		else if (type === 'found-leader' && waitsForLeader)
 			updateLast({ to: at });
 		// raft logs this only after a period without a leader, so that period began before the oldest line.
-		else if (type === 'found-leader' && !open && event === firstRaftEvent)
-			all.push({ reason: 'no-leader', from: journal.loggedSince ?? at, to: at });
+		else if (type === 'found-leader' && !ongoing && event === firstRaftEvent)
+			downtimes.push({ reason: 'no-leader', from: journal.loggedSince ?? at, to: at });
 		else if (type === 'changed' || type === 'rolled-back')
-			for (const stop of all
+			for (const stop of downtimes
 				.filter(({ reason }) => reason !== 'no-leader')
 				.slice(type === 'changed' ? -1 : -2))
 				if (CLEAN_STOP_REASONS.includes(stop.reason))
-					all[all.indexOf(stop)] = { ...stop, isByDeploy: true };
+					downtimes[downtimes.indexOf(stop)] = { ...stop, isByDeploy: true };
 	}
-	return all.filter(({ to }) => to >= journal.since);
+	return downtimes.filter(({ to }) => to >= journal.since);
 };
 const overlaps = (a, b) => a.from < b.to && b.from < a.to;
 const timesWithoutQuorum = (members) => {
@@ -11856,6 +11874,7 @@ const asMemberPrefix = ({ process, tls }, snapshotDir = '') => {
 const tlsPaths = ({ process, tls }) => {
 	if (tls === undefined)
 		return { ca: '', certificate: '', key: '' };
+	// For root in a container, as-member.sh opens the files and passes them as descriptors.
 	return process.container !== '' && process.uid === 0 && !tls.isUnverified
 		? { ca: '/proc/self/fd/3', certificate: '/proc/self/fd/4', key: '/proc/self/fd/5' }
 		: tls;
@@ -11884,8 +11903,8 @@ const restoreRequestedEndpoint = ({ detours }, [, arg = ''], json) => {
 	// The key is `endpoint` or `Endpoint`.
 	return json.replaceAll(`ndpoint":"${used}"`, () => `ndpoint":"${requested}"`);
 };
-const toolCommand = ({ layout, discovery, detours }, [name, ...given]) => {
-	const args = given.map((arg, index) => (index === 0 && detours ? withDetours(detours, arg) : arg));
+const toolCommand = ({ layout, discovery, detours }, [name, ...originalArgs]) => {
+	const args = originalArgs.map((arg, index) => (index === 0 && detours ? withDetours(detours, arg) : arg));
 	const tool = name === 'etcdutl' ? name : 'etcdctl';
 	if (discovery === undefined)
 		return [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, tool), ...args];
@@ -11951,7 +11970,7 @@ const commandOnHost = (site, argv, isPasswordVerified = false) => [
 const COPY_MS = 900_000;
 const forceNewCluster = async (site, { id, at, timeoutMs, members, mark }) => {
 	const { serviceName, serviceUser, dataDir, ...layout } = site.layout;
-	const afterStart = {
+	const failureAfterStart = {
 		state: 'its data is still there, with a copy from before this attempt next to it',
 		next: 'fix the error that etcd reports, then run again with the same inputs',
 		nextRun: {},
@@ -11982,13 +12001,13 @@ const forceNewCluster = async (site, { id, at, timeoutMs, members, mark }) => {
 			},
 			24: {
 				why: 'its log has changed since it was read, or cannot be written',
-				...afterStart,
+				...failureAfterStart,
 				..._failure_js__WEBPACK_IMPORTED_MODULE_1__/* .RETRY */ .p6,
 			},
-			22: { why: 'etcd did not start as a single-member cluster', ...afterStart },
+			22: { why: 'etcd did not start as a single-member cluster', ...failureAfterStart },
 			23: {
 				why: `the single-member cluster was not ready within ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout)`,
-				...afterStart,
+				...failureAfterStart,
 			},
 		}),
 	});
@@ -12048,13 +12067,13 @@ const MAX_SECONDS = 2;
 const measureSyncTimes = async (site, markerDir = _temporary_js__WEBPACK_IMPORTED_MODULE_6__/* .MARKER_DIR */ .$) => {
 	const { layout } = site;
 	const { serviceUser, dataDir, walDir } = layout;
-	const amount = [String(ENOUGH_WRITES), String(MAX_SECONDS)];
+	const limits = [String(ENOUGH_WRITES), String(MAX_SECONDS)];
 	const result = await site.run({
 		label: 'check how fast its disk is',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['sync-times'],
 		args: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .hasForeignDirectories */ .Kw)(layout)
-			? [serviceUser, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout)) || dataDir, ...amount, 'adopted', markerDir]
-			: [serviceUser, walDir || dataDir, ...amount, '', markerDir],
+			? [serviceUser, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout)) || dataDir, ...limits, 'adopted', markerDir]
+			: [serviceUser, walDir || dataDir, ...limits, '', markerDir],
 		timeoutMs: 30_000,
 	});
 	const times = parseSyncTimes(result.stdout);
@@ -12497,8 +12516,8 @@ const correctKeyAndEnableService = async (site) => {
 const ensureDirectories = async (site) => {
 	const { binDir, caDir, dataDir, walDir, serviceUser, serviceName, adopted, inheritsDirectories, isLogInWalDir, } = site.layout;
 	// Another tool's directories stay as they are.
-	const shared = [binDir, adopted ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)({ serviceName }).dropIn) : caDir];
-	const own = (adopted ? [] : [dataDir, walDir])
+	const rootDirs = [binDir, adopted ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)({ serviceName }).dropIn) : caDir];
+	const dataDirs = (adopted ? [] : [dataDir, walDir])
 		.filter((path) => path !== '')
 		.sort((a, b) => a.length - b.length);
 	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
@@ -12506,10 +12525,10 @@ const ensureDirectories = async (site) => {
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh.directories,
 		args: [
 			serviceUser,
-			...shared.flatMap((path) => ['shared', '755', 'root', path]),
+			...rootDirs.flatMap((path) => ['shared', '755', 'root', path]),
 			// etcd creates its first WAL next to the WAL directory.
 			...(isLogInWalDir && (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(walDir) !== '' ? ['parent', '700', serviceUser, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(walDir)] : []),
-			...own.flatMap((path) => [inheritsDirectories ? 'inherited' : 'own', '700', serviceUser, path]),
+			...dataDirs.flatMap((path) => [inheritsDirectories ? 'inherited' : 'own', '700', serviceUser, path]),
 		],
 		timeoutMs: 30_000,
 		what: 'cannot create the directories',
@@ -12676,11 +12695,11 @@ const rowsByKey = (text) => {
 	return (key) => rows.filter(([first]) => first === key).map((row) => row.slice(1));
 };
 const parseCandidates = (text) => {
-	const all = rowsByKey(text);
-	const rootCgroup = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey)(all('first')[0]?.[0]);
+	const rows = rowsByKey(text);
+	const rootCgroup = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey)(rows('first')[0]?.[0]);
 	return [
-		...all('running').flatMap((row) => parseRunning(row, rootCgroup)),
-		...(0,_parse_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .parseEtcds */ .hp)(all).dormantEtcd.map(({ kind, name, ...start }) => ({
+		...rows('running').flatMap((row) => parseRunning(row, rootCgroup)),
+		...(0,_parse_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .parseEtcds */ .hp)(rows).dormantEtcd.map(({ kind, name, ...start }) => ({
 			...start,
 			...(kind === 'unit'
 				? ownedByUnit(name)
@@ -12759,15 +12778,15 @@ const readService = async (session, serviceName) => {
 	return parseService(serviceName, stdout);
 };
 const parseService = (serviceName, text) => {
-	const all = rowsByKey(text);
-	const [user, group = '', uid, gid, groups = ''] = all('rights')[0] ?? [];
+	const rows = rowsByKey(text);
+	const [user, group = '', uid, gid, groups = ''] = rows('rights')[0] ?? [];
 	if (user === undefined)
 		return undefined;
-	const startedAt = Number(all('born')[0]?.[0]);
+	const startedAt = Number(rows('born')[0]?.[0]);
 	return {
 		serviceName,
-		units: all('unit').map(([path = '', text]) => ({ path, unitText: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey)(text) })),
-		environment: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .parseEnvironment */ .Nq)(all('env')),
+		units: rows('unit').map(([path = '', text]) => ({ path, unitText: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey)(text) })),
+		environment: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .parseEnvironment */ .Nq)(rows('env')),
 		user,
 		group,
 		// A user that does not exist has no ID. Its name is kept instead, so that running a command as it fails.
@@ -12791,8 +12810,8 @@ const parseService = (serviceName, text) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   GX: function() { return /* binding */ jsonStringField; },
 /* harmony export */   K1: function() { return /* binding */ parseHostHistory; },
-/* harmony export */   MB: function() { return /* binding */ withoutUncoveredUnit; },
 /* harmony export */   Sd: function() { return /* binding */ markerClusterId; },
+/* harmony export */   W7: function() { return /* binding */ withoutLeftoverUnit; },
 /* harmony export */   cx: function() { return /* binding */ readTimeSinceRestore; },
 /* harmony export */   xx: function() { return /* binding */ readOldRevisionSources; }
 /* harmony export */ });
@@ -12826,16 +12845,16 @@ const toUnfinishedRestore = (record) => {
 	return { phase, clusterId, oldClusterId, members, suffix, wasRunning };
 };
 const parseHostHistory = (serviceName, all) => {
-	const members = all('destroyed').flatMap(([encoded, unit]) => {
+	const destroyedMembers = all('destroyed').flatMap(([encoded, unit]) => {
 		const json = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(encoded);
-		const [serviceName, dataDir] = [jsonStringField(json, 'serviceName'), jsonStringField(json, 'dataDir')];
+		const [name, dataDir] = [jsonStringField(json, 'serviceName'), jsonStringField(json, 'dataDir')];
 		return markerClusterId(json)
-			? [{ serviceName, clusterId: markerClusterId(json), dataDir, unitText: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(unit) }]
+			? [{ serviceName: name, clusterId: markerClusterId(json), dataDir, unitText: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(unit) }]
 			: [];
 	});
-	const destroyed = members.find((member) => member.serviceName === serviceName);
-	const destroyedOthers = members.filter((member) => member !== destroyed);
-	const record = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(all('restored')[0]?.[0]);
+	const destroyed = destroyedMembers.find((member) => member.serviceName === serviceName);
+	const destroyedOthers = destroyedMembers.filter((member) => member !== destroyed);
+	const restoredJson = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(all('restored')[0]?.[0]);
 	const unfinished = (0,_restore_js__WEBPACK_IMPORTED_MODULE_4__/* .tryParseRestoreRecord */ .Uj)((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(all('restoring')[0]?.[0]));
 	const oldData = all('aside').flatMap(([path = '']) => ((0,_cluster_data_old_data_js__WEBPACK_IMPORTED_MODULE_6__/* .oldDataTime */ .XQ)(path) === '' ? [] : path));
 	const unprovenSwitch = /^[0-9a-f]{1,16}$/m.exec((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(all('switched')[0]?.[0]))?.[0];
@@ -12847,8 +12866,11 @@ const parseHostHistory = (serviceName, all) => {
 		...(oldData.length > 0 && { oldData }),
 		...(destroyed && { destroyed }),
 		...(destroyedOthers.length > 0 && { destroyedOthers }),
-		...(markerClusterId(record) && {
-			restored: { clusterId: markerClusterId(record), oldClusterId: markerClusterId(record, 'oldClusterId') },
+		...(markerClusterId(restoredJson) && {
+			restored: {
+				clusterId: markerClusterId(restoredJson),
+				oldClusterId: markerClusterId(restoredJson, 'oldClusterId'),
+			},
 		}),
 	};
 };
@@ -12862,13 +12884,13 @@ const readOldRevisionSources = async (session, { serviceName, dataDir, clusterId
 		maxBytes: 4 * 1024 * 1024,
 	});
 	const [markers = '', ...pages] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .nonEmptyLines */ .yw)(stdout);
-	const [, json = '', record = ''] = markers.split('\t').map(_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey);
+	const [, destroyedJson = '', restoredJson = ''] = markers.split('\t').map(_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey);
 	const restored = {
-		revision: markerRevision(record, 'revision'),
-		oldRevision: markerRevision(record, 'oldRevision'),
+		revision: markerRevision(restoredJson, 'revision'),
+		oldRevision: markerRevision(restoredJson, 'oldRevision'),
 	};
 	const recorded = (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .highestKnownRevision */ .XM)([
-		markerRevision(json, 'revision'),
+		markerRevision(destroyedJson, 'revision'),
 		restored.revision && (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .revisionAfterRestore */ .sH)(restored),
 	]);
 	return { recorded, pages };
@@ -12877,21 +12899,21 @@ const readTimeSinceRestore = async (session, { serviceName, snapshotDir, cluster
 	const label = 'read the time of the last restore';
 	const args = [`${stateDir}/${serviceName}/restored`, snapshotDir, clusterId];
 	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, { label, script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['since-restore'], args, timeoutMs: 30_000 });
-	const [seconds, later] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .nonEmptyLines */ .yw)(stdout);
-	return { ms: (Number(seconds) || 0) * 1000, hasBackup: later !== undefined };
+	const [seconds, laterSnapshot] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .nonEmptyLines */ .yw)(stdout);
+	return { ms: (Number(seconds) || 0) * 1000, hasBackup: laterSnapshot !== undefined };
 };
-const withoutUncoveredUnit = (host) => {
+const withoutLeftoverUnit = (host) => {
 	const { destroyed, service, process, dormantEtcd = [] } = host;
 	if (!destroyed?.unitText || service.loadState !== 'loaded' || service.unit || process)
 		return host;
-	const isFenced = service.dropIns?.some((path) => path.endsWith('/etcd-deploy-destroyed.conf'));
-	const uncovered = dormantEtcd.find(({ name }) => name === `${destroyed.serviceName}.service`);
-	if (!isFenced || uncovered?.dataIn.length)
+	const isStartBlocked = service.dropIns?.some((path) => path.endsWith('/etcd-deploy-destroyed.conf'));
+	const packageUnit = dormantEtcd.find(({ name }) => name === `${destroyed.serviceName}.service`);
+	if (!isStartBlocked || packageUnit?.dataIn.length)
 		return host;
 	return {
 		...host,
 		service: { ...service, loadState: 'not-found' },
-		dormantEtcd: dormantEtcd.filter((etcd) => etcd !== uncovered),
+		dormantEtcd: dormantEtcd.filter((etcd) => etcd !== packageUnit),
 	};
 };
 
@@ -13198,13 +13220,13 @@ const parseEtcds = (all) => {
 const parseRunningEtcds = (all) => {
 	const states = parseUnitStates(all('unit-show'));
 	const startDetails = startDetailsLookup(all);
-	const root = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(all('first')[0]?.[0]);
+	const rootCgroup = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(all('first')[0]?.[0]);
 	const etcdUnits = new Map(all('dormant').map(([name = '', , text]) => [name, (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(text)]));
 	// An exiting process no longer has a command line.
 	const rows = all('foreign').filter(([, , line]) => line);
 	return rows
 		.map(([pid = '', cgroup, line]) => {
-		const owner = cgroupOwner((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(cgroup), root);
+		const owner = cgroupOwner((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(cgroup), rootCgroup);
 		const state = states.get(owner.unit);
 		const startedByUnit = etcdUnits.has(owner.unit) || state?.mainPid === pid;
 		const byHand = owner.container === undefined && state !== undefined && !startedByUnit;
@@ -13224,8 +13246,8 @@ const parseDormantEtcds = (all, runningUnits) => {
 	const states = parseUnitStates(all('unit-show'));
 	const startDetails = startDetailsLookup(all);
 	const units = all('dormant').map(([name = '', , text]) => ({ name, unitText: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(text) }));
-	const holds = all('holds');
-	const dataDirsOf = (key) => holds.filter(([owner]) => owner === key).map(([, dir = '']) => dir);
+	const dataRows = all('holds');
+	const dataDirsOf = (key) => dataRows.filter(([owner]) => owner === key).map(([, dir = '']) => dir);
 	const stopped = units
 		.filter(({ name }) => !runningUnits.has(name))
 		.map(({ name, unitText }) => {
@@ -13320,7 +13342,7 @@ __webpack_require__.d(__webpack_exports__, {
   hx: function() { return /* binding */ parseFacts; }
 });
 
-// UNUSED EXPORTS: estimateClockSkew, filesByRole, parseAccount, parseExposed, parseOffers
+// UNUSED EXPORTS: estimateClockSkew, filesByRole, parseAccount, parseCapabilities, parseExposed
 
 // EXTERNAL MODULE: ./src/cluster/facts/file-changes.ts
 var file_changes = __webpack_require__(69854);
@@ -13336,14 +13358,14 @@ var host_history = __webpack_require__(59938);
 var parse_etcds = __webpack_require__(54719);
 ;// CONCATENATED MODULE: ./src/host/parse-storage.ts
 const parseStorage = ({ mounts, lines, storage, labels }) => {
-	const known = new Map(lines.flatMap(([line = '']) => {
+	const mountsById = new Map(lines.flatMap(([line = '']) => {
 		const mount = parseMountLine(line);
 		return mount === undefined ? [] : [mount];
 	}));
 	const mountIds = new Map(mounts.map(([label, id]) => [label, id]));
 	const hasAllRows = storage.length === labels.length;
 	return new Map(labels.map((label, index) => {
-		const mount = known.get(mountIds.get(label) ?? '');
+		const mount = mountsById.get(mountIds.get(label) ?? '');
 		const free = hasAllRows ? parseFreeSpace(storage[index]?.[0] ?? '') : {};
 		return [label, { ...free, ...(mount === undefined ? {} : { mount }) }];
 	}));
@@ -13393,7 +13415,7 @@ const parseAccount = (row) => {
 const VARIABLE_SOURCES = ['manager', 'passed', 'unit', 'file', 'process'];
 const ANNOTATION_KINDS = ['reset', 'unset', 'start', 'missing', 'specifier'];
 const parseEnvironment = (rows) => {
-	const known = rows.flatMap(([label = '', file = '', line = '', by = '', ...text]) => {
+	const parsed = rows.flatMap(([label = '', file = '', line = '', by = '', ...text]) => {
 		const hidden = label.endsWith('-hidden');
 		const kind = [...VARIABLE_SOURCES, ...ANNOTATION_KINDS].find((one) => one === label.replace(/-hidden$/, ''));
 		if (kind === undefined)
@@ -13401,11 +13423,11 @@ const parseEnvironment = (rows) => {
 		const location = file === '' ? {} : { file, line: Number(line) || 0 };
 		return [{ kind, ...location, ...(by === '' ? {} : { by }), text: text.join('\t'), hidden }];
 	});
-	const process = known.filter(({ kind }) => kind === 'process');
+	const processRows = parsed.filter(({ kind }) => kind === 'process');
 	return {
-		given: known.filter(({ kind }) => kind !== 'process'),
+		given: parsed.filter(({ kind }) => kind !== 'process'),
 		// The first row only marks that the process could be read.
-		...(process.length === 0 ? {} : { process: process.slice(1) }),
+		...(processRows.length === 0 ? {} : { process: processRows.slice(1) }),
 	};
 };
 const DIRECTORY_LABELS = [
@@ -13459,11 +13481,11 @@ const parseFacts = (input) => {
 	const [deleted, rewritable] = first('deleted') ?? [];
 	const hasStoppedUnit = process === undefined && output.texts.has('unit');
 	const unitHolds = all('holds').flatMap(([unit, dir = '']) => (unit === (0,cluster_paths/* unitName */.Cq)(layout) ? [dir] : []));
-	return (0,host_history/* withoutUncoveredUnit */.MB)({
+	return (0,host_history/* withoutLeftoverUnit */.W7)({
 		member,
 		init: first('init')?.[0] ?? '',
 		machine: first('machine')?.[0] ?? '',
-		offers: parseOffers(all('offer')),
+		offers: parseCapabilities(all('offer')),
 		...estimateClockSkew(values('clock'), trip),
 		service: {
 			...(0,service/* parseServiceState */.Et)(values('show')),
@@ -13627,16 +13649,16 @@ const parseListeners = (rows) => {
 	}));
 	return [...new Map(listeners.map((listener) => [`${listener.port} ${listener.pid}`, listener])).values()];
 };
-const parseOffers = (rows) => {
+const parseCapabilities = (rows) => {
 	const all = (kind) => rows.filter(([rowKind]) => rowKind === kind).map((row) => row.slice(1));
 	const values = (kind) => all(kind).flatMap(([value]) => value || []);
-	const closed = (of) => all(`closed-${of}`).map(([path = '', how = '']) => ({ of, path, how }));
+	const inaccessible = (of) => all(`closed-${of}`).map(([path = '', how = '']) => ({ of, path, how }));
 	const systemd = Number(values('systemd')[0]);
 	const [selinuxType] = values('selinux');
 	const [binDir, nearest] = all('fapolicyd')[0] ?? [];
 	return {
 		lacks: values('lacks'),
-		closed: [...closed('bin'), ...closed('other')],
+		closed: [...inaccessible('bin'), ...inaccessible('other')],
 		...(Number.isSafeInteger(systemd) && { systemd }),
 		...(selinuxType && { selinuxType }),
 		...(binDir && nearest && { fapolicyd: { binDir, nearest, allowed: values('allowed') } }),
@@ -13727,9 +13749,9 @@ const PARTS = 4;
 const partOffsets = (size) => size > MAX_BYTES_IN_ONE_PART
 	? Array.from({ length: PARTS }, (_, index) => index * Math.ceil(size / PARTS))
 	: [0];
-async function* mainStream(readPart, others) {
+async function* mainStream(readPart, laterParts) {
 	yield* readPart(0);
-	const arrived = [true, ...(await Promise.all(others.map((hasArrived) => hasArrived())))];
+	const arrived = [true, ...(await Promise.all(laterParts.map((hasArrived) => hasArrived())))];
 	for (let index = 1; index <= arrived.lastIndexOf(false); index++)
 		yield* readPart(index);
 }
@@ -13783,15 +13805,15 @@ const uploadArchive = async (session, release) => {
 	const { version, sha256, size, timeoutMs } = release;
 	const store = `${release.binDir}/${paths/* RELEASE_STORE */._}`;
 	const uploadDir = `${store}/.upload-${(0,external_node_crypto_.randomBytes)(6).toString('hex')}`;
-	const starts = partOffsets(size);
+	const offsets = partOffsets(size);
 	// A part that is sent again replaces its earlier stream, so that it counts once.
 	const files = [];
 	const readPart = (index) => {
-		const range = { start: starts[index], end: (starts[index + 1] ?? Infinity) - 1 };
+		const range = { start: offsets[index], end: (offsets[index + 1] ?? Infinity) - 1 };
 		return (files[index] = (0,external_node_fs_.createReadStream)(release.archive, { ...range, highWaterMark: 1 << 19 }));
 	};
 	const timer = setInterval(() => release.onBytes?.(files.reduce((sum, file) => sum + file.bytesRead, 0)), 1000);
-	const others = [];
+	const laterParts = [];
 	const sending = (0,run_script/* runScript */.j3)(session, {
 		label: `send etcd ${version}`,
 		script: scripts.sh['upload-release'],
@@ -13805,16 +13827,16 @@ const uploadArchive = async (session, release) => {
 			uploadDir,
 			release.markerDir ?? '',
 		],
-		stdin: external_node_stream_.Readable.from(mainStream(readPart, others), { objectMode: false }),
+		stdin: external_node_stream_.Readable.from(mainStream(readPart, laterParts), { objectMode: false }),
 		timeoutMs,
 		what: `cannot install etcd ${version}`,
 		state: 'the release that was there is untouched',
 		failures: ({ stderr }) => uploadFailures(release, stderr.trim().split('\n').at(-1) ?? ''),
 	});
 	// The other parts request their sessions last, because the host may allow only one session.
-	for (const [index, start] of starts.entries())
+	for (const [index, start] of offsets.entries())
 		if (index > 0)
-			others.push(sendPart(session, release, { uploadDir, start, read: () => readPart(index) }));
+			laterParts.push(sendPart(session, release, { uploadDir, start, read: () => readPart(index) }));
 	await sending.finally(() => clearInterval(timer));
 };
 const uploadFailures = ({ binDir, arch }, errorLine) => ({
@@ -13903,7 +13925,6 @@ const tryFlags = async (session, { binary, version, flags }) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $p: function() { return /* binding */ buildRestoredData; },
-/* harmony export */   Dv: function() { return /* binding */ fenceForRestore; },
 /* harmony export */   MO: function() { return /* binding */ discardUnrecordedData; },
 /* harmony export */   Q6: function() { return /* binding */ stopForRestore; },
 /* harmony export */   Ss: function() { return /* binding */ withIsolatedMember; },
@@ -13915,6 +13936,7 @@ const tryFlags = async (session, { binary, version, flags }) => {
 /* harmony export */   hZ: function() { return /* binding */ writeRestoreRecord; },
 /* harmony export */   jR: function() { return /* binding */ rollBackRestore; },
 /* harmony export */   om: function() { return /* binding */ queryIsolatedMember; },
+/* harmony export */   pS: function() { return /* binding */ blockStartForRestore; },
 /* harmony export */   tn: function() { return /* binding */ revokeLeasesWithEtcdctl; },
 /* harmony export */   wc: function() { return /* binding */ EXIT_ETCD_STOPPED; }
 /* harmony export */ });
@@ -14024,7 +14046,7 @@ const buildRestoredData = (site, { file, token, command, pems, workMs }) => runR
 		.join(''),
 	workMs,
 });
-const fenceForRestore = (site, record) => runRestoreScript(site, {
+const blockStartForRestore = (site, record) => runRestoreScript(site, {
 	label: 'record the restore as begun',
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-block-start'],
 	args: [JSON.stringify(record)],
@@ -14141,7 +14163,7 @@ const KNOWN_ERRORS = [
 	[/not found$/im, 'a required command is missing', { next: 'install it there' }],
 ];
 const stderrTail = (stderr) => stderr.trim().split('\n').slice(-3).join(' / ').slice(0, 500);
-const commandFailure = (session, what, { code, stderr }, known = {}, state) => {
+const commandFailure = (session, what, { code, stderr }, failures = {}, state) => {
 	const lastLines = stderrTail(stderr);
 	if (code === EXIT_UNSAFE_PATH) {
 		return new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
@@ -14154,7 +14176,7 @@ const commandFailure = (session, what, { code, stderr }, known = {}, state) => {
 	}
 	const reason = explainStderr(stderr);
 	const why = reason ? `${reason.why} (${lastLines})` : lastLines || `exit status ${code}`;
-	return new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR((0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .replaceFacts */ .sQ)({ what, where: describeHost(session), why, state, ...reason?.step }, known[code]));
+	return new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR((0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .replaceFacts */ .sQ)({ what, where: describeHost(session), why, state, ...reason?.step }, failures[code]));
 };
 const explainStderr = (stderr) => {
 	const loginStep = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .stepOnAuthenticationError */ .e2)(stderr);
@@ -14167,8 +14189,8 @@ const runScript = async (session, script) => {
 	const { what = `cannot ${script.label}`, state, failures, requiredRows = {}, ...command } = script;
 	const result = await session.run(command);
 	if (result.code !== 0) {
-		const known = typeof failures === 'function' ? failures(result) : failures;
-		throw commandFailure(session, what, result, known, state);
+		const byExitCode = typeof failures === 'function' ? failures(result) : failures;
+		throw commandFailure(session, what, result, byExitCode, state);
 	}
 	const missing = Object.entries(requiredRows).flatMap(([start, subject]) => `\n${result.stdout}`.includes(`\n${start}`) ? [] : subject);
 	if (missing.length === 0)
@@ -15033,9 +15055,9 @@ var cluster_version = __webpack_require__(98898);
 var roll_history = __webpack_require__(2544);
 ;// CONCATENATED MODULE: ./src/cluster/roll/crash-window.ts
 /*
- * Decides from a member's audit entries in the journal which of its crashes count against a rollout. Crashes
- * count from the member's first restart with the change, until the restart operation accepts them or a deploy
- * rolls the change back. No other entry moves the start of this window, so a repair cannot clear a crash.
+ * Decides from a member's audit entries in the journal which of its crashes count against a rollout. This
+ * "window" begins at the member's first restart with the change, and ends when the restart operation accepts
+ * the crashes or a deploy rolls the change back. No other entry moves it, so a repair cannot clear a crash.
  */
 
 
@@ -15049,9 +15071,9 @@ const parseRolloutEntry = (entry) => {
 };
 const lastRestart = (entries) => entries.findLast((entry) => startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? Infinity;
 const windowAt = ({ index }, entries) => {
-	const [first, ...later] = entries.filter((entry) => entry.index < index &&
+	const [first, ...others] = entries.filter((entry) => entry.index < index &&
 		startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* JOINED_ENTRY */.lP, roll_history/* JOINS_ROLLOUT_ENTRY */.BH));
-	const isFirstChange = !later.some((entry) => parseRolloutEntry(entry)?.changes?.includes('version'));
+	const isFirstChange = !others.some((entry) => parseRolloutEntry(entry)?.changes?.includes('version'));
 	const isPartial = first !== undefined && startsWithAny(first, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) && isFirstChange;
 	return { changedAt: index, start: index, isPartial };
 };
@@ -15059,7 +15081,7 @@ const skipAcceptedCrashes = (window, entries) => {
 	const accepted = entries.findLast((entry) => startsWithAny(entry, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? -1;
 	return accepted > window.start ? { ...window, start: accepted, isPartial: false } : window;
 };
-const releaseWindow = (entries, running) => {
+const releaseWindow = (entries, runningVersion) => {
 	let window = { ...WHOLE_JOURNAL, version: '' };
 	let isReplaced = false;
 	const continuesOn = (version) => version === window.version || (isReplaced && (0,cluster_version/* isDowngrade */.qk)([window.version], version));
@@ -15085,13 +15107,13 @@ const releaseWindow = (entries, running) => {
 		if (version === window.version)
 			isReplaced = false;
 	}
-	return skipAcceptedCrashes(continuesOn(running) ? window : unrecordedWindow(running, Infinity), entries);
+	return skipAcceptedCrashes(continuesOn(runningVersion) ? window : unrecordedWindow(runningVersion, Infinity), entries);
 };
 const settingsWindow = (entries) => {
 	let window = { ...WHOLE_JOURNAL, state: 'unknown' };
 	for (const entry of entries) {
 		const rollout = parseRolloutEntry(entry);
-		// A member joins with the requested settings, unless it replaces one that may have had them already.
+		// A new member gets the requested settings, which may be staged. A replacement keeps an open window.
 		const mayBeStaged = rollout
 			? rollout.changes === undefined
 			: startsWithAny(entry, roll_history/* JOINED_ENTRY */.lP) && (window.state === 'settled' || window.changedAt === undefined);
@@ -15149,41 +15171,45 @@ const parseMemberHistory = (output, { member, version, service }) => {
 		return undefined;
 	const agoMs = (index) => Math.max(0, nowMs - Number(entries[index]?.get('__REALTIME_TIMESTAMP')) / 1000) || 0;
 	const exits = unexpectedExits(entries);
-	const counter = /^\d+$/.test(header?.get('NRestarts') ?? '') ? Number(header?.get('NRestarts')) : undefined;
-	const countedBySystemd = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : [];
+	const restartCount = /^\d+$/.test(header?.get('NRestarts') ?? '')
+		? Number(header?.get('NRestarts'))
+		: undefined;
+	const countedBySystemd = restartCount
+		? exits.filter(({ isRestarted }) => isRestarted).slice(-restartCount)
+		: [];
 	const isCrash = ({ isFailedStart }) => !isFailedStart;
-	const crashesAfter = (start) => Math.max((counter ?? 0) - countedBySystemd.filter((exit) => !isCrash(exit)).length, exits.filter((exit) => exit.index > start && isCrash(exit)).length);
+	const crashesAfter = (start) => Math.max((restartCount ?? 0) - countedBySystemd.filter((exit) => !isCrash(exit)).length, exits.filter((exit) => exit.index > start && isCrash(exit)).length);
 	const historyOf = ({ changedAt, start, isPartial }) => {
 		const crashes = crashesAfter(start);
-		const last = exits.findLast((exit) => exit.index > start && isCrash(exit));
+		const lastCrash = exits.findLast((exit) => exit.index > start && isCrash(exit));
 		return {
 			member,
 			version,
 			...(changedAt !== undefined && { upgradedAgoMs: agoMs(changedAt) }),
-			...((counter !== undefined || crashes > 0) && { crashes }),
-			...(last && { lastCrash: { agoMs: agoMs(last.index), result: last.result } }),
+			...((restartCount !== undefined || crashes > 0) && { crashes }),
+			...(lastCrash && { lastCrash: { agoMs: agoMs(lastCrash.index), result: lastCrash.result } }),
 			...(isPartial && { isPartial }),
 		};
 	};
-	const own = ownEntries(entries, member, service);
-	const [release, settings] = [releaseWindow(own, version), settingsWindow(own)];
+	const auditEntries = memberAuditEntries(entries, member, service);
+	const [release, settings] = [releaseWindow(auditEntries, version), settingsWindow(auditEntries)];
 	return {
 		release: { ...historyOf(release), version: release.version },
 		settings: { ...historyOf(settings), state: settings.state },
-		hasCrashedSinceRestart: crashesAfter(lastRestart(own)) > 0,
+		hasCrashedSinceRestart: crashesAfter(lastRestart(auditEntries)) > 0,
 	};
 };
 const parseFields = (text) => new Map(text.split('\n').map((line) => {
 	const [name = '', ...value] = line.split('=');
 	return [name, value.join('=')];
 }));
-const ownEntries = (entries, member, service) => {
-	const named = entries.flatMap((fields, index) => {
+const memberAuditEntries = (entries, member, service) => {
+	const ofMember = entries.flatMap((fields, index) => {
 		const line = (0,host_service/* parseAuditLine */.bd)(fields.get('MESSAGE') ?? '');
 		return line?.member === member ? { ...line, index } : [];
 	});
-	const first = named.find((entry) => entry.service === service)?.index ?? Infinity;
-	return named.filter((entry) => entry.service === undefined ? entry.index < first : entry.service === service);
+	const firstWithService = ofMember.find((entry) => entry.service === service)?.index ?? Infinity;
+	return ofMember.filter((entry) => entry.service === undefined ? entry.index < firstWithService : entry.service === service);
 };
 const unexpectedExits = (entries) => {
 	const exits = new Map();
@@ -15567,6 +15593,7 @@ const etcdctlPrefix = (endpoint) => [
 ];
 const STDIN = '/proc/self/fd/0';
 const encodeCall = (site, endpoint, call) => {
+	// By default no error is tolerated, because no error text contains the control character U+0001.
 	const { args, input = '', pair, toleratedError = '\u0001' } = call;
 	const login = pair ? undefined : (call.login ?? site.login);
 	const files = { ...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .clientFiles */ .LL)(site), ...(pair && { certificate: STDIN, key: STDIN }) };
@@ -15754,24 +15781,24 @@ const isForPullRequest = (env) => ['GITHUB_EVENT_NAME', 'CI_PIPELINE_EVENT', 'DR
 const MISNAMED = 'etcd-clusters.yaml';
 const openClustersFile = (request) => {
 	const { config, cluster, hasHosts, isTerminal, env, readFile } = request;
-	const found = config === '' && isTerminal && (cluster !== '' || !hasHosts) ? findUpwards() : undefined;
-	const isWanted = config === '' && (cluster !== '' || (isTerminal && !hasHosts));
-	const isMisnamed = isWanted && !(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(found ?? _clusters_file_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTERS_FILE */ .ZW) && (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(MISNAMED);
-	if (config === '' && cluster === '' && found === undefined && !isMisnamed)
+	const foundPath = config === '' && isTerminal && (cluster !== '' || !hasHosts) ? findUpwards() : undefined;
+	const usesDefaultPath = config === '' && (cluster !== '' || (isTerminal && !hasHosts));
+	const isMisnamed = usesDefaultPath && !(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(foundPath ?? _clusters_file_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTERS_FILE */ .ZW) && (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(MISNAMED);
+	if (config === '' && cluster === '' && foundPath === undefined && !isMisnamed)
 		return undefined;
-	const path = config || (found ?? _clusters_file_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTERS_FILE */ .ZW);
-	const unusable = (rule) => ({
+	const path = config || (foundPath ?? _clusters_file_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTERS_FILE */ .ZW);
+	const withProblem = (rule) => ({
 		path,
 		clusters: [],
 		problems: [{ input: (0,_looks_secret_js__WEBPACK_IMPORTED_MODULE_4__/* .looksSecret */ .n0)(path) ? 'config' : path, value: '', rule, example: '' }],
 	});
 	if (isMisnamed)
-		return unusable(`does not exist; rename ${MISNAMED} to that, or set config to it`);
-	if (found?.startsWith('..') && isOwnedByAnotherUser(found, env))
-		return unusable('belongs to another user, and could run commands; if you trust it, pass it with --config');
+		return withProblem(`does not exist; rename ${MISNAMED} to that, or set config to it`);
+	if (foundPath?.startsWith('..') && isOwnedByAnotherUser(foundPath, env))
+		return withProblem('belongs to another user, and could run commands; if you trust it, pass it with --config');
 	// The workflow chooses the path, but the author of a pull request could make it a link.
 	if (isForPullRequest(env) && !(0,node_path__WEBPACK_IMPORTED_MODULE_1__.relative)('.', path).startsWith('..') && leavesCheckout(path))
-		return unusable('is a link that leaves the checkout, which is not allowed in a pull request');
+		return withProblem('is a link that leaves the checkout, which is not allowed in a pull request');
 	let text;
 	try {
 		text = readFile(path);
@@ -15779,10 +15806,10 @@ const openClustersFile = (request) => {
 	catch (error) {
 		const { code = String(error) } = error;
 		if (code !== 'ENOENT')
-			return unusable(`cannot be read: ${code}`);
+			return withProblem(`cannot be read: ${code}`);
 		if (!isTerminal)
-			return unusable('does not exist; check out the repository first, or set config to its path');
-		return unusable(config
+			return withProblem('does not exist; check out the repository first, or set config to its path');
+		return withProblem(config
 			? 'does not exist'
 			: `was not found in this directory or its parents; to create it, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_2__/* .shell */ .vf) `etcd-deploy init`}`);
 	}
@@ -16168,28 +16195,28 @@ const etcdLoginOf = ({ desired, secrets, }) => desired.etcdUser === undefined
 
 
 
-const INPUT = 'metrics-urls';
+const METRICS_INPUT = 'metrics-urls';
 const METRICS_URL_EXAMPLE = `http://${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO}:2381`;
 const readMetricsUrls = (form, ports, members) => {
-	if ((0,_layout_js__WEBPACK_IMPORTED_MODULE_12__/* .isSetToNone */ ._K)(form, INPUT))
+	if ((0,_layout_js__WEBPACK_IMPORTED_MODULE_12__/* .isSetToNone */ ._K)(form, METRICS_INPUT))
 		return [];
-	const reject = (value, rule) => form.reject(INPUT, { value, rule, example: METRICS_URL_EXAMPLE });
-	const { values, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.parse(INPUT, _table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw) ?? '', parseMetricsUrl);
+	const reject = (value, rule) => form.reject(METRICS_INPUT, { value, rule, example: METRICS_URL_EXAMPLE });
+	const { values, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.parse(METRICS_INPUT, _table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw) ?? '', parseMetricsUrl);
 	for (const one of errors)
-		form.reject(INPUT, one);
+		form.reject(METRICS_INPUT, one);
 	const urls = [...new Set(values)];
 	const memberWithDnsName = members.find((member) => (0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIP)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_18__/* .localAddress */ .q8)(member)) === 0);
 	const accepted = urls.flatMap((url) => {
-		const read = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .readMetricsUrl */ .D0)(url);
-		if (read === undefined)
+		const parts = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .readMetricsUrl */ .D0)(url);
+		if (parts === undefined)
 			return [];
 		// `readPorts` reports a clash with the default URL.
 		const problem = url === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .METRICS_URL */ ._O
 			? undefined
-			: (whyCannotListen(read, ports, memberWithDnsName) ?? whyNotForAllMembers(read, members));
+			: (whyCannotListen(parts, ports, memberWithDnsName) ?? whyNotForAllMembers(parts, members));
 		if (problem !== undefined)
 			reject(url, problem);
-		return problem === undefined ? [{ ...read, url }] : [];
+		return problem === undefined ? [{ ...parts, url }] : [];
 	});
 	for (const one of accepted.filter(_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isWildcardUrl */ .IX)) {
 		const clashing = accepted.find(({ url, port }) => port === one.port && url !== one.url);
@@ -16270,38 +16297,38 @@ const readEtcdInputs = (form, { ports, user, members, version, writesUnits, allo
 	});
 	return etcd && metricsUrls.length > 0 ? { ...etcd, metricsUrls } : etcd;
 };
-const EXAMPLE = '--heartbeat-interval=200';
+const FLAG_EXAMPLE = '--heartbeat-interval=200';
 const readEtcdArgs = (form, version, { writesUnits, allowsDowngrade }) => {
 	const { values: given, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.text('etcd-args'), _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseEtcdFlag */ .mG, _list_js__WEBPACK_IMPORTED_MODULE_13__/* .BETWEEN_FLAGS */ .Ds);
 	const values = allowsDowngrade ? given.flatMap((flag) => argsForOlderMinor(form, version, flag)) : given;
 	for (const error of errors)
 		form.reject('etcd-args', error);
 	const names = new Set();
-	const refused = new Set();
-	const invalid = values.flatMap((flag) => {
+	const refusedNames = new Set();
+	const flagErrors = values.flatMap((flag) => {
 		const check = writesUnits ? (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_5__/* .checkFlag */ .hw)(version, flag, values) : undefined;
 		// The plan warns about insecure flags itself, for each member that will have them.
 		if (check?.verdict === 'warned' && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_4__/* .weaknessOf */ .v0)(flag) === undefined)
 			form.warn(`etcd-args: ${check.flag} ${check.clause}`);
 		if (check?.verdict === 'refused') {
-			refused.add(flag.name);
+			refusedNames.add(flag.name);
 			return [{ value: check.flag, rule: check.clause }];
 		}
 		if (check?.verdict === 'kept') {
 			const rule = `${(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_4__/* .clauseWithFix */ .T2)(check)}; only a cluster that runs with it already keeps it`;
-			form.suspect('etcd-args', { value: check.flag, rule, example: EXAMPLE });
+			form.suspect('etcd-args', { value: check.flag, rule, example: FLAG_EXAMPLE });
 		}
 		const isRepeated = names.has(flag.name);
 		names.add(flag.name);
 		return isRepeated ? [{ value: `--${flag.name}`, rule: 'is set more than once' }] : [];
 	});
-	for (const error of invalid)
-		form.reject('etcd-args', { ...error, example: EXAMPLE });
-	const allowed = writesUnits ? values.filter(({ name }) => !refused.has(name)) : [];
+	for (const error of flagErrors)
+		form.reject('etcd-args', { ...error, example: FLAG_EXAMPLE });
+	const allowed = writesUnits ? values.filter(({ name }) => !refusedNames.has(name)) : [];
 	const rejected = (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__/* .rejectedArgs */ ._J)(version, allowed);
 	for (const { shown, problem, next } of rejected)
 		form.reject('etcd-args', { value: shown, rule: `${problem}; ${next}`, example: '' });
-	return errors.length + invalid.length + rejected.length === 0 ? values : undefined;
+	return errors.length + flagErrors.length + rejected.length === 0 ? values : undefined;
 };
 const argsForOlderMinor = (form, version, flag) => {
 	const older = (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_7__/* .isTooNew */ .lA)(version, flag) ? (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_7__/* .translateForDowngrade */ .P4)(version, flag) : undefined;
@@ -16325,18 +16352,18 @@ const checkLowPorts = (form, ports, user) => {
 	}
 };
 const ETCD_CHANGELOGS = 'https://github.com/etcd-io/etcd/tree/main/CHANGELOG';
-const releaseWarning = (text) => {
-	const minor = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(text);
+const releaseWarning = (version) => {
+	const minor = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(version);
 	if (minor === '3.4') {
 		return 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do';
 	}
 	const best = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .BEST_PATCH */ .Gd[minor];
 	// No better release has a pinned digest, so only the plan that installs this one warns (release-advice.ts).
-	if (best === undefined || (text === best && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .compareMinors */ .I2)(text, _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .RECOMMENDED */ .Q$) >= 0))
+	if (best === undefined || (version === best && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .compareMinors */ .I2)(version, _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .RECOMMENDED */ .Q$) >= 0))
 		return undefined;
-	return (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .missingFixes */ .Wj)(text).every((fix) => (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .missingFixes */ .Wj)(best).includes(fix))
-		? describeMissingFixes(text)
-		: `etcd ${text} lacks fixes for security or data safety; use ${best} or later: ${ETCD_CHANGELOGS}`;
+	return (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .missingFixes */ .Wj)(version).every((fix) => (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .missingFixes */ .Wj)(best).includes(fix))
+		? describeMissingFixes(version)
+		: `etcd ${version} lacks fixes for security or data safety; use ${best} or later: ${ETCD_CHANGELOGS}`;
 };
 const describeMissingFixes = (version) => {
 	const fixes = (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .missingFixes */ .Wj)(version);
@@ -16493,9 +16520,9 @@ const createForm = (read, secrets = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .GI
 	const recorded = new Set();
 	const warnings = [];
 	const givenText = (input) => {
-		const known = texts.get(input);
-		if (known !== undefined)
-			return known;
+		const cached = texts.get(input);
+		if (cached !== undefined)
+			return cached;
 		const fresh = read(input);
 		texts.set(input, fresh);
 		return fresh;
@@ -16698,8 +16725,8 @@ const inventoryMemberLine = (host, given) => {
 			errors.push({ line, rule: `sets ${name} to ${problem}` });
 		return value;
 	};
-	const ownName = SETTINGS.sshHost.normalize(host.name);
-	const sshHost = read(SETTINGS.sshHost) ?? ownName ?? '';
+	const nameAsAddress = SETTINGS.sshHost.normalize(host.name);
+	const sshHost = read(SETTINGS.sshHost) ?? nameAsAddress ?? '';
 	if (sshHost === '' && errors.length === 0) {
 		const problem = describeComputedValue(host.name) ?? 'not an IP address or a DNS name';
 		const rule = `has a host whose name is ${problem}; correct it, or set ansible_host`;
@@ -16708,7 +16735,7 @@ const inventoryMemberLine = (host, given) => {
 	const isIpv6 = read(SETTINGS.hasIpv4) === 'false';
 	// kubeasz advertises the inventory name, which is an IP address, even if SSH connects elsewhere.
 	const advertised = isIpv6 ? SETTINGS.address6 : SETTINGS.address;
-	const address = read(advertised) ?? (ownName && (0,external_node_net_.isIP)(ownName) ? ownName : sshHost);
+	const address = read(advertised) ?? (nameAsAddress && (0,external_node_net_.isIP)(nameAsAddress) ? nameAsAddress : sshHost);
 	const listen = read(isIpv6 ? SETTINGS.listen6 : SETTINGS.listen) ?? address;
 	const [name, user, port] = [read(SETTINGS.name), read(SETTINGS.user), read(SETTINGS.port)];
 	// kubespray's second cluster has the same hosts (roles/etcd/templates/etcd-events.env.j2).
@@ -16739,12 +16766,12 @@ const addressWarnings = (host, advertised, address, listen) => {
 			},
 		];
 	// Up to 2.27, etcd_address comes between access_ip and ip (kubespray's role kubespray-defaults).
-	const listenOnly = findHostVariable(host, ['etcd_address']);
-	if (!listenOnly || source?.name.includes('access') || [address, addresses/* EVERY_ADDRESS */.rI].includes(listen))
+	const etcdAddress = findHostVariable(host, ['etcd_address']);
+	if (!etcdAddress || source?.name.includes('access') || [address, addresses/* EVERY_ADDRESS */.rI].includes(listen))
 		return [];
 	const rule = 'sets etcd_address, which is only the listen address here, although kubespray 2.27 and earlier also advertise it; ' +
 		'set etcd_access_address to the address to advertise';
-	return [{ line: listenOnly.line, rule }];
+	return [{ line: etcdAddress.line, rule }];
 };
 
 // EXTERNAL MODULE: ./src/advised-command.ts
@@ -17150,12 +17177,12 @@ const resolveEtcdHosts = (inventory) => {
 	return [...hosts].map((host) => {
 		const direct = groups.filter((group) => group.hosts.has(host) && group.name !== 'ungrouped');
 		const inherited = reachableGroups(direct, 'parents');
-		const own = ranked.filter((group) => inherited.has(group));
-		const scopes = [...own.map(({ variables }) => variables), ...host.entries];
+		const hostGroups = ranked.filter((group) => inherited.has(group));
+		const scopes = [...hostGroups.map(({ variables }) => variables), ...host.entries];
 		return {
 			name: host.name,
 			line: host.line,
-			groups: own,
+			groups: hostGroups,
 			variable: (name) => scopes.findLast((scope) => scope.has(name))?.get(name),
 		};
 	});
@@ -17169,12 +17196,12 @@ const reachableGroups = (start, direction) => {
 	return found;
 };
 const groupDepths = (groups, all) => {
-	const waiting = new Map(groups.map((group) => [group, group.parents.size]));
+	const parentsLeft = new Map(groups.map((group) => [group, group.parents.size]));
 	const depths = new Map(all.parents.size === 0 ? [[all, 0]] : []);
 	for (const [group, depth] of depths)
 		for (const child of group.children) {
-			waiting.set(child, waiting.get(child) - 1);
-			if (waiting.get(child) === 0)
+			parentsLeft.set(child, parentsLeft.get(child) - 1);
+			if (parentsLeft.get(child) === 0)
 				depths.set(child, depth + 1);
 		}
 	return depths;
@@ -17209,7 +17236,7 @@ const missingGroupRule = (groups) => {
 
 
 
-const SIGNS = [
+const INVENTORY_SIGNS = [
 	/^\[ ?[\p{L}_][\p{L}\d_-]*(?:[:\uff1a]\w+)? ?(?:\]|$)/u,
 	/^etcd(?::\w+)?\]$/,
 	/^["']?(?:all|children|vars|plugin)["']? *:(?:\s|$)/,
@@ -17224,7 +17251,7 @@ const hasInventorySign = (text) => {
 	let first = '';
 	for (const [line] of text.matchAll(/[^\r\n]+/g)) {
 		const content = (0,list/* withoutComment */.sp)(line);
-		if (SIGNS.some((sign) => sign.test(content)))
+		if (INVENTORY_SIGNS.some((sign) => sign.test(content)))
 			return true;
 		// On the first line, `hosts:` or `etcd:` can be the title of a pasted list.
 		if (first !== '' && /^["']?hosts["']? *:/.test(content))
@@ -17612,13 +17639,13 @@ const findItemInComment = (line, { isOnlyLine, items, prefixes, parse }) => {
 	const isCommentedOut = line.startsWith('#') && before === '' && words.length === 1;
 	if (isCommentedOut)
 		return undefined;
-	const at = words.findIndex((word, index) => (prefixes.has(word.slice(0, -1)) && !items.has(word)) ||
+	const itemIndex = words.findIndex((word, index) => (prefixes.has(word.slice(0, -1)) && !items.has(word)) ||
 		[word, `${word} ${words[index + 1] ?? ''}`].some((text) => looksLikeItem(text) && parse(text).ok));
 	// If the lines were joined into one, the word before a second `#` was the item of the next line.
 	const beforeSecondHash = isOnlyLine ? words.indexOf('#', 1) - 1 : -1;
-	const word = words[at] ?? words[beforeSecondHash];
-	const joined = isOnlyLine || words.slice(at).some((later) => /^#(?!\d)/.test(later));
-	return word === undefined || !joined ? undefined : { value: word, rule: ITEM_IN_COMMENT, example: '' };
+	const word = words[itemIndex] ?? words[beforeSecondHash];
+	const wasJoined = isOnlyLine || words.slice(itemIndex).some((next) => /^#(?!\d)/.test(next));
+	return word === undefined || !wasJoined ? undefined : { value: word, rule: ITEM_IN_COMMENT, example: '' };
 };
 const ITEM_IN_COMMENT = 'is after a #, so it is part of a comment, which ends with the line; ' +
 	'write each item on its own line (in YAML with |, not with >), or remove the comments';
@@ -17703,15 +17730,15 @@ const findTitle = (rows, parse) => {
 const findNameColumn = (rows) => {
 	const [head = [], ...below] = rows;
 	const table = TITLE.test(head[0] ?? '') ? below : rows;
-	const named = table.flatMap((row) => {
+	const namedRows = table.flatMap((row) => {
 		const [ip, ...more] = row.filter((cell) => (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)(cell) !== 0);
 		// A full name may stand next to its short form: db-1.example.com, db-1.
 		const address = ip ?? row.find((whole) => row.some((short) => whole.startsWith(`${short}.`)));
 		const name = row.find((cell) => cell !== address && (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)(cell) === 0);
 		return address === undefined || name === undefined || more.length > 0 ? [] : [{ address, name, row }];
 	});
-	const [first] = named;
-	return rows.length < 2 || first === undefined || named.length < table.length
+	const [first] = namedRows;
+	return rows.length < 2 || first === undefined || namedRows.length < table.length
 		? undefined
 		: {
 			value: first.row.join(),
@@ -17756,19 +17783,23 @@ const parseItems = (text, parse, between) => {
 		prefixes: itemPrefixes(items),
 		parse,
 	};
-	const hidden = lines.flatMap((line) => findItemInComment(line, context) ?? []);
+	const commentErrors = lines.flatMap((line) => findItemInComment(line, context) ?? []);
 	const wrongComments = lines.flatMap((line) => findWrongCommentSign(line) ?? []);
 	if (wrongComments.length > 0)
 		return { values: [], errors: wrongComments, count: 0 };
 	const title = findTitle(rows, parse);
 	const parsed = items.slice(title?.length ?? 0).map(parse);
 	const values = parsed.flatMap((one) => (one.ok ? [one.value] : []));
-	const errors = [...hidden, ...(title?.errors ?? []), ...parsed.flatMap((one) => (one.ok ? [] : one.errors))];
-	const invalid = parsed.length - values.length;
-	if (invalid < MANY_INVALID_ITEMS || invalid <= values.length)
+	const errors = [
+		...commentErrors,
+		...(title?.errors ?? []),
+		...parsed.flatMap((one) => (one.ok ? [] : one.errors)),
+	];
+	const invalidCount = parsed.length - values.length;
+	if (invalidCount < MANY_INVALID_ITEMS || invalidCount <= values.length)
 		return { values, errors, count: parsed.length };
 	const first = errors[0];
-	const rule = `${first.rule}; ${invalid} of ${parsed.length} items are invalid, so this may be the wrong value`;
+	const rule = `${first.rule}; ${invalidCount} of ${parsed.length} items are invalid, so this may be the wrong value`;
 	return { values: [], errors: [{ ...first, rule }], count: 0 };
 };
 const listParser = (parse) => (text) => {
@@ -17791,12 +17822,12 @@ const itemsWithEmpty = (text, between = BETWEEN_ITEMS) => {
 		.map(withoutComment)
 		.filter((line) => line !== '')
 		.map((line) => (QUOTED_LINE.exec(line)?.[2] ?? line).split(between).map(withoutPaddingAndQuotes));
-	const filled = rows.map((cells) => cells.filter((cell) => cell !== ''));
-	const counts = filled.map(({ length }) => length).filter((length) => length > 0);
+	const filledCells = rows.map((cells) => cells.filter((cell) => cell !== ''));
+	const counts = filledCells.map(({ length }) => length).filter((length) => length > 0);
 	const isColumn = counts.length > 1 && counts.every((length) => length === 1);
 	return rows.flatMap((cells, row) => {
-		if (isColumn && filled[row].length > 0)
-			return filled[row];
+		if (isColumn && filledCells[row].length > 0)
+			return filledCells[row];
 		if (cells.length === 1)
 			return cells;
 		const hasLeadingSeparator = row > 0 && cells[0] === '' && cells[1] !== '';
@@ -17851,16 +17882,16 @@ const containsPem = (text) => matchesAnyLayer(text, (inside) => PRIVATE.test(ins
 const matchesAnyLayer = (text, matches, layers) => {
 	if (matches(text))
 		return true;
-	const whole = joinAndPercentDecode(text);
-	return (matches(whole) ||
+	const joined = joinAndPercentDecode(text);
+	return (matches(joined) ||
 		(layers > 0 &&
-			possibleDecodings(text, whole).some((inside) => matchesAnyLayer(inside, matches, layers - 1))));
+			possibleDecodings(text, joined).some((inside) => matchesAnyLayer(inside, matches, layers - 1))));
 };
 const SEPARATORS = /\\{1,16}[nrt]|[\s"'`\\]+/g;
 const joinAndPercentDecode = (given) => (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_0__/* .repeatUntilStable */ .$h)(given, (text) => (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_0__/* .decodePercentEscapes */ .yQ)(text.replace(SEPARATORS, '')));
-const possibleDecodings = (text, whole) => {
+const possibleDecodings = (text, joined) => {
 	// A blank may also be what separates the encoded text from a word before it.
-	const texts = [whole, (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_0__/* .decodePercentEscapes */ .yQ)(text)];
+	const texts = [joined, (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_0__/* .decodePercentEscapes */ .yQ)(text)];
 	const runs = [...new Set(texts.flatMap((each) => each.match(/[A-Za-z0-9+/_=-]{32,}/g) ?? []))];
 	return runs.flatMap((run) => [
 		...base64Candidates(run).map((code) => Buffer.from(code, 'base64').toString('latin1')),
@@ -17902,10 +17933,10 @@ const looksLikeKeyLine = (text) => KEY_LINE.test(text) && (!text.startsWith('/')
 
 
 const readMembers = (form, requested, ssh, ports) => {
-	const evenAllowed = form.parse('allow-even-members', _parse_js__WEBPACK_IMPORTED_MODULE_4__/* .parseBoolean */ .yG);
-	const table = (0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .findNameColumn */ .zS)((0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .listRows */ .qs)(form.text('hosts')));
-	if (table !== undefined) {
-		form.reject('hosts', table);
+	const allowsEven = form.parse('allow-even-members', _parse_js__WEBPACK_IMPORTED_MODULE_4__/* .parseBoolean */ .yG);
+	const tableError = (0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .findNameColumn */ .zS)((0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .listRows */ .qs)(form.text('hosts')));
+	if (tableError !== undefined) {
+		form.reject('hosts', tableError);
 		return undefined;
 	}
 	const { values: lines, errors, count } = (0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .parseList */ .E1)(form.text('hosts'), _parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseHostLine */ .O2);
@@ -17921,7 +17952,7 @@ const readMembers = (form, requested, ssh, ports) => {
 	].every(Boolean);
 	const changesMembers = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationNeeds */ .pn)(requested)?.configuresMembers !== false;
 	const staying = lines.filter(({ leaves }) => !leaves);
-	if (changesMembers && evenAllowed === false)
+	if (changesMembers && allowsEven === false)
 		reportEvenMemberCount(form, count - (lines.length - staying.length));
 	if (lines.length > 0 && staying.length + errors.length === 0) {
 		const rule = 'has leave on every line, and the last member cannot be removed';
@@ -17970,14 +18001,14 @@ const checkClashes = (form, lines, defaults) => {
 		const { host, port } = sshTarget(line);
 		return `${(0,_parse_js__WEBPACK_IMPORTED_MODULE_4__/* .hostForUrl */ .re)(host)}:${port ?? defaults.port ?? 'ssh-port'}`;
 	}));
-	const loginsOnly = logins.filter((login) => !addresses.some((address) => login.startsWith(`${(0,_parse_js__WEBPACK_IMPORTED_MODULE_4__/* .hostForUrl */ .re)(address)}:`)));
+	const sshClashes = logins.filter((login) => !addresses.some((address) => login.startsWith(`${(0,_parse_js__WEBPACK_IMPORTED_MODULE_4__/* .hostForUrl */ .re)(address)}:`)));
 	const loopback = lines.length > 1 ? lines.filter((line) => line.loopback) : [];
 	const reject = (values, rule) => values.forEach((value) => form.reject('hosts', { value, rule, example: EXAMPLE }));
 	reject(addresses, 'is the address of more than one member');
 	reject(names, 'is the name of more than one member');
-	reject(loginsOnly, 'is the SSH login of more than one member, but each member needs its own host');
+	reject(sshClashes, 'is the SSH login of more than one member, but each member needs its own host');
 	reject(loopback.map(({ address }) => address), 'is a loopback address, so the other members cannot reach it');
-	return addresses.length + names.length + loginsOnly.length + loopback.length === 0;
+	return addresses.length + names.length + sshClashes.length + loopback.length === 0;
 };
 const checkPeerAddresses = (form, lines) => {
 	const shared = duplicates(lines.flatMap(({ address, peer = address }) => [...new Set([address, peer])]));
@@ -18002,10 +18033,10 @@ const checkListenLists = (form) => {
 		const key = ['listen=', 'peer='].find((one) => word.startsWith(one));
 		if (key === undefined || next.includes(key))
 			return [];
-		const [orJoin, example] = key === 'listen='
+		const [joinAdvice, example] = key === 'listen='
 			? [', or join the addresses of one member with +', '192.168.1.1 listen=192.168.1.1+10.0.0.1']
 			: ['', '192.168.1.1 peer=10.0.0.1,192.168.1.2 peer=10.0.0.2'];
-		const rule = `has a comma after ${key}, where a second address would be taken for another member; give that member a line or a ${key} of its own${orJoin}`;
+		const rule = `has a comma after ${key}, where a second address would be taken for another member; give that member a line or a ${key} of its own${joinAdvice}`;
 		return { value: `${word},${next}`, rule, example };
 	}));
 	for (const error of errors)
@@ -18730,23 +18761,23 @@ const splitOutsideQuotes = (text) => {
 const startsWithSlash = (prefix) => prefix.startsWith('/');
 const endsWithSlash = (prefix) => prefix.endsWith('/');
 const rateAsList = (pieces, prefixes) => {
-	const [first = '', ...later] = prefixes;
+	const [first = '', ...rest] = prefixes;
 	if (pieces.map(trimBlanksAndInvisibles).every((piece) => piece === '' || ONLY_QUOTED.test(piece)))
 		return 'plain';
 	if (pieces.length > 1 && prefixes.includes('/'))
 		return 'unlikely';
-	if (later.length === 0)
+	if (rest.length === 0)
 		return endsWithSlash(first) || (pieces.length === 1 && first.includes('/')) ? 'plain' : 'unlikely';
 	if (prefixes.every(endsWithSlash) &&
 		prefixes.every((prefix) => startsWithSlash(prefix) === startsWithSlash(first)))
 		return 'plain';
 	if (prefixes.slice(0, -1).every(endsWithSlash) || pieces.slice(1).every((piece) => /^(?:\s|$)/.test(piece)))
 		return prefixes.every(startsWithSlash) ? 'plain' : 'possible';
-	const haveSameStyle = later.every((prefix) => startsWithSlash(prefix) === startsWithSlash(first) && !first.startsWith(prefix));
+	const haveSameStyle = rest.every((prefix) => startsWithSlash(prefix) === startsWithSlash(first) && !first.startsWith(prefix));
 	if (!haveSameStyle)
 		return 'unlikely';
 	// `/k,/j` is a list, but `/k,/j/` may be one directory with a comma in its path.
-	return startsWithSlash(first) && !endsWithSlash(later.at(-1)) ? 'plain' : 'possible';
+	return startsWithSlash(first) && !endsWithSlash(rest.at(-1)) ? 'plain' : 'possible';
 };
 const readAsPrefixList = (text) => {
 	const strings = jsonStrings(text);
@@ -18772,9 +18803,12 @@ const otherReadingsOf = (line) => {
 	const list = readAsPrefixList(body);
 	if (list.prefixes.length === 0)
 		return undefined;
-	const bare = { prefixes: [withoutEnclosingQuotes(body)], fit: 'plain' };
-	const isBare = list.prefixes.length === 1 && list.prefixes[0] === withoutEnclosingQuotes(body);
-	return [...(withoutEnclosingQuotes(body) === line ? [] : [bare]), ...(isBare ? [] : [list])].map((reading) => comment === '' || looksLikeComment(body, comment) ? reading : { ...reading, fit: 'unlikely' });
+	const asOnePrefix = { prefixes: [withoutEnclosingQuotes(body)], fit: 'plain' };
+	const isOnePrefix = list.prefixes.length === 1 && list.prefixes[0] === withoutEnclosingQuotes(body);
+	return [
+		...(withoutEnclosingQuotes(body) === line ? [] : [asOnePrefix]),
+		...(isOnePrefix ? [] : [list]),
+	].map((reading) => comment === '' || looksLikeComment(body, comment) ? reading : { ...reading, fit: 'unlikely' });
 };
 const contentLines = (text) => text
 	.split(/\r\n|\r|\n/)
@@ -18782,13 +18816,13 @@ const contentLines = (text) => text
 	.filter((line) => line !== '' && !_list_js__WEBPACK_IMPORTED_MODULE_0__/* .FRAMING_LINE */ .cj.test(line));
 const ENDS_WITH_STAR = 'ends with a star; remove the star, or use a JSON list if it is part of the keys';
 const parsePrefixes = (text) => {
-	const all = contentLines(text);
-	const given = all.filter((line) => !line.startsWith('#'));
-	const whole = given.join('\n');
+	const allLines = contentLines(text);
+	const uncommented = allLines.filter((line) => !line.startsWith('#'));
+	const whole = uncommented.join('\n');
 	const unpacked = (0,_list_js__WEBPACK_IMPORTED_MODULE_0__/* .unpackList */ .d1)(whole);
 	if (!unpacked.ok)
 		return { ok: false, errors: unpacked.errors.map((error) => ({ ...error, example: '["/a/", "/b/"]' })) };
-	const lines = given.length > 1 && !jsonStrings(whole) ? contentLines(inBrackets(whole) ?? whole) : [whole];
+	const lines = uncommented.length > 1 && !jsonStrings(whole) ? contentLines(inBrackets(whole) ?? whole) : [whole];
 	const entries = [...new Set(lines)].flatMap((line) => {
 		const strings = jsonStrings(line);
 		if (strings)
@@ -18808,7 +18842,7 @@ const parsePrefixes = (text) => {
 	return (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .good */ .uw)({
 		keys: [...new Set(entries.map(({ line }) => line))],
 		unclear: entries.filter(({ readings }) => readings.length > 0),
-		hidden: all.length === 1 ? (plainLines[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
+		hidden: allLines.length === 1 ? (plainLines[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
 	});
 };
 
@@ -19020,19 +19054,19 @@ const readClientCertificateRequests = (form, { requested, env, users = [] }) => 
 		reject('', 'needs ca-key or ca-sign-command to sign with');
 	if (form.text('ca-cert').trim() === '')
 		reject('', 'needs ca-cert, the CA that signs');
-	const published = [
+	const exposedDirs = [
 		...workspacesOf(env).map((folder) => ({ folder, is: "the CI system's workspace" })),
 		{ folder: form.text('snapshot-download'), is: 'snapshot-download' },
 	].filter(({ folder }) => folder !== '');
 	clients.forEach(({ name, folder }, index) => {
 		rejectShellVariable(form, 'client-certificates', folder);
-		const exposedBy = published.find((place) => (0,paths/* isWithin */.UO)(folder, (0,external_node_path_.resolve)(place.folder)));
+		const exposedBy = exposedDirs.find((dir) => (0,paths/* isWithin */.UO)(folder, (0,external_node_path_.resolve)(dir.folder)));
 		if (exposedBy !== undefined) {
 			const rule = `is inside ${exposedBy.is}, from which CI systems upload files and show them to others`;
 			reject(`${name}=${folder}`, `${rule}; choose a directory outside it`, EXAMPLE);
 		}
-		const before = clients.slice(0, index);
-		if (before.some((other) => other.folder === folder))
+		const earlier = clients.slice(0, index);
+		if (earlier.some((other) => other.folder === folder))
 			reject(`${name}=${folder}`, 'has the same directory as another client', EXAMPLE);
 	});
 	return clients;
@@ -19086,11 +19120,11 @@ const readCertificateInputs = (form, context) => {
 		renewBeforeMs,
 	});
 	const signer = authority ?? issuer;
-	const more = {
+	const optional = {
 		...(signer === undefined ? {} : { issuerPem: signer.issuer.pem }),
 		...(clients.length === 0 ? {} : { clients }),
 	};
-	return { certificates: certificates && { ...certificates, ...more }, authority, issuer, client };
+	return { certificates: certificates && { ...certificates, ...optional }, authority, issuer, client };
 };
 const distinct = (items) => items && [...new Set(items)];
 const readCa = (form, { requested, tlsEndpoints, now }) => {
@@ -19101,11 +19135,11 @@ const readCa = (form, { requested, tlsEndpoints, now }) => {
 	const signCommand = form.text('ca-sign-command').trim();
 	const inputsNeedCa = signCommand !== '' || form.isSet('layout') || form.isSet('tls');
 	const isRequired = (usesCa && inputsNeedCa) || tlsEndpoints;
-	const certNeeded = isRequired || (usesCa && key !== '');
+	const needsCert = isRequired || (usesCa && key !== '');
 	const because = isRequired ? '' : ', although ca-key is set (omit ca-key if the cluster has no CA)';
-	if (cert === '' && key !== '' && !certNeeded)
+	if (cert === '' && key !== '' && !needsCert)
 		form.warnUnused('ca-key', 'ca-cert is not set');
-	if (cert === '' && certNeeded)
+	if (cert === '' && needsCert)
 		form.reject('ca-cert', (0,table/* emptySecretError */.CM)(form.secrets, 'ca-cert', because));
 	// An adopted cluster may have no CA, which is known only after observation (run/deploy/requirements.ts).
 	else if (cert === '' && usesCa)
@@ -19118,7 +19152,7 @@ const readCa = (form, { requested, tlsEndpoints, now }) => {
 	if (key === '' && signCommand === '' && usesCa && requested?.mode === 'do')
 		form.suspect('ca-key', (0,table/* emptySecretError */.CM)(form.secrets, 'ca-key'));
 	if (cert === '')
-		return { caPem: certNeeded ? undefined : '' };
+		return { caPem: needsCert ? undefined : '' };
 	const checkWithoutKey = signCommand === '' ? ca_bundle/* checkCaBundle */.BJ : issuer/* checkIssuer */.oP;
 	const check = key === '' ? checkWithoutKey(cert, now) : (0,authority/* checkAuthority */.Q)(cert, key, now);
 	reportPemProblems(form, check.problems);
@@ -19168,13 +19202,13 @@ const checkCaNames = (form, { requested, members, certificates, now }) => {
 		return;
 	const requests = members.map((member) => (0,issue/* memberCertificateRequest */.vK)({ member, members, certificates }).sans);
 	const sans = (0,der/* splitSansByKind */.DS)(requests.flatMap(({ dns, ips }) => [...dns, ...ips]));
-	const extra = (0,der/* splitSansByKind */.DS)(certificates.sans);
-	const needed = (0,der/* splitSansByKind */.DS)(members.flatMap(addresses/* allAddressesOf */.dG).concat('127.0.0.1', 'localhost'));
+	const userSans = (0,der/* splitSansByKind */.DS)(certificates.sans);
+	const requiredSans = (0,der/* splitSansByKind */.DS)(members.flatMap(addresses/* allAddressesOf */.dG).concat('127.0.0.1', 'localhost'));
 	for (const { forbidden } of violatedConstraints(certificates, sans, now)) {
 		if (forbidden === undefined)
 			continue;
 		const { names, by, limit } = forbidden;
-		const avoidable = names.filter((name) => isAmongSans(extra, name) && !isAmongSans(needed, name));
+		const avoidable = names.filter((name) => isAmongSans(userSans, name) && !isAmongSans(requiredSans, name));
 		form.reject('ca-cert', {
 			value: form.text('ca-cert'),
 			rule: `may not sign for ${names.join(', ')}, which members' certificates must cover: ${by} ${limit} ` +
@@ -19208,16 +19242,16 @@ var inputs_members = __webpack_require__(5018);
 ;// CONCATENATED MODULE: ./src/inputs/refusal.ts
 
 const invalidInputsFailure = (form, { problems, from, origins }) => {
-	// `hosts` without any CA input may be a cluster without TLS, so a missing CA is not reported. But if the
-	// SSH key is missing too, the job probably received none of its secrets.
-	const lacksKey = [...form.problems, ...form.suspected].some(({ input, value }) => input === 'ssh-private-key' && value === '');
-	const mayHaveNoCa = form.isSet('hosts') && !lacksKey && form.suspected.some(({ input }) => input === 'ca-cert');
+	// A cluster without TLS needs no CA, so a missing CA is usually not reported. It is reported if the SSH key
+	// is missing too, because the job then probably received none of its secrets.
+	const lacksSshKey = [...form.problems, ...form.suspected].some(({ input, value }) => input === 'ssh-private-key' && value === '');
+	const mayHaveNoCa = form.isSet('hosts') && !lacksSshKey && form.suspected.some(({ input }) => input === 'ca-cert');
 	const suspected = form.suspected.filter(({ input }) => !mayHaveNoCa || !['ca-cert', 'ca-key'].includes(input));
 	// An input whose flag or key has an error is empty only because of that error.
-	const found = [...form.problems, ...suspected].filter(({ input, value }) => value !== '' ||
+	const formProblems = [...form.problems, ...suspected].filter(({ input, value }) => value !== '' ||
 		!problems.some((problem) => [input, `--${input}`].includes(problem.input) || problem.input.endsWith(`: ${input}`)));
 	const hasNoSource = !form.isSet('hosts') && problems.length === 0 && Object.keys(origins).length === 0;
-	return (0,table/* inputFailure */.vQ)([...problems, ...found].map(({ input, rule, ...problem }) => {
+	return (0,table/* inputFailure */.vQ)([...problems, ...formProblems].map(({ input, rule, ...problem }) => {
 		const located = origins[input] === undefined ? input : `${origins[input]}: ${input}`;
 		return {
 			...problem,
@@ -19347,8 +19381,8 @@ const parseUsers = (text) => {
 	const users = tree.entries.map((entry) => parseUser(entry, reject));
 	return errors.length > 0 ? { ok: false, errors } : (0,table/* good */.uw)(users.sort((a, b) => (a.name < b.name ? -1 : 1)));
 };
-const parseUser = ({ key: name, value }, rejectAny) => {
-	const reject = (rule, example = '') => rejectAny(name, rule, example);
+const parseUser = ({ key: name, value }, rejectValue) => {
+	const reject = (rule, example = '') => rejectValue(name, rule, example);
 	const entries = value.kind === 'mapping' ? value.entries : [];
 	if (!USER_NAME.test(name) || name !== name.trim())
 		reject('is not a valid user name: up to 64 visible characters without =, and no - or # first', 'app');
@@ -19372,14 +19406,14 @@ const parseUser = ({ key: name, value }, rejectAny) => {
 		reject('has a root that is neither true nor false');
 	else if (name === users/* ROOT */.Dl && !isRoot)
 		reject('must have root: true, as etcd requires');
-	const lists = entries.filter(({ key }) => users/* PERMISSION_TYPES */.CG.includes(key));
-	const grants = mergeGrants(lists.flatMap(({ key, value: list }) => parseGrantPrefixes(list, (rule, example) => reject(`has in ${key} ${rule}`, example)).map((prefix) => ({
+	const prefixLists = entries.filter(({ key }) => users/* PERMISSION_TYPES */.CG.includes(key));
+	const grants = mergeGrants(prefixLists.flatMap(({ key, value: list }) => parseGrantPrefixes(list, (rule, example) => reject(`has in ${key} ${rule}`, example)).map((prefix) => ({
 		right: key,
 		prefix,
 	}))));
-	if (isRoot && lists.length > 0)
+	if (isRoot && prefixLists.length > 0)
 		reject('has root: true, which allows everything; remove that or its prefixes');
-	if (!isRoot && lists.length === 0 && name !== users/* ROOT */.Dl && root.ok)
+	if (!isRoot && prefixLists.length === 0 && name !== users/* ROOT */.Dl && root.ok)
 		reject('has no permissions: it needs read, write, readwrite or root below it', USERS_EXAMPLE);
 	if (grants.length > MAX_PREFIXES)
 		reject(`has ${grants.length} prefixes, and at most ${MAX_PREFIXES} are allowed`);
@@ -19391,22 +19425,22 @@ const mergeGrants = (grants) => {
 		permissions.set(prefix, (permissions.get(prefix) ?? right) === right ? right : 'readwrite');
 	return [...permissions].sort(([a], [b]) => (a < b ? -1 : 1)).map(([prefix, right]) => ({ right, prefix }));
 };
-const AS_LIST = '[/a/, /b/]';
+const LIST_EXAMPLE = '[/a/, /b/]';
 const STAR_IN_YAML = `ends with a star; remove the star, because a prefix already matches every key that starts with it; if the star is part of the keys, write '["PREFIX*"]', including the single quotes`;
 const parseGrantPrefixes = (tree, reject) => {
 	const refuse = (rule, example = '') => (reject(rule, example), []);
 	if (tree.kind === 'mapping')
-		return refuse('a mapping instead of prefixes', AS_LIST);
+		return refuse('a mapping instead of prefixes', LIST_EXAMPLE);
 	if (tree.kind === 'list' && tree.items.length > MAX_PREFIXES)
 		return refuse(`more than ${MAX_PREFIXES} prefixes`);
 	if (tree.kind === 'list' && tree.items.length > 0) {
-		return tree.items.flatMap((item) => item.kind === 'list' ? refuse('a list inside a list', AS_LIST) : parseGrantPrefixes(item, reject));
+		return tree.items.flatMap((item) => item.kind === 'list' ? refuse('a list inside a list', LIST_EXAMPLE) : parseGrantPrefixes(item, reject));
 	}
 	const text = tree.kind === 'text' ? tree.text : '';
 	if (text === '*')
 		return [''];
 	if (text.length > MAX_CHARACTERS / 8)
-		return refuse('a text that is too long', AS_LIST);
+		return refuse('a text that is too long', LIST_EXAMPLE);
 	const parsed = (0,inputs_prefixes/* parsePrefixes */.mC)(text);
 	if (!parsed.ok) {
 		const rule = parsed.errors[0]?.rule;
@@ -19414,14 +19448,14 @@ const parseGrantPrefixes = (tree, reject) => {
 	}
 	const { keys, unclear, hidden } = parsed.value;
 	if (keys.length === 0)
-		return refuse("an empty prefix or none; for all keys write '*'", AS_LIST);
-	// Unlike `restore-keys`, there are no keys to resolve the ambiguity, and a guess could grant too much.
+		return refuse("an empty prefix or none; for all keys write '*'", LIST_EXAMPLE);
+	// `restore-keys` resolves such an ambiguity with the snapshot's keys. Here, a guess could grant too much.
 	const isUnclear = hidden.length > 0 ||
 		unclear.some(({ readings }) => readings.some(({ fit }) => fit === 'possible')) ||
 		(!text.startsWith('[') && keys.some((key) => /[^\s,;]\s\s?\//.test(key)));
 	if (isUnclear) {
 		const next = `make each an item of a list; if it is one, write it as '["PREFIX"]'`;
-		return refuse(`a value that may be one prefix or several: ${next}`, AS_LIST);
+		return refuse(`a value that may be one prefix or several: ${next}`, LIST_EXAMPLE);
 	}
 	const { prefixes } = (0,keys_prefixes/* resolvePrefixes */.z)(keys, unclear, () => false);
 	return prefixes.some((prefix) => /\p{C}/u.test(prefix) || Buffer.byteLength(prefix) > MAX_PREFIX_BYTES)
@@ -19632,10 +19666,10 @@ const readOptionalSettings = (form, requested, members) => {
 		...(moveData === true && { moveData }),
 	};
 };
-const readSshAccess = (form, defaults, needs, now) => {
-	const ssh = (0,inputs_ssh/* readSsh */.d4)(form, defaults, needs);
+const readSshAccess = (form, defaults, context, now) => {
+	const ssh = (0,inputs_ssh/* readSsh */.d4)(form, defaults, context);
 	(0,inputs_ssh/* checkSshCertificate */.Sn)(form, now);
-	const sshProxy = (0,inputs_ssh/* readProxyCommand */.gR)(form, ssh?.jumps ?? [], needs.targets);
+	const sshProxy = (0,inputs_ssh/* readProxyCommand */.gR)(form, ssh?.jumps ?? [], context.targets);
 	return { ssh, sshProxy, waitMs: form.parse('wait-for-hosts', (0,parse/* durationUpTo */.TH)(HOUR_MS, '5m', 0)) ?? 0 };
 };
 const readDesired = (form, env, now, hasKeyring = false) => {
@@ -19651,8 +19685,8 @@ const readDesired = (form, env, now, hasKeyring = false) => {
 	checkHostsOrEndpoints(form, requested);
 	const viaSsh = form.text('hosts') !== '';
 	const targets = (hosts ? (0,cluster_desired/* stayingAndLeavingMembers */.KB)(hosts) : []).map((member) => member.ssh);
-	const sshNeeds = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK, hasKeyring };
-	const { ssh, ...connection } = readSshAccess(form, sshDefaults, sshNeeds, now);
+	const sshContext = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK, hasKeyring };
+	const { ssh, ...connection } = readSshAccess(form, sshDefaults, sshContext, now);
 	const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'));
 	const tlsEndpoints = (0,operations/* operationNeeds */.pn)(requested)?.endpoints === true && !viaSsh && hasHttps;
 	const { declared: users, request } = readUserInputs(form, requested);
@@ -19693,7 +19727,7 @@ const readDesired = (form, env, now, hasKeyring = false) => {
 		...specific,
 		...(0,forge/* readForgeInputs */.F)(form, requested, env),
 	});
-	// This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
+	// Only validate `summary` here. `wantsSummary` reads it, even if other inputs are invalid.
 	form.parse('summary', parse/* parseBoolean */.yG);
 	checkSnapshotDownload(form, requested, env);
 	(0,inputs_form/* rejectMisplacedSecrets */.l4)(form);
@@ -19782,8 +19816,10 @@ const withNumericDate = (given) => {
 	const text = given.replace(WEEKDAY, '');
 	const parts = WITH_MONTH_NAME.map((form) => form.exec(text)?.groups).find(Boolean);
 	const { year, month = '', day = '', clock } = parts ?? {};
-	const number = String(MONTHS.indexOf(month.toLowerCase()) + 1);
-	return year === undefined ? text : `${year}-${number.padStart(2, '0')}-${day.padStart(2, '0')} ${clock}`;
+	const monthNumber = String(MONTHS.indexOf(month.toLowerCase()) + 1);
+	return year === undefined
+		? text
+		: `${year}-${monthNumber.padStart(2, '0')}-${day.padStart(2, '0')} ${clock}`;
 };
 const VAGUE_TIME = /^(?:now|(?:today|yesterday)(?: .{1,20})?|.{1,20} ago|\d\d?:\d\d(?::\d\d)?(?: ?[a-z]{1,5})?|\d\d?[./]\d\d?[./]\d{2,4}(?: .{1,20})?)$/i;
 const parseRestoreTime = (text) => {
@@ -19946,7 +19982,7 @@ const SAME_INPUTS_AS = { 'restore-keys': 'restore', status: 'health' };
 const warnOfUnusedInputs = (form, operation) => {
 	for (const input of (0,table/* inputsWhere */.tz)(({ warnIfUnused }) => warnIfUnused)) {
 		const { type, usedBy } = (0,table/* specOf */.rI)(input);
-		if (usedBy.some((user) => (SAME_INPUTS_AS[user] ?? user) === operation))
+		if (usedBy.some((other) => (SAME_INPUTS_AS[other] ?? other) === operation))
 			continue;
 		const isSet = type === 'boolean'
 			? form.parse(input, parse/* parseBoolean */.yG)
@@ -20358,10 +20394,10 @@ const collectInputTexts = (options) => {
 	});
 	problems.push(...hosts.problems);
 	explicit.hosts = hosts.text;
-	const known = { read: inputReaderFor(explicit), cluster };
+	const knownInputs = { read: inputReaderFor(explicit), cluster };
 	const from = {};
 	const fallbackText = (name) => {
-		const found = fallbacks[name]?.(known);
+		const found = fallbacks[name]?.(knownInputs);
 		if (found !== undefined)
 			from[name] = found.path;
 		return found?.text;
@@ -20443,7 +20479,8 @@ const readInvocationTexts = ({ env, commandLine, plugin }, collector) => {
 	};
 	const variables = {};
 	const etcdDeployVariable = (name) => {
-		// In a hook, this variable describes the member, and must not upgrade a cluster that the hook works on.
+		// Hooks receive ETCD_DEPLOY_VERSION as the member's version. An etcd-deploy run inside a hook must not
+		// take it as a request to upgrade.
 		if (name === 'version' && env['ETCD_DEPLOY_STEP'])
 			return undefined;
 		const text = variableText(name);
@@ -20464,9 +20501,9 @@ const readInvocationTexts = ({ env, commandLine, plugin }, collector) => {
 	const texts = Object.fromEntries(table/* INPUT_NAMES */.Qh.map((name) => [name, textOf(name)]).filter(([, text]) => text !== undefined));
 	return { texts, variables };
 };
-const loadFileAndCluster = ({ env, readFile, where, ...chosen }, read, problems) => {
-	if (chosen.cluster !== undefined)
-		return { file: chosen.file, cluster: chosen.cluster };
+const loadFileAndCluster = ({ env, readFile, where, ...preselected }, read, problems) => {
+	if (preselected.cluster !== undefined)
+		return { file: preselected.file, cluster: preselected.cluster };
 	if ((0,table/* isFleetOperation */.kh)(read('operation')))
 		return { file: undefined, cluster: undefined };
 	const request = {
@@ -20526,8 +20563,8 @@ const unknownFlagsAndSettings = ({ env, commandLine, plugin }) => [
 		return problemWithoutValue(setting, rule);
 	}),
 ];
-const unknownVariables = (env, prefix, spell) => {
-	const known = table/* INPUT_NAMES */.Qh.flatMap((name) => spell(name));
+const unknownVariables = (env, prefix, variablesOf) => {
+	const known = table/* INPUT_NAMES */.Qh.flatMap((name) => variablesOf(name));
 	return Object.keys(env).filter((name) => name.startsWith(prefix) && !known.includes(name));
 };
 const suggestVariable = (variable) => {
@@ -20632,22 +20669,22 @@ const userKnownHosts = (env, readFile) => {
 const cleanKnownHosts = (given) => {
 	if (isUsableKnownHosts(given) && !hasJoinedLines(given))
 		return given;
-	const inside = (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_10__/* .decodeLayers */ .pI)(given, hasHostKey).at(-1) ?? given;
-	const lines = splitJoinedLines((0,_text_js__WEBPACK_IMPORTED_MODULE_12__/* .trimMatching */ .il)(inside, /[\s"'\ufeff]/));
+	const decoded = (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_10__/* .decodeLayers */ .pI)(given, hasHostKey).at(-1) ?? given;
+	const lines = splitJoinedLines((0,_text_js__WEBPACK_IMPORTED_MODULE_12__/* .trimMatching */ .il)(decoded, /[\s"'\ufeff]/));
 	if (isUsableKnownHosts(lines))
 		return lines;
-	const listed = splitJoinedLines((0,_list_js__WEBPACK_IMPORTED_MODULE_6__/* .listLines */ .i4)(inside)
+	const fromList = splitJoinedLines((0,_list_js__WEBPACK_IMPORTED_MODULE_6__/* .listLines */ .i4)(decoded)
 		.map((line) => line.replace(/\s+/g, ' '))
 		.join('\n'));
-	return isUsableKnownHosts(listed) ? listed : given;
+	return isUsableKnownHosts(fromList) ? fromList : given;
 };
-const KEY = /(?:^|\s)(?:ssh-|ecdsa-sha2-|sk-)[\w@.-]{1,60}\s{1,8}AAAA/;
-const hasHostKey = (text) => KEY.test(text);
+const HOST_KEY = /(?:^|\s)(?:ssh-|ecdsa-sha2-|sk-)[\w@.-]{1,60}\s{1,8}AAAA/;
+const hasHostKey = (text) => HOST_KEY.test(text);
 const isUsableKnownHosts = (text) => {
 	const { entries, problems } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .parseKnownHosts */ .uJ)(text);
 	return entries.length > 0 && problems.length === 0 && !/^["']/.test(text.trim());
 };
-const hasJoinedLines = (text) => !/[\n\r@#]/.test(text.trim()) && (text.match(new RegExp(KEY, 'g')) ?? []).length > 1;
+const hasJoinedLines = (text) => !/[\n\r@#]/.test(text.trim()) && (text.match(new RegExp(HOST_KEY, 'g')) ?? []).length > 1;
 const splitJoinedLines = (text) => hasJoinedLines(text)
 	? text
 		.trim()
@@ -20660,8 +20697,8 @@ const readSshDefaults = (form) => ({
 });
 const readSsh = (form, defaults, context) => {
 	const hostKeyChecking = form.parse('ssh-host-key-checking', (0,_parse_js__WEBPACK_IMPORTED_MODULE_9__/* .choiceParser */ .X7)('ssh-host-key-checking'));
-	const partial = form.parseList('ssh-jump', _parse_host_js__WEBPACK_IMPORTED_MODULE_8__/* .parseSshTarget */ .vW);
-	const jumps = partial?.map((jump) => (0,_members_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveTarget */ .u)(jump, defaults)).filter((jump) => jump !== undefined);
+	const givenJumps = form.parseList('ssh-jump', _parse_host_js__WEBPACK_IMPORTED_MODULE_8__/* .parseSshTarget */ .vW);
+	const jumps = givenJumps?.map((jump) => (0,_members_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveTarget */ .u)(jump, defaults)).filter((jump) => jump !== undefined);
 	if (jumps !== undefined)
 		reportRepeatedJumpHost(form, jumps);
 	checkLoginKey(form, context);
@@ -20742,22 +20779,22 @@ const checkKnownHosts = (form, text, { targets, strict }) => {
 	}
 };
 const FINGERPRINT = /SHA256:[A-Za-z0-9+/]{43}|(?:[0-9a-f]{2}:){15}[0-9a-f]{2}/;
-const describeInvalidLines = (text, problems, valid) => {
+const describeInvalidLines = (text, problems, validCount) => {
 	const lines = text.split(/\r\n|\n|\r/);
 	if (problems.length > 0 && problems.every(({ line }) => FINGERPRINT.test(lines[line - 1] ?? '')))
 		return ['contains fingerprints instead of keys; use the lines of known_hosts, as ssh-keyscan prints them'];
-	if (valid === 0 && problems.length > 3)
+	if (validCount === 0 && problems.length > 3)
 		return [`has no host key in any of its ${problems.length} lines: ${problems[0].problem}`];
 	return problems.map(({ line, problem }) => `has a line ${line} that cannot be read: ${problem}`);
 };
 const distinctHosts = (targets) => [
 	...new Map(targets.map((target) => [(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .knownHostsName */ .on)(target.host, target.port), target])).values(),
 ];
-const INPUT = 'ssh-proxy-command';
-const EXAMPLE = 'ssh -W %h:%p gateway.example.com';
+const PROXY_INPUT = 'ssh-proxy-command';
+const PROXY_EXAMPLE = 'ssh -W %h:%p gateway.example.com';
 const readProxyCommand = (form, jumps, targets) => {
-	const command = form.text(INPUT).trim();
-	const reject = (value, rule) => form.reject(INPUT, { value, rule, example: EXAMPLE });
+	const command = form.text(PROXY_INPUT).trim();
+	const reject = (value, rule) => form.reject(PROXY_INPUT, { value, rule, example: PROXY_EXAMPLE });
 	const unknown = (0,_ssh_dial_js__WEBPACK_IMPORTED_MODULE_1__/* .unknownTokens */ .RV)(command);
 	for (const token of unknown) {
 		reject(token, 'is unknown: use %h (host), %p (port), %r (login), and %% for a percent sign');
@@ -20765,14 +20802,14 @@ const readProxyCommand = (form, jumps, targets) => {
 	if (command === '' || unknown.length > 0)
 		return command;
 	// All hosts after the first jump host are reached through it.
-	const reached = jumps.length > 0 ? jumps.slice(0, 1) : targets;
-	const unsafe = [...new Set(reached.flatMap((target) => (0,_ssh_dial_js__WEBPACK_IMPORTED_MODULE_1__/* .unsafeTokenValues */ .C3)(command, target)))];
+	const firstHops = jumps.length > 0 ? jumps.slice(0, 1) : targets;
+	const unsafe = [...new Set(firstHops.flatMap((target) => (0,_ssh_dial_js__WEBPACK_IMPORTED_MODULE_1__/* .unsafeTokenValues */ .C3)(command, target)))];
 	for (const word of unsafe)
 		reject(word, 'cannot be filled in: a shell could read it as more than one word');
 	if (unsafe.length > 0)
 		return command;
-	const hostCount = new Set(reached.map(({ host, port }) => `${host} ${port}`)).size;
-	if (new Set(reached.map((target) => (0,_ssh_dial_js__WEBPACK_IMPORTED_MODULE_1__/* .proxyCommandFor */ .dR)(command, target))).size < hostCount) {
+	const hostCount = new Set(firstHops.map(({ host, port }) => `${host} ${port}`)).size;
+	if (new Set(firstHops.map((target) => (0,_ssh_dial_js__WEBPACK_IMPORTED_MODULE_1__/* .proxyCommandFor */ .dR)(command, target))).size < hostCount) {
 		reject(command, `is the same for several of the ${hostCount} hosts, and would reach the wrong one: add %h, and %p if the ports differ`);
 	}
 	return command;
@@ -20907,17 +20944,17 @@ const explainYamlErrors = (text, yamlErrors, lineAt) => {
 	if (typingErrors.length > 0)
 		return typingErrors;
 	const rules = new Map();
-	let first;
+	let firstError;
 	for (const error of yamlErrors) {
 		const rule = VALUE_RULES[error.code];
 		if (rule !== undefined)
 			rules.set(lineAt(error.pos[0]), rule);
-		else if (first === undefined || lineAt(error.pos[0]) < lineAt(first.pos[0]))
-			first = error;
+		else if (firstError === undefined || lineAt(error.pos[0]) < lineAt(firstError.pos[0]))
+			firstError = error;
 	}
 	const errors = [...rules].map(([line, rule]) => ({ line, rule }));
-	if (first !== undefined && !rules.has(lineAt(first.pos[0])))
-		errors.push(structureError(text, first, yamlErrors, lineAt));
+	if (firstError !== undefined && !rules.has(lineAt(firstError.pos[0])))
+		errors.push(structureError(text, firstError, yamlErrors, lineAt));
 	return errors.sort((a, b) => a.line - b.line);
 };
 const structureError = (text, { code, message, pos }, yamlErrors, lineAt) => {
@@ -20930,14 +20967,14 @@ const structureError = (text, { code, message, pos }, yamlErrors, lineAt) => {
 			rule: `is indented more than line ${line}, which already has a value; align the two lines`,
 		};
 	// The parser reports a misaligned key at the blank lines and comments before it.
-	const skipped = code === 'BAD_INDENT'
+	const skippedLines = code === 'BAD_INDENT'
 		? text
 			.split('\n')
 			.slice(line - 1)
 			.findIndex((each) => /^ *[^ #]/.test(each))
 		: 0;
 	return {
-		line: line + Math.max(skipped, 0),
+		line: line + Math.max(skippedLines, 0),
 		rule: STRUCTURE_RULES[code] ??
 			`is not valid YAML: ${message.replace(/: [^]*/, '')}; check the indentation, quotes and brackets`,
 	};
@@ -21120,9 +21157,11 @@ const compareData = async (members, queries, pauseMs = PAUSE_MS) => {
 	const hash = () => compareHashes(voters, queries, { revision, pace, pauseMs });
 	if (recheck.divergence === undefined)
 		return hash();
-	const hashed = isSmall ? await hash() : undefined;
+	const hashResult = isSmall ? await hash() : undefined;
 	return {
-		divergence: hashed?.divergence ? { ...hashed.divergence, historiesDiffer: true } : recheck.divergence,
+		divergence: hashResult?.divergence
+			? { ...hashResult.divergence, historiesDiffer: true }
+			: recheck.divergence,
 	};
 };
 const NOT_SUSPECT = { divergence: undefined, isSuspect: false };
@@ -21157,31 +21196,32 @@ const compareHashes = async (voters, queries, { revision, pace, pauseMs = PAUSE_
 	let unknown = COMPACTING;
 	let mismatches = 0;
 	for (let triesLeft = HASH_TRIES; triesLeft > 0; triesLeft--) {
-		const at = revision;
-		const answers = await (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .queryAtHashPace */ .jf)(voters, pace, (group) => queries.hashes(group, at));
-		const failed = answers.findIndex((answer) => !answer.ok);
-		const newest = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []));
-		const common = at === _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC ? commonValue(newest) : at;
+		const triedRevision = revision;
+		const answers = await (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .queryAtHashPace */ .jf)(voters, pace, (group) => queries.hashes(group, triedRevision));
+		const failedIndex = answers.findIndex((answer) => !answer.ok);
+		const revisions = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []));
+		const common = triedRevision === _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC ? commonValue(revisions) : triedRevision;
 		const hashes = memberHashes(voters, answers);
 		const verdict = common === undefined ? UNCLEAR : (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .evaluateHashes */ .Ii)(hashes, common);
 		if (verdict.kind === 'differ' && ++mismatches === REQUIRED_MISMATCHES)
 			return { divergence: verdict.divergence };
 		if (verdict.kind !== 'differ') {
-			const answer = answers[failed];
-			if (verdict.kind === 'same' && !answer)
+			const failedAnswer = answers[failedIndex];
+			if (verdict.kind === 'same' && !failedAnswer)
 				return { matching: hashes.map(({ name }) => name) };
 			mismatches = 0;
-			unknown = answer?.ok === false ? `${voters[failed]?.name}: ${answer.reason}` : COMPACTING;
+			unknown =
+				failedAnswer?.ok === false ? `${voters[failedIndex]?.name}: ${failedAnswer.reason}` : COMPACTING;
 			if (isAccessDenied(unknown))
 				break;
 		}
 		await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(pauseMs);
-		const allAnswered = newest.length === voters.length;
-		const known = allAnswered
-			? newest
+		const allAnswered = revisions.length === voters.length;
+		const latest = allAnswered
+			? revisions
 			: (await queryVoterStatuses(voters, queries)).map(({ status }) => status.revision);
 		const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC;
-		revision = isUnclear ? _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC : ((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(known) ?? revision);
+		revision = isUnclear ? _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC : ((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(latest) ?? revision);
 	}
 	const isExpected = unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAccessDenied(unknown);
 	return isExpected ? { unknown } : { unknown, isUnexpected: true };
@@ -21611,6 +21651,7 @@ const inspectMemberHost = async (site, files = {}) => {
 	const { facts, stdout } = await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_5__/* .queryHostSignals */ .OF)(site, _health_host_signals_js__WEBPACK_IMPORTED_MODULE_8__/* .RECENT_RESTART_MINUTES */ .O * 60, expectedPaths(site), files);
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)({ ...facts, config: discovery?.config });
 	const signals = parseHostSignals(stdout, {
+		// An etcd that no unit runs has `pid:\u2026` in place of a service name.
 		serviceName: layout.serviceName.startsWith('pid:') ? undefined : layout.serviceName,
 		isInContainer: Boolean(discovery?.process?.container),
 		hasUnknownPaths: settings?.configFile?.isRead === false || (!discovery && settings?.value('data-dir') === ''),
@@ -21880,7 +21921,7 @@ const timePipelined = (connection, requests, timeoutMs) => {
 			return closed();
 		const timer = setTimeout(() => reject(new Error(`no answer within ${timeoutMs / 1000} s`)), timeoutMs);
 		const arrivals = [];
-		let [missing, rest, isSameTick] = [requests.length, '', false];
+		let [responsesLeft, rest, isSameTick] = [requests.length, '', false];
 		const outgoing = requests.map(formatRequest).join('');
 		const began = performance.now();
 		const receive = (piece) => {
@@ -21896,7 +21937,7 @@ const timePipelined = (connection, requests, timeoutMs) => {
 				if (!isSameTick)
 					setImmediate(() => (isSameTick = false));
 				isSameTick = true;
-				if (--missing === 0)
+				if (--responsesLeft === 0)
 					return resolve(toTimings(arrivals));
 				timer.refresh();
 			}
@@ -21968,13 +22009,13 @@ const probeHealth = async (probe, attempt = 0) => {
 			...(runner !== ownRunner && { askedBy: runner }),
 		};
 	};
-	const checked = Promise.all(checks);
-	const listed = checked.then((all) => queryIfReached(all.find(({ health }) => isHealthy(health)) ?? all.find(({ health }) => isReached(health)) ?? all[0], _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH));
-	const [members, ...rows] = await Promise.all([listed, ...endpoints.map(collectAnswers)]);
-	const inStatuses = alarmsFromStatuses(rows);
-	const statusDenied = (await checked).find((_, index) => rows[index].identity?.ok);
-	const alarms = inStatuses.ok || !statusDenied ? inStatuses : await queryIfReached(statusDenied, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARMS */ .Pu);
-	return { endpoints: await withOwnLists(rows, await checked), members, alarms };
+	const pendingChecks = Promise.all(checks);
+	const pendingMembers = pendingChecks.then((all) => queryIfReached(all.find(({ health }) => isHealthy(health)) ?? all.find(({ health }) => isReached(health)) ?? all[0], _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH));
+	const [members, ...rows] = await Promise.all([pendingMembers, ...endpoints.map(collectAnswers)]);
+	const statusAlarms = alarmsFromStatuses(rows);
+	const deniedCheck = (await pendingChecks).find((_, index) => rows[index].identity?.ok);
+	const alarms = statusAlarms.ok || !deniedCheck ? statusAlarms : await queryIfReached(deniedCheck, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARMS */ .Pu);
+	return { endpoints: await withOwnLists(rows, await pendingChecks), members, alarms };
 };
 const noAnswers = (endpoints) => {
 	const none = { ok: false, reason: 'etcd runs on no host that was reached' };
@@ -22005,26 +22046,26 @@ const checkEndpoint = async (probe, target, attempt) => {
 		const route = routeVia({ ...probe, commandTimeoutMs }, target, runner);
 		return { health: await withCause(await (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(route, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg), route), route, runner };
 	};
-	const own = target.ownRunner === undefined ? undefined : await checkFrom(target.ownRunner);
-	if (own && isReached(own.health))
-		return own;
+	const ownCheck = target.ownRunner === undefined ? undefined : await checkFrom(target.ownRunner);
+	if (ownCheck && isReached(ownCheck.health))
+		return ownCheck;
 	const others = [...probe.runners.keys()].filter((runner) => runner !== target.ownRunner);
-	let failed = own;
+	let firstFailure = ownCheck;
 	for (const offset of others.keys()) {
 		const runner = others[(attempt + offset) % others.length];
-		const other = await checkFrom(runner, own?.health.ok ? SECOND_HOST_MS : undefined);
-		failed ??= other;
+		const other = await checkFrom(runner, ownCheck?.health.ok ? SECOND_HOST_MS : undefined);
+		firstFailure ??= other;
 		if (!other.health.ok)
 			continue;
 		// An endpoint without a name is queried from the CI runner.
 		if (other.health.value.healthy || target.name === '')
 			return other;
-		const ownHealth = own?.health;
+		const ownHealth = ownCheck?.health;
 		if (ownHealth?.ok)
 			break;
 		return { ...other, health: withFirewallHint(other.health.value, target, ownHealth?.reason) };
 	}
-	return failed;
+	return firstFailure;
 };
 const withCause = async (health, { client }) => client && health.ok && health.value.failedAt === 'connection' && health.value.cause === ''
 	? { ok: true, value: { ...health.value, cause: await (0,_token_client_js__WEBPACK_IMPORTED_MODULE_4__/* .connectionError */ .$t)(client, SECOND_HOST_MS) } }
@@ -22040,8 +22081,11 @@ const queryIfReached = async ({ health, route }, query) => {
 };
 const FIREWALL_HINT = 'a firewall may close its client port to the other hosts';
 const withFirewallHint = (entry, { isHostUp }, ownReason) => {
-	const own = `its own host could not query it${ownReason === undefined ? '' : `: ${ownReason}`}`;
-	const withHint = (hint = '') => ({ ...entry, cause: [entry.cause, own, hint].filter(Boolean).join('; ') });
+	const ownCause = `its own host could not query it${ownReason === undefined ? '' : `: ${ownReason}`}`;
+	const withHint = (hint = '') => ({
+		...entry,
+		cause: [entry.cause, ownCause, hint].filter(Boolean).join('; '),
+	});
 	// A host without etcdctl has probably lost etcd too.
 	if (ownReason?.includes('No such file or directory'))
 		return { ok: true, value: withHint() };
@@ -22062,8 +22106,8 @@ const comparableMembers = ({ endpoints, members }) => endpoints.flatMap(({ endpo
 		return [];
 	// Endpoints with one member ID would get one name.
 	const listed = members.ok && !ownList ? members.value.members : [];
-	const known = name || listed.find(({ id }) => id === status.value.memberId)?.name;
-	return [{ name: known || endpoint, status: status.value }];
+	const memberName = name || listed.find(({ id }) => id === status.value.memberId)?.name;
+	return [{ name: memberName || endpoint, status: status.value }];
 });
 const dataQueries = (probe, answers) => {
 	const queryAll = (members, query) => Promise.all(members.map(({ status }) => {
@@ -22085,12 +22129,12 @@ const alarmsFromStatuses = (rows) => {
 	return { ok: false, reason };
 };
 const waitHealthy = async ({ observe, timeoutMs, everyMs, onWaiting, isHopeless, signal, }) => {
-	let reported = '';
+	let lastText = '';
 	const report = ({ problems }) => {
 		const text = (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .problemTexts */ .iy)(problems).join('; ');
-		if (text !== reported)
+		if (text !== lastText)
 			onWaiting(text);
-		reported = text;
+		lastText = text;
 	};
 	const end = performance.now() + timeoutMs;
 	for (let checks = 1;; checks++) {
@@ -22358,8 +22402,8 @@ const firstLine = (stream) => new Promise((resolve) => {
 });
 const isHostOf = ({ host, member }, row) => host.dataOf?.memberId === row.id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)(row, member.peerUrl);
 const observeLinks = async (desired, hosts) => {
-	const own = hosts.filter(({ host }) => !host.hasMemberData).map(testOwnClientPort);
-	return (await Promise.all([observePeerLinks(desired, hosts), ...own])).flat();
+	const clientPortTests = hosts.filter(({ host }) => !host.hasMemberData).map(testOwnClientPort);
+	return (await Promise.all([observePeerLinks(desired, hosts), ...clientPortTests])).flat();
 };
 const testOwnClientPort = async ({ member, site }) => {
 	const address = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .applyDetours */ .LA)(site.detours, member.address);
@@ -22374,10 +22418,10 @@ const observePeerLinks = async ({ etcd }, hosts) => {
 		return [];
 	const listeners = new Map();
 	try {
-		await Promise.all(hosts.map(async (seen) => {
-			const listener = await startProbeListener(seen, etcd.peerPort);
+		await Promise.all(hosts.map(async (observed) => {
+			const listener = await startProbeListener(observed, etcd.peerPort);
 			if (listener)
-				listeners.set(seen.member.name, listener);
+				listeners.set(observed.member.name, listener);
 		}));
 		const pairs = hosts.flatMap((from) => hosts.filter((to) => to !== from).map((to) => ({ from, to })));
 		return await Promise.all(pairs.map(async ({ from, to }) => {
@@ -22416,13 +22460,13 @@ const metricsForObservation = (site) => (0,_metrics_client_js__WEBPACK_IMPORTED_
 const withOpenStreams = (reports, siteOf) => {
 	const dead = (0,_cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_11__/* .deadLinks */ .GK)(reports);
 	return Promise.all(reports.map(async (report) => {
-		const to = dead.find(({ from }) => from === report.name)?.to;
-		const site = to && siteOf(report.name);
-		if (!site)
+		const missingPeers = dead.find(({ from }) => from === report.name)?.to;
+		const siteToQuery = missingPeers && siteOf(report.name);
+		if (!siteToQuery)
 			return report;
-		const ids = reports.flatMap(({ name, memberId }) => (to.includes(name) ? memberId : []));
-		const open = (await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_6__/* .undefinedIfLate */ .Sq)((0,_host_service_js__WEBPACK_IMPORTED_MODULE_4__/* .peersWithOpenStream */ .QM)(site, ids), METRICS_TIMEOUT_MS)) ?? [];
-		return { ...report, peers: [...(report.peers ?? []), ...open] };
+		const ids = reports.flatMap(({ name, memberId }) => (missingPeers.includes(name) ? memberId : []));
+		const streamingIds = (await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_6__/* .undefinedIfLate */ .Sq)((0,_host_service_js__WEBPACK_IMPORTED_MODULE_4__/* .peersWithOpenStream */ .QM)(siteToQuery, ids), METRICS_TIMEOUT_MS)) ?? [];
+		return { ...report, peers: [...(report.peers ?? []), ...streamingIds] };
 	}));
 };
 const waitForPeerLinks = async (hosts, cluster, peers, timeoutMs = LINK_TIMEOUT_MS) => {
@@ -22435,11 +22479,11 @@ const waitForPeerLinks = async (hosts, cluster, peers, timeoutMs = LINK_TIMEOUT_
 };
 const withoutDeadPeers = (hosts, cluster, peers) => {
 	const unconfirmed = (cluster?.members ?? []).filter((row) => cluster?.answering?.includes(row.id) !== true &&
-		!hosts.some((seen) => seen.host.process && isHostOf(seen, row)));
+		!hosts.some((observed) => observed.host.process && isHostOf(observed, row)));
 	const mayBeUp = async (site, id) => {
 		const urls = unconfirmed.find((row) => row.id === id)?.peerUrls.filter((url) => URL.canParse(url)) ?? [];
-		const tried = await Promise.all(urls.map((url) => tryConnection(site, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .urlHostname */ .ry)(url)), (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .portOf */ .HM)(url), undefined)));
-		return urls.length === 0 || tried.some(({ outcome }) => outcome !== 'refused' && outcome !== 'failed');
+		const results = await Promise.all(urls.map((url) => tryConnection(site, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .urlHostname */ .ry)(url)), (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .portOf */ .HM)(url), undefined)));
+		return urls.length === 0 || results.some(({ outcome }) => outcome !== 'refused' && outcome !== 'failed');
 	};
 	return Promise.all(hosts.map(async ({ site }, index) => {
 		const up = await Promise.all((peers[index] ?? []).map((id) => mayBeUp(site, id)));
@@ -22513,12 +22557,12 @@ const MAX_IDLE_MS = 5000;
 const preconnect = (site, timeoutMs) => {
 	const connect = (limitMs) => site.openTcp(...metricsSocket(site), limitMs);
 	// Nothing arrives before a request, but only a stream that is read notices its end.
-	const unused = [
+	const spare = [
 		connect(MAX_IDLE_MS).then((stream) => stream.resume(), () => undefined),
 	];
-	setTimeout(() => void unused.pop()?.then((stream) => stream?.destroy()), MAX_IDLE_MS).unref();
+	setTimeout(() => void spare.pop()?.then((stream) => stream?.destroy()), MAX_IDLE_MS).unref();
 	return async () => {
-		const stream = await unused.pop();
+		const stream = await spare.pop();
 		return stream?.destroyed === false ? stream : connect(timeoutMs);
 	};
 };
@@ -22574,8 +22618,8 @@ const keepAliveClient = (site) => {
 		get: async (request) => {
 			const began = performance.now();
 			const first = startMetricsRequest(agent, request, true);
-			const early = await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .undefinedIfLate */ .Sq)(first.reply, request.timeoutMs / 2);
-			if (early?.kind === 'answered' || !first.reused())
+			const earlyReply = await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .undefinedIfLate */ .Sq)(first.reply, request.timeoutMs / 2);
+			if (earlyReply?.kind === 'answered' || !first.reused())
 				return first.reply;
 			const second = metricsGetter(site)({ ...request, spentMs: performance.now() - began });
 			return Promise.any([first.reply, second].map(requireAnswer)).catch(() => second);
@@ -22690,7 +22734,7 @@ const queryEndpoint = async ({ run, access, client }, { command, parse, call }) 
 			return { ok: true, value: await reply };
 	}
 	catch (error) {
-		// A client without `health` has no login, and etcdctl may be able to connect where that client cannot.
+		// Without a login (no `health`), a connection timeout also falls back to etcdctl.
 		if (error instanceof _token_client_js__WEBPACK_IMPORTED_MODULE_5__/* .RpcError */ .Qc && (client?.health || error.failedAt !== 'connection'))
 			return { ok: false, reason: error.message };
 		// etcdctl decides whether a connection is possible, because Go and Node.js differ in the TLS they accept.
@@ -22724,8 +22768,8 @@ const probeRootAccess = async (run, endpoint) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Hi: function() { return /* binding */ observeRejectedAddresses; },
 /* harmony export */   WG: function() { return /* binding */ observeMemberRows; },
-/* harmony export */   vW: function() { return /* binding */ queryRaftMembers; },
-/* harmony export */   z8: function() { return /* binding */ observeRaftMembers; }
+/* harmony export */   z8: function() { return /* binding */ observeRaftMembers; },
+/* harmony export */   zg: function() { return /* binding */ fetchAndObserveRaft; }
 /* harmony export */ });
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
 /* harmony import */ var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6193);
@@ -22742,21 +22786,22 @@ const probeRootAccess = async (run, endpoint) => {
 
 
 const observeRaftMembers = async (site, { version, isRunning, snapshotFile }) => {
-	if (!(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(version) || snapshotFile === undefined)
+	if (!(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(version) || snapshotFile === undefined)
 		return undefined;
+	// Without a snapshot, etcd replays the whole log, so nothing can be outdated.
 	if (snapshotFile.length === 0)
 		return {};
 	const snapshot = (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .membersInSnapshot */ .PA)(snapshotFile);
 	if (snapshot !== undefined && (!isRunning || (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .sameRaftMembers */ .XQ)(snapshot.raft, snapshot.listed)))
 		return { snapshot };
 	const evidence = isRunning ? await (0,_host_raft_members_js__WEBPACK_IMPORTED_MODULE_5__/* .readRaftConfig */ .IH)(site).catch(() => 'unknown') : 'unknown';
-	const now = currentRaftMembers(evidence, snapshot);
+	const running = currentRaftMembers(evidence, snapshot);
 	if (snapshot === undefined)
-		return now && { now };
-	return now === undefined ? { snapshot } : { snapshot, now };
+		return running && { now: running };
+	return running === undefined ? { snapshot } : { snapshot, now: running };
 };
-const queryRaftMembers = async (site, version) => {
-	if (!(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(version))
+const fetchAndObserveRaft = async (site, version) => {
+	if (!(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(version))
 		return undefined;
 	const snapshotFile = await (0,_host_raft_members_js__WEBPACK_IMPORTED_MODULE_5__/* .readRaftSnapshot */ .qb)(site).catch(() => undefined);
 	return observeRaftMembers(site, { version, isRunning: true, snapshotFile });
@@ -23008,19 +23053,19 @@ const observeUnmanagedUsers = async (desired, { hosts: members, serving, metrics
 	const hosts = members.map(({ host }) => host);
 	if (desired.operation !== 'deploy' || (0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .managesUsers */ .F8)(desired) || !hosts.some(({ process }) => process))
 		return {};
-	const reports = metrics.flatMap((one) => one?.hasUsers ?? []);
-	if (!(reports.length > 0 ? reports.includes(true) : mayIssueNewName(desired, hosts)))
+	const hasUsersReports = metrics.flatMap((one) => one?.hasUsers ?? []);
+	if (!(hasUsersReports.length > 0 ? hasUsersReports.includes(true) : mayIssueNewName(desired, hosts)))
 		return {};
 	const voter = serving.find(({ status }) => !status.isLearner);
 	if (!voter)
 		return { usersUnread: 'no member answers' };
 	try {
-		const { roleNames, ...seen } = await queryUsers(callRunnerOn(voter.seen), {
+		const { roleNames, ...accounts } = await queryUsers(callRunnerOn(voter.seen), {
 			names: relevantUserNames(desired, hosts),
 			isOn34: mayHave34(hosts, cluster, clusterVersion),
 		});
 		const withOtherPair = membersWithOtherPair(members.map(({ site }) => site));
-		return { users: { ...seen, roles: [], withOtherPair } };
+		return { users: { ...accounts, roles: [], withOtherPair } };
 	}
 	catch (error) {
 		return { usersUnread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .errorClause */ .Y7)(error) };
@@ -23050,13 +23095,13 @@ const withObservedUsers = async (desired, { sites, observed }, passwords) => {
 	const isOn34 = mayHave34(hosts, cluster, observed.clusterVersion);
 	try {
 		const names = relevantUserNames(desired, hosts);
-		const { roleNames, ...seen } = await queryUsers(run, { names, isOn34 });
-		const wanted = new Set([...seen.users.flatMap(({ roles }) => roles), ...names.map(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .roleOfUser */ .dV)]);
-		const roles = await queryRoles(run, roleNames.filter((role) => role !== _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl && wanted.has(role)));
-		const declared = (desired.users ?? []).filter(({ name }) => seen.isOn && name !== desired.etcdUser);
-		const compared = new Map(declared.flatMap(({ name }) => (passwords.has(name) ? [[name, passwords.get(name)]] : [])));
-		const users = await comparePasswords(run, seen.users, compared);
-		return { ...observed, users: { ...seen, users, roles, withOtherPair: membersWithOtherPair(sites) } };
+		const { roleNames, ...accounts } = await queryUsers(run, { names, isOn34 });
+		const relevantRoles = new Set([...accounts.users.flatMap(({ roles }) => roles), ...names.map(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .roleOfUser */ .dV)]);
+		const roles = await queryRoles(run, roleNames.filter((role) => role !== _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl && relevantRoles.has(role)));
+		const declared = (desired.users ?? []).filter(({ name }) => accounts.isOn && name !== desired.etcdUser);
+		const passwordsToTest = new Map(declared.flatMap(({ name }) => (passwords.has(name) ? [[name, passwords.get(name)]] : [])));
+		const users = await comparePasswords(run, accounts.users, passwordsToTest);
+		return { ...observed, users: { ...accounts, users, roles, withOtherPair: membersWithOtherPair(sites) } };
 	}
 	catch (error) {
 		return { ...observed, usersUnread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .errorClause */ .Y7)(error) };
@@ -23075,8 +23120,10 @@ const relevantUserNames = ({ users = [], etcdUser, certificates }, hosts) => {
 };
 const membersWithOtherPair = (sites) => sites.flatMap((site) => {
 	const { files, clientPair } = site.layout.adopted ?? {};
-	const own = files && clientPair && files[`${clientPair}Certificate`].path;
-	return own !== undefined && own !== (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_7__/* .clientToolsOf */ .KS)(site)?.tls?.certificate ? site.member : [];
+	const pairCertificate = files && clientPair && files[`${clientPair}Certificate`].path;
+	return pairCertificate !== undefined && pairCertificate !== (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_7__/* .clientToolsOf */ .KS)(site)?.tls?.certificate
+		? site.member
+		: [];
 });
 const stdoutOrThrow = (result) => {
 	if (result?.code === 0)
@@ -23312,10 +23359,10 @@ const checkCaBundle = (certPem, now) => {
 	const { certificates, problems } = readCaBundle(certPem);
 	const problemsByCa = certificates.map((certificate) => problemsOfCa(certificate, now));
 	const someUsable = problemsByCa.some((found) => found.length === 0);
-	const found = someUsable ? problems : [...problems, ...problemsByCa.flat().map(caCertProblem)];
+	const allProblems = someUsable ? problems : [...problems, ...problemsByCa.flat().map(caCertProblem)];
 	return {
-		caPem: found.length > 0 ? '' : writeBundle(certificates),
-		problems: found,
+		caPem: allProblems.length > 0 ? '' : writeBundle(certificates),
+		problems: allProblems,
 		warnings: someUsable
 			? certificates.flatMap((certificate) => trustedCaWarnings(certificate, certificates, now))
 			: [],
@@ -23819,13 +23866,13 @@ const invalidNameFailure = (name, why) => new _failure_js__WEBPACK_IMPORTED_MODU
 
 
 const chainExpiry = (certificatePem, caPem) => {
-	const [leaf, ...sent] = (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(certificatePem);
+	const [leaf, ...intermediates] = (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(certificatePem);
 	if (leaf === undefined)
 		return undefined;
 	const trusted = (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(caPem).filter(({ pem }) => pem !== leaf.pem);
-	const verified = (0,_verify_js__WEBPACK_IMPORTED_MODULE_2__/* .buildChains */ .p_)(leaf, sent, trusted);
+	const verified = (0,_verify_js__WEBPACK_IMPORTED_MODULE_2__/* .buildChains */ .p_)(leaf, intermediates, trusted);
 	// A server certificate may come from a CA that only clients trust.
-	const chains = verified.length > 0 ? verified : (0,_verify_js__WEBPACK_IMPORTED_MODULE_2__/* .buildChains */ .p_)(leaf, sent, sent.slice(-1));
+	const chains = verified.length > 0 ? verified : (0,_verify_js__WEBPACK_IMPORTED_MODULE_2__/* .buildChains */ .p_)(leaf, intermediates, intermediates.slice(-1));
 	const ca = byExpiry(chains.flatMap((chain) => byExpiry(chain).slice(0, 1))).at(-1);
 	return { notAfter: ca && ca.notAfter < leaf.notAfter ? ca.notAfter : leaf.notAfter, ca };
 };
@@ -24226,7 +24273,7 @@ const isTrustedBy = (leafPem, caPem) => {
 	const cas = (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(caPem);
 	let current = (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(leafPem)[0];
 	const intermediates = (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(leafPem).slice(1);
-	for (let left = intermediates.length; current !== undefined && left >= 0; left--) {
+	for (let stepsLeft = intermediates.length; current !== undefined && stepsLeft >= 0; stepsLeft--) {
 		const certificate = current;
 		if (cas.some((ca) => hasIssued(ca, certificate)))
 			return true;
@@ -24429,10 +24476,10 @@ const maySign = ({ isCa, maySignCertificates, extensions }) => {
 const problemsOfBestChain = (leaf, chains, at, usages) => {
 	const outOfDate = (chain) => chain.flatMap((ca) => timeProblems(ca, at, `comes from ${(0,der/* formatName */.nD)(ca.subject)}, which `));
 	const valid = chains.filter((chain) => outOfDate(chain).length === 0);
-	const fewest = (usage) => valid
+	const fewestProblems = (usage) => valid
 		.map((chain) => [...usageProblems(leaf, chain, usage), ...nameProblems(leaf, chain)])
 		.reduce((best, other) => (other.length < best.length ? other : best));
-	const problems = valid.length > 0 ? usages.flatMap(fewest) : chains.flatMap(outOfDate);
+	const problems = valid.length > 0 ? usages.flatMap(fewestProblems) : chains.flatMap(outOfDate);
 	return [...new Map(problems.map((problem) => [problem.rule, problem])).values()];
 };
 const timeProblems = ({ notBefore, notAfter }, at, prefix) => {
@@ -24441,11 +24488,11 @@ const timeProblems = ({ notBefore, notAfter }, at, prefix) => {
 	return at > notAfter ? [{ kind: 'time', rule: `${prefix}expired at ${(0,format/* formatTimestamp */.Ey)(notAfter)}` }] : [];
 };
 const usageProblems = (leaf, chain, usage) => {
-	const lacksIt = (certificate) => certificate.extendedUsages?.length !== 0 && !(0,pki_certificate/* allowsUsage */.Y_)(certificate, usage);
+	const lacksUsage = (certificate) => certificate.extendedUsages?.length !== 0 && !(0,pki_certificate/* allowsUsage */.Y_)(certificate, usage);
 	return [
-		...(lacksIt(leaf) ? [`lacks the extended key usage ${usage}`] : []),
+		...(lacksUsage(leaf) ? [`lacks the extended key usage ${usage}`] : []),
 		...chain
-			.filter(lacksIt)
+			.filter(lacksUsage)
 			.map(({ subject }) => `comes from ${(0,der/* formatName */.nD)(subject)}, whose extended key usage lacks ${usage}`),
 	].map((rule) => ({ kind: 'usage', rule }));
 };
@@ -24594,9 +24641,9 @@ const hasSandbox = (host) => ['strict', 'full'].includes(unitValue(host, 'Protec
 const unsafeDataDirectoryFindings = ({ adopted, dataDir, exposed = [], }) => {
 	if (adopted?.layout.serviceUser !== 'root')
 		return [];
-	const owned = (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir);
-	const open = exposed.filter(({ of }) => of === 'data' || of === 'wal').map(({ path }) => path);
-	return [...new Set([...open, ...owned])].map((path) => ({
+	const ownedByOthers = (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir);
+	const writableByOthers = exposed.filter(({ of }) => of === 'data' || of === 'wal').map(({ path }) => path);
+	return [...new Set([...writableByOthers, ...ownedByOthers])].map((path) => ({
 		kind: 'unsafe-directory',
 		problem: `runs etcd as root, but another user can write to ${path}, so a restore cannot safely work there`,
 		next: `unless another program needs that permission, ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .giveToRootAdvice */ .l)(path)}`,
@@ -24625,7 +24672,7 @@ const layoutFindings = (desired, host) => {
 		.map(([input, requested, found]) => ({
 		kind: 'needs-own-layout',
 		problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${requested || 'none'}`,
-		next: `leave ${input} out${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .orOwnLayout */ .o4)(host)}`,
+		next: `leave ${input} out${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .orMigrateAdvice */ .Rc)(host)}`,
 		// A new layout is a migration of its own, and refuses many changes that the same run may ask for.
 		advice: { set: { [input]: '' } },
 	}));
@@ -24635,7 +24682,7 @@ const adoptedUnitWarnings = (desired, host) => {
 	const theirBinDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(host.adopted.program.path);
 	const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {};
 	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host));
-	const [sandbox, guard, move] = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .fitsOwnLayout */ .N)(host)
+	const [sandboxAdvice, emptyStartAdvice, moveAdvice] = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .canGetOurLayout */ .LN)(host)
 		? ['layout: own gives it one', 'layout: own prevents that', '; layout: own moves its files there']
 		: [
 			MANUAL_SANDBOX_ADVICE,
@@ -24643,12 +24690,12 @@ const adoptedUnitWarnings = (desired, host) => {
 			'',
 		];
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; ${sandbox}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; ${sandboxAdvice}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!(0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .unitRequiresWal */ .hk)(host.service.unit?.text ?? '', layout) &&
-			settings.value('initial-cluster-state') !== 'existing', `etcd would bootstrap an empty cluster if most members lost their disks; ${guard}`),
+			settings.value('initial-cluster-state') !== 'existing', `etcd would bootstrap an empty cluster if most members lost their disks; ${emptyStartAdvice}`),
 		...unsafeDataDirectoryFindings(host).map(({ problem, next }) => `${problem}; ${next}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(host.service.unitFileState === 'disabled', `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} does not start at boot; run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(binDir !== theirBinDir || caDir !== layout.caDir, `bin-dir and ca-dir are only used to query it${move}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(binDir !== theirBinDir || caDir !== layout.caDir, `bin-dir and ca-dir are only used to query it${moveAdvice}`),
 	];
 };
 const TOOL_SIGNATURES = [
@@ -24659,29 +24706,29 @@ const TOOL_SIGNATURES = [
 	['Chef', /^#.*\bchef\b/im],
 	['Salt', /^#.*\bsalt\b/im],
 ];
-const ownerNote = (host) => {
+const managingToolNote = (host) => {
 	const { units, config } = host.adopted;
 	const path = units[0]?.path ?? '';
 	const text = [...units.map(({ unitText }) => unitText), config?.lines ?? ''].join('\n');
-	const other = /^(?:\/usr)?\/lib\//.test(path) ? 'a package' : 'another tool';
-	const tool = TOOL_SIGNATURES.find(([, trace]) => trace.test(text))?.[0] ?? other;
-	const changes = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host).units).program === ''
+	const fallback = /^(?:\/usr)?\/lib\//.test(path) ? 'a package' : 'another tool';
+	const tool = TOOL_SIGNATURES.find(([, trace]) => trace.test(text))?.[0] ?? fallback;
+	const howToChange = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host).units).program === ''
 		? 'it starts etcd through a script, so no drop-in can apply version or etcd-args'
 		: 'version and etcd-args go into a drop-in, which outlasts a rewrite of that unit';
-	return `${path} appears to be managed by ${tool}, and is left unchanged; ${changes}`;
+	return `${path} appears to be managed by ${tool}, and is left unchanged; ${howToChange}`;
 };
 const dropInRemarks = (host, version, baseline) => {
 	const { program, layout } = host.adopted;
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout);
-	const isHidden = layout.adopted?.program !== program.path && program.version !== '';
-	const isNewer = isHidden && version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([program.version], version);
-	const hidden = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`;
+	const isUnused = layout.adopted?.program !== program.path && program.version !== '';
+	const isNewer = isUnused && version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([program.version], version);
+	const unusedNote = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`;
 	const { changes = [], findings = [], unmet = [] } = baseline ?? {};
 	const inputs = unmet.join(' and ');
 	return {
-		notes: [ownerNote(host), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isHidden && !isNewer, hidden)],
+		notes: [managingToolNote(host), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isUnused && !isNewer, unusedNote)],
 		warnings: [
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isNewer, `${hidden}; set version to ${program.version} to follow it`),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isNewer, `${unusedNote}; set version to ${program.version} to follow it`),
 			...findings.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
 			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(changes.length > 0 && findings.length === 0, unmet.length > 0
 				? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
@@ -24727,11 +24774,11 @@ const describeStateBeforeStep = (done) => {
 	if (done === undefined)
 		return _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .NOTHING_CHANGED */ .Dh;
 	const { upgrade, rollout, caStep } = done;
-	const now = [
+	const outcomes = [
 		...(upgrade === undefined || rollout ? [] : [`every member runs etcd ${upgrade.to}`]),
 		...(caStep === undefined ? [] : [STATE_AFTER_CA_STEP[caStep]]),
 	];
-	return { state: `${['the earlier steps are done', ...now].join(', and ')}; nothing was changed since` };
+	return { state: `${['the earlier steps are done', ...outcomes].join(', and ')}; nothing was changed since` };
 };
 const STATE_AFTER_CA_STEP = {
 	trust: 'every member trusts the old CA and the new one',
@@ -25010,9 +25057,9 @@ const describeRestartOfAll = ({ members }) => members.length === 1 ? 'restart it
 
 
 const authenticationFindings = ({ refused = [], silent = [] }, purpose = 'restart members one at a time') => {
-	const known = refused.flatMap(({ members }) => members);
-	const onlySilent = silent.flatMap(({ member, reason }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(!known.includes(member), { members: [member], user: '', reason }));
-	return [...refused, ...onlySilent].flatMap(({ members, user, reason }) => {
+	const refusingNames = refused.flatMap(({ members }) => members);
+	const silentRefusals = silent.flatMap(({ member, reason }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(!refusingNames.includes(member), { members: [member], user: '', reason }));
+	return [...refused, ...silentRefusals].flatMap(({ members, user, reason }) => {
 		const refusal = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(reason);
 		if (refusal === undefined)
 			return [];
@@ -25083,18 +25130,18 @@ const adviceOnDeletedData = (desired, { hosts, cluster }, host) => {
 	const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(cluster.members) : desired.members.length;
 	const intact = hosts.filter(({ member, hasMemberData, deleted }) => hasMemberData && !deleted && cluster?.statuses?.some((status) => status.member === member));
 	const { serviceName } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .layoutOf */ .aH)(desired, { name: host.member });
-	const replace = `run the backup operation, then ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl stop ${serviceName}`} on that host, then the deploy operation, which replaces the member`;
+	const replaceAdvice = `run the backup operation, then ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl stop ${serviceName}`} on that host, then the deploy operation, which replaces the member`;
 	const isReplaceable = intact.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .quorumOf */ .NI)(voters);
 	if (!host.deleted?.isRewritable) {
 		return isReplaceable
-			? replace
+			? replaceAdvice
 			: 'do not stop it: run the backup operation now, then restore that snapshot (docs/restore.md)';
 	}
-	const defragment = (cluster?.statuses?.length ?? 0) < voters
+	const defragCommand = (cluster?.statuses?.length ?? 0) < voters
 		? 'etcdctl defrag against that member'
 		: `the defrag operation${(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .faultTolerance */ .c8)(voters) === 0 ? ' with allow-downtime' : ''}`;
-	const rewrite = `run ${defragment}, which writes the file again`;
-	return isReplaceable ? `${rewrite}; or ${replace}` : `do not stop it: ${rewrite}`;
+	const rewriteAdvice = `run ${defragCommand}, which writes the file again`;
+	return isReplaceable ? `${rewriteAdvice}; or ${replaceAdvice}` : `do not stop it: ${rewriteAdvice}`;
 };
 const deletedDataCheck = {
 	name: 'data files exist',
@@ -25389,9 +25436,9 @@ const configFileFindings = ({ variables }) => {
 	];
 };
 const variableConflictFindings = ({ variables }, flags) => {
-	const taken = new Map(flags.map((flag) => [(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .variableForFlag */ .oC)(flag), flag]));
+	const flagByVariable = new Map(flags.map((flag) => [(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .variableForFlag */ .oC)(flag), flag]));
 	return variables.flatMap((variable) => {
-		const flag = taken.get(variable.name);
+		const flag = flagByVariable.get(variable.name);
 		if (flag === undefined)
 			return [];
 		return [
@@ -25458,18 +25505,18 @@ const tlsPolicyWarnings = ({ certificates }, variables) => {
 	const { source, value } = variable;
 	// The last value of a repeated setting wins.
 	const settings = new Map(value.split(',').map((one) => splitSetting(one)));
-	const unknown = Object.entries(TLS_POLICIES).flatMap(([name, values]) => {
+	const invalidWarnings = Object.entries(TLS_POLICIES).flatMap(([name, values]) => {
 		const policy = settings.get(name) ?? '';
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(policy !== '' && !values.includes(policy), `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`);
 	});
 	if (settings.get('tlsauth') !== 'no256ecc')
-		return unknown;
-	const refuses = `GODEBUG has tlsauth=no256ecc (${source}), with which newer releases of etcd reject`;
+		return invalidWarnings;
+	const rejectionPrefix = `GODEBUG has tlsauth=no256ecc (${source}), with which newer releases of etcd reject`;
 	const ca = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_10__/* .readCertificate */ .w$)(certificates.issuerPem ?? certificates.caPem)?.key ?? '';
 	return [
-		...unknown,
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(REJECTED_KEY_TYPES.includes(certificates.key), `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(REJECTED_KEY_TYPES.includes(ca), `${refuses} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
+		...invalidWarnings,
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(REJECTED_KEY_TYPES.includes(certificates.key), `${rejectionPrefix} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(REJECTED_KEY_TYPES.includes(ca), `${rejectionPrefix} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
 	];
 };
 const splitSetting = (setting) => {
@@ -25482,6 +25529,7 @@ const environmentNotesAndWarnings = (desired, observed) => {
 		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
 		const next = relevantVariables(nextStartOf(desired, host)?.variables ?? []);
 		const now = runningVariables(host);
+		// `now` has the variables of the process (undefined if unknown), and `next` those of the next start.
 		return { member: member.name, now, next, used: now ?? next };
 	});
 	const names = [...new Set(members.flatMap(({ used, next }) => [...used, ...next].map(({ name }) => name)))];
@@ -25517,8 +25565,8 @@ const environmentNotesAndWarnings = (desired, observed) => {
 	};
 };
 const runningVariables = ({ environment }) => {
-	const now = environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .processVariables */ .vO)(environment);
-	return now && relevantVariables(now);
+	const variables = environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .processVariables */ .vO)(environment);
+	return variables && relevantVariables(variables);
 };
 const relevantVariables = (variables) => variables.filter(({ name, value }) => value !== '' &&
 	!PROXY_SETTINGS.includes(name) &&
@@ -25641,16 +25689,16 @@ const giveToRootAdvice = (path) => `run ${(0,_advised_command_js__WEBPACK_IMPORT
 
 
 const editedVariables = ({ environment }) => {
-	const now = environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .processVariables */ .vO)(environment);
-	if (environment === undefined || now === undefined)
+	const current = environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .processVariables */ .vO)(environment);
+	if (environment === undefined || current === undefined)
 		return [];
 	const next = (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .nextStartVariables */ .fZ)(environment);
 	const findVariable = (all, name) => all.find((variable) => variable.name === name);
-	return [...new Set([...now, ...next].map(({ name }) => name))].flatMap((name) => {
+	return [...new Set([...current, ...next].map(({ name }) => name))].flatMap((name) => {
 		const flag = (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .flagForVariable */ .oE)(name);
 		const { value = '', source = 'removed' } = findVariable(next, name) ?? {};
 		// systemd expands specifiers such as %H.
-		const from = findVariable(now, name)?.value ?? '';
+		const from = findVariable(current, name)?.value ?? '';
 		const isSame = value.includes('%') || value === from;
 		return isSame || flag === undefined || _unit_js__WEBPACK_IMPORTED_MODULE_4__/* .ONLY_AT_BOOTSTRAP */ .qQ.includes(`--${flag}`)
 			? []
@@ -25661,19 +25709,19 @@ const editedFlags = (host) => {
 	const { path, program, args } = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_3__/* .startConfigOf */ .uk)(host).units);
 	if (host.process === undefined || program === '')
 		return [];
-	const now = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .parseFlags */ .bQ)(host.process.argv);
+	const current = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .parseFlags */ .bQ)(host.process.argv);
 	const next = new Map(args.flatMap(({ name, value }) => (name === '' ? [] : [[`--${name}`, value]])));
 	// An argument such as $DAEMON_ARGS may expand to any flag.
 	const isComplete = args.every(({ name }) => name !== '');
 	return [
-		...[...next].flatMap(([flag, value]) => now.get(flag)?.some((one) => one === (value ?? one)) ? [] : flag),
-		...[...now.keys()].filter((flag) => isComplete && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .isPositional */ .jA)(flag) && !next.has(flag)),
+		...[...next].flatMap(([flag, value]) => current.get(flag)?.some((one) => one === (value ?? one)) ? [] : flag),
+		...[...current.keys()].filter((flag) => isComplete && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .isPositional */ .jA)(flag) && !next.has(flag)),
 	]
 		.filter((flag) => !_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .ONLY_AT_BOOTSTRAP */ .qQ.includes(flag))
 		.map((flag) => ({
 		kind: 'flag',
 		name: flag.slice(2),
-		from: now.get(flag)?.at(-1) ?? '',
+		from: current.get(flag)?.at(-1) ?? '',
 		to: next.get(flag) ?? '',
 		shown: `${flag} (${path})`,
 	}));
@@ -26227,8 +26275,8 @@ const etcdBinaryOf = (examined, files) => {
 	const running = etcd.running?.program ?? '';
 	// For a bare name, prefer the running process's binary, unless it is stopped or runs our release.
 	const runsOtherToolBinary = running !== '' && !running.startsWith(`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(service.serviceName)}/`);
-	const found = systemdPathCandidates(service, files).find((path) => usableFileAt(examined, path, 'release'));
-	return runsOtherToolBinary ? running : (found ?? running);
+	const onSystemdPath = systemdPathCandidates(service, files).find((path) => usableFileAt(examined, path, 'release'));
+	return runsOtherToolBinary ? running : (onSystemdPath ?? running);
 };
 const asRunningEtcd = (examined) => {
 	const start = currentStart(examined);
@@ -26343,8 +26391,8 @@ const binariesOf = (examined, given) => {
 	};
 };
 const describeAdopted = (member, examined, given) => {
-	const found = (0,_client_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .decideDiscovery */ .tC)(member, asRunningEtcd(examined), given, examined.files);
-	const layout = adoptedLayoutOf(examined, found);
+	const discovery = (0,_client_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .decideDiscovery */ .tC)(member, asRunningEtcd(examined), given, examined.files);
+	const layout = adoptedLayoutOf(examined, discovery);
 	const { files } = layout.adopted;
 	const fileFact = ({ path, mode, owner }) => {
 		const text = usableFileAt(examined, path, 'certificate')?.pem ?? '';
@@ -26353,13 +26401,13 @@ const describeAdopted = (member, examined, given) => {
 	};
 	return {
 		discovery: {
-			...found,
+			...discovery,
 			layout,
 			dataDir: layout.dataDir,
-			toolkit: preferInstalledBinaries(examined, found.toolkit, layout.binDir),
+			toolkit: preferInstalledBinaries(examined, discovery.toolkit, layout.binDir),
 		},
 		facts: {
-			adopted: adoptedFactOf(examined, layout, found),
+			adopted: adoptedFactOf(examined, layout, discovery),
 			unitText: joinUnits(examined.service.units),
 			given: examined.service.environment.given,
 			binaries: binariesOf(examined, given),
@@ -26460,9 +26508,9 @@ const clientUrls = (etcd) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODU
 	: urlsIn(etcd, 'advertise-client-urls');
 const hostnameOf = ({ peerUrl }) => new URL(peerUrl).hostname;
 const matchesGivenPort = (urls, port) => port === undefined || urls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .portOf */ .HM)(url) === port);
-const hasOwnName = ({ name, address }) => name !== (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .defaultMemberName */ .f6)(address);
+const hasCustomName = ({ name, address }) => name !== (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .defaultMemberName */ .f6)(address);
 const layoutInUnits = ({ layout, etcd }, units) => {
-	const described = units.flatMap(({ member, unit }) => {
+	const candidates = units.flatMap(({ member, unit }) => {
 		const { binDir, caDir, dataDir, walDir, hasOurNames, serviceUser, ...found } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(unit);
 		if (!hasOurNames || binDir === undefined || caDir === undefined)
 			return [];
@@ -26475,7 +26523,7 @@ const layoutInUnits = ({ layout, etcd }, units) => {
 				walDir: walDir ?? '',
 				serviceUser,
 			},
-			hasName: hasOwnName(member) || found.name === member.name,
+			hasName: hasCustomName(member) || found.name === member.name,
 			hasPorts: found.peerPort === etcd.peerPort &&
 				found.clientPort === etcd.clientPort &&
 				// On a second cluster, the default metrics port would collide with that of the host's first cluster.
@@ -26484,11 +26532,11 @@ const layoutInUnits = ({ layout, etcd }, units) => {
 					: found.metricsPort === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
 		};
 	});
-	if (described.length === 0)
+	if (candidates.length === 0)
 		return undefined;
-	if (!described.every(({ hasName }) => hasName))
+	if (!candidates.every(({ hasName }) => hasName))
 		return 'other';
-	return described.find(({ hasPorts }) => hasPorts)?.layout ?? 'other';
+	return candidates.find(({ hasPorts }) => hasPorts)?.layout ?? 'other';
 };
 const chooseCluster = (hosts, given, state = 'running') => {
 	if (hosts.every(({ etcds }) => etcds.length === 0)) {
@@ -26562,16 +26610,16 @@ const describeHosts = (hosts) => (0,_failure_js__WEBPACK_IMPORTED_MODULE_5__/* .
 const LOCAL_HOSTNAMES = ['0.0.0.0', '[::]', '127.0.0.1', 'localhost'];
 const withAdvertisedUrls = (member, etcd, model) => {
 	const hostname = hostnameOf(member);
-	const forClients = member.peer === undefined ? hostname : (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .urlHost */ .cz)(member.address);
+	const clientHost = member.peer === undefined ? hostname : (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .urlHost */ .cz)(member.address);
 	const atAddress = (url, at = hostname) => url && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .originOf */ .yv)(url, at);
-	const best = (urls, at = hostname) => {
+	const pickUrl = (urls, at = hostname) => {
 		const url = urls.find((one) => one.hostname === at) ?? urls[0];
 		return url && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .originOf */ .yv)(url);
 	};
 	const clients = (etcd ? clientUrls(etcd) : []).filter((url) => !LOCAL_HOSTNAMES.includes(url.hostname));
-	const clientUrl = best(clients, forClients) ?? atAddress(clientUrls(model)[0], forClients) ?? member.clientUrl;
+	const clientUrl = pickUrl(clients, clientHost) ?? atAddress(clientUrls(model)[0], clientHost) ?? member.clientUrl;
 	const peerUrl = etcd
-		? (best(peerUrlsOfEtcd(etcd)) ?? atAddress(peerUrlsOfEtcd(model)[0]) ?? DEFAULT_PEER_URL)
+		? (pickUrl(peerUrlsOfEtcd(etcd)) ?? atAddress(peerUrlsOfEtcd(model)[0]) ?? DEFAULT_PEER_URL)
 		: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .originOf */ .yv)(peerUrlsOfEtcd(model)[0] ?? new URL(DEFAULT_PEER_URL), hostname);
 	return { ...member, clientUrl, peerUrl };
 };
@@ -26597,7 +26645,7 @@ const metricsUrlOf = (member, etcd) => {
 const withListedNames = (members, listed) => {
 	const names = members.map((member) => {
 		const name = listed.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .hasPeerAddress */ .l0)(row, member.peerUrl))?.name ?? '';
-		return hasOwnName(member) || !/^[\w.:@-]{1,253}$/.test(name) ? member.name : name;
+		return hasCustomName(member) || !/^[\w.:@-]{1,253}$/.test(name) ? member.name : name;
 	});
 	return members.map((member, index) => ({
 		...member,
@@ -26902,12 +26950,12 @@ const relationOf = (desired, member, places) => {
 	const theirs = [places.dataDir, places.walDir].filter((path) => path !== '');
 	if (mine.some((path) => theirs.some((other) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(path, other) || (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(other, path))))
 		return 'data';
-	const wanted = [etcd.clientPort, etcd.peerPort, ...(0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .metricsPorts */ .iV)(etcd)];
-	const taken = [
+	const ourPorts = [etcd.clientPort, etcd.peerPort, ...(0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .metricsPorts */ .iV)(etcd)];
+	const theirPorts = [
 		...tcpPorts(places.peerUrls, DEFAULT_PORTS.peer),
 		...tcpPorts(places.clientUrls, DEFAULT_PORTS.client),
 	];
-	return taken.some((port) => wanted.includes(port)) ? 'ports' : 'beside';
+	return theirPorts.some((port) => ourPorts.includes(port)) ? 'ports' : 'beside';
 };
 const INPUT_DEFAULTS = { clientPort: 2379, peerPort: 2380, serviceName: 'etcd' };
 const relationBeforeBootstrap = (desired, member, places, owner) => {
@@ -26918,8 +26966,8 @@ const relationBeforeBootstrap = (desired, member, places, owner) => {
 		desired.layout.serviceName !== INPUT_DEFAULTS.serviceName;
 	if (relation !== 'beside' || hasCustomInputs || /events/i.test(`${owner} ${places.dataDir}`))
 		return relation;
-	const own = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .urlHostname */ .ry)(member.peerUrl);
-	return places.peerUrls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .urlHostname */ .ry)(url) === own) ? 'member' : relation;
+	const ourHostname = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .urlHostname */ .ry)(member.peerUrl);
+	return places.peerUrls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .urlHostname */ .ry)(url) === ourHostname) ? 'member' : relation;
 };
 const hostWithPort = (url) => (URL.canParse(url) ? new URL(url).host.toLowerCase() : url);
 const tcpPorts = (urls, standard) => {
@@ -26937,17 +26985,17 @@ const otherEtcdsBeforeBootstrap = (desired, member, host) => [
 ];
 const dormantOtherEtcds = (desired, member, host, classify = relationOf) => {
 	const { foreignEtcd, dormantEtcd = [], foundData = [] } = host;
-	const live = foreignEtcd.map((fact) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW);
+	const runningLocations = foreignEtcd.map((fact) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW);
 	// Our own running service is among these facts if its unit is not one that an administrator wrote.
 	const isOwnService = (name) => host.process !== undefined && name === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout);
 	const dormant = dormantEtcd.flatMap((fact) => {
 		const places = isOwnService(fact.name) ? undefined : (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact);
-		return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, live)
+		return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, runningLocations)
 			? []
 			: [{ fact, places }];
 	});
-	const explained = new Set([
-		...live.flatMap(({ dataDir, walDir }) => [dataDir, walDir]),
+	const knownDirs = new Set([
+		...runningLocations.flatMap(({ dataDir, walDir }) => [dataDir, walDir]),
 		...dormant.flatMap(({ fact, places }) => [...fact.dataIn, places.dataDir, places.walDir]),
 	]);
 	// Data has another path inside a container, so it is matched by the process that has it open.
@@ -26955,7 +27003,7 @@ const dormantOtherEtcds = (desired, member, host, classify = relationOf) => {
 	return [
 		...dormant.map(({ fact, places }) => describeDormantEtcd(desired, member, fact, places, classify)),
 		...foundData
-			.filter((fact) => !explained.has(fact.dir) && !isOpen(fact))
+			.filter((fact) => !knownDirs.has(fact.dir) && !isOpen(fact))
 			.map((fact) => describeOrphanData(desired, member, fact)),
 	];
 };
@@ -27011,12 +27059,12 @@ const STOPPED_KINDS = {
 };
 const describeDormantEtcd = (desired, member, fact, places, classify) => {
 	const { kind, name, state, enabled, dataIn } = fact;
-	const related = classify(desired, member, places, name);
+	const rawRelation = classify(desired, member, places, name);
 	// For example, a package that was installed only for its etcdctl, and whose service was never started.
-	const isUnused = related !== 'data' && (related !== 'member' || places.dataDir === '');
+	const isUnused = rawRelation !== 'data' && (rawRelation !== 'member' || places.dataDir === '');
 	// A member that has left leaves our unit behind, and the service may have been renamed since.
-	const idle = dataIn.length === 0 && !enabled && (isUnused || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)(fact.unitText ?? ''));
-	const relation = idle ? 'beside' : related;
+	const isHarmless = dataIn.length === 0 && !enabled && (isUnused || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)(fact.unitText ?? ''));
+	const relation = isHarmless ? 'beside' : rawRelation;
 	const holds = dataIn.length > 0 ? `, which hold${dataIn.length === 1 ? 's' : ''} a member's data` : '';
 	const data = `data in ${dataIn.join(' and ') || places.dataDir || DEFAULT_DIRECTORY}${holds}`;
 	const what = kind !== 'unit'
@@ -27246,10 +27294,9 @@ const shownPlan = (plan) => {
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
 /*
- * Covers what a downgrade by one minor version needs besides a rolling restart, and who owns an enabled
- * downgrade. A run leaves a marker file on each host before it enables a downgrade, either to downgrade or to
- * have raft snapshots saved. A downgrade without a marker file was enabled by a person, and is never
- * cancelled.
+ * The checks for a downgrade by one minor version. A run writes a marker file on each host before it enables
+ * etcd's downgrade, which it does to downgrade or to have raft snapshots saved. A downgrade without a marker
+ * file was enabled by a person, and is never cancelled.
  */
 
 
@@ -27361,12 +27408,12 @@ const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ memb
 
 const memberVersions = (desired, { hosts, cluster, clusterVersion }) => {
 	const names = cluster?.members.flatMap((row) => {
-		const holder = hosts.find(({ dataOf }) => dataOf?.memberId === row.id)?.member;
+		const nameByData = hosts.find(({ dataOf }) => dataOf?.memberId === row.id)?.member;
 		// A member that has never started is no sign of an older version.
-		if (holder === undefined && row.name === '' && clusterVersion === undefined)
+		if (nameByData === undefined && row.name === '' && clusterVersion === undefined)
 			return [];
 		const declared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerAddress */ .l0)(row, peerUrl));
-		return holder ?? declared?.name ?? (row.name || row.id);
+		return nameByData ?? declared?.name ?? (row.name || row.id);
 	}) ?? [...hosts.map(({ member }) => member), ...(desired.force?.gone ?? [])];
 	const versions = new Map(hosts.map((host) => [host.member, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .servedVersion */ .aw)(host, cluster)]));
 	return new Map(names.map((name) => [name, versions.get(name) ?? '']));
@@ -27374,12 +27421,12 @@ const memberVersions = (desired, { hosts, cluster, clusterVersion }) => {
 const oldestAcceptedMinor = (desired, observed) => {
 	const { statuses = [] } = observed.cluster ?? {};
 	const versions = [...memberVersions(desired, observed).values()];
-	const serving = statuses.map(({ version }) => version);
+	const servedNow = statuses.map(({ version }) => version);
 	const reported = [observed.clusterVersion ?? '', ...statuses.map(({ storageVersion }) => storageVersion)];
 	const clusterVersion = reported.find(_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isAgreedVersion */ .tJ);
 	// Once all members answer, the cluster version follows them within seconds.
-	if (clusterVersion !== undefined && serving.length < versions.length)
-		return { minor: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)([clusterVersion, ...serving])) };
+	if (clusterVersion !== undefined && servedNow.length < versions.length)
+		return { minor: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)([clusterVersion, ...servedNow])) };
 	const minor = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)(versions));
 	const isMixed = versions.some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(version, `${minor}.0`) > 0);
 	const previous = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_0__/* .HOPS */ .Jq.find(({ to }) => to === minor)?.from;
@@ -27472,7 +27519,7 @@ const stopAfterExceededFinding = (upgrade, requestedVersion, undo) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   EM: function() { return /* binding */ oldLogPrecaution; },
-/* harmony export */   Jf: function() { return /* reexport safe */ _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__.Jf; },
+/* harmony export */   LS: function() { return /* reexport safe */ _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__.LS; },
 /* harmony export */   Oh: function() { return /* binding */ raftSnapshotsNeeded; },
 /* harmony export */   SS: function() { return /* binding */ snapshotObstacle; },
 /* harmony export */   Y0: function() { return /* binding */ snapshotsMustWait; },
@@ -27507,7 +27554,7 @@ const raftSnapshotsNeeded = ({ hosts, cluster }) => {
 	if (cluster === undefined)
 		return undefined;
 	const { members, statuses = [] } = cluster;
-	const affected = hosts.filter(({ member }) => statuses.some((status) => status.member === member && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(status.version)));
+	const affected = hosts.filter(({ member }) => statuses.some((status) => status.member === member && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(status.version)));
 	const atRisk = affected.filter(({ raftMembers }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeRaftAgreement */ .PX)(raftMembers, members) === 'until-restart');
 	if (atRisk.length > 0) {
 		const names = atRisk.map(({ member }) => member);
@@ -27526,17 +27573,17 @@ const raftSnapshotsNeeded = ({ hosts, cluster }) => {
 const replaysMembershipChange = ({ raftMembers }, cluster) => {
 	if ((0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeRaftAgreement */ .PX)(raftMembers, cluster.members) !== 'yes')
 		return false;
-	const now = (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .raftMembersOf */ .Qt)(cluster.members);
+	const listed = (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .raftMembersOf */ .Qt)(cluster.members);
 	// Without a snapshot the log begins with the members of the bootstrap.
 	return raftMembers?.snapshot === undefined
-		? now.learners.length > 0 || (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .computeClusterId */ .rt)(now.voters) !== cluster.clusterId
-		: !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .sameRaftMembers */ .XQ)(raftMembers.snapshot.raft, now);
+		? listed.learners.length > 0 || (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .computeClusterId */ .rt)(listed.voters) !== cluster.clusterId
+		: !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .sameRaftMembers */ .XQ)(raftMembers.snapshot.raft, listed);
 };
 const snapshotObstacle = (desired, observed) => {
 	const { hosts, cluster } = observed;
-	const [refused] = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_5__/* .authenticationFindings */ .NJ)(observed, 'make members save raft snapshots');
-	if (refused)
-		return refused;
+	const [authFinding] = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_5__/* .authenticationFindings */ .NJ)(observed, 'make members save raft snapshots');
+	if (authFinding)
+		return authFinding;
 	const { statuses = [], members = [] } = cluster ?? {};
 	const silent = members.flatMap((row) => {
 		const member = desired.members.find(({ peerUrl }) => cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_7__/* .findListedMember */ .TB)(cluster, peerUrl) === row);
@@ -27551,20 +27598,20 @@ const snapshotObstacle = (desired, observed) => {
 			next: 'bring it back, then run deploy again',
 		};
 	}
-	const old = hosts.filter(({ raftMembers }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeRaftAgreement */ .PX)(raftMembers, members) === 'no');
-	if (old.length > 0) {
+	const outdatedHosts = hosts.filter(({ raftMembers }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeRaftAgreement */ .PX)(raftMembers, members) === 'no');
+	if (outdatedHosts.length > 0) {
 		return {
 			kind: 'old-members',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...old.map(({ member }) => member)),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...outdatedHosts.map(({ member }) => member)),
 			problem: 'already uses an outdated member list, and would save it in its raft snapshot',
 			next: 'repair that first',
 		};
 	}
-	const others = statuses.filter(({ version }) => !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(version));
-	if (others.length > 0) {
+	const otherMinors = statuses.filter(({ version }) => !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(version));
+	if (otherMinors.length > 0) {
 		return {
 			kind: 'mixed-minors',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...others.map(({ member }) => member)),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...otherMinors.map(({ member }) => member)),
 			problem: 'does not run etcd 3.6 yet, and members save raft snapshots only if all run the same minor version',
 			next: 'finish the upgrade first, without any other change',
 		};
@@ -27594,7 +27641,7 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 	const running = restarted.filter(({ down }) => !down);
 	// One more restart is harmless for members outside `need.atRisk`, and for those that leave 3.6.
 	const restartsMemberAtRisk = running.some(({ member }) => need.atRisk.includes(member.name));
-	if (!restartsMemberAtRisk || !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(desired.release.version)) {
+	if (!restartsMemberAtRisk || !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(desired.release.version)) {
 		return { ...unlimited, warnings: [describeSnapshotObstacle(need, obstacle)] };
 	}
 	if (running.length === restarted.length) {
@@ -27682,8 +27729,8 @@ const releaseFinding = ({ reason, next, setsFlags, advice, }) => ({
 	setsFlags,
 	...(advice && { advice }),
 });
-const changesVersion = ({ release }, rolling) => rolling.some(({ version, keepsVersion }) => !keepsVersion && version !== release.version);
-const versionChangeOf = ({ release }, rolling, changes, minor) => changesVersion({ release }, rolling)
+const changesVersion = ({ release }, restarting) => restarting.some(({ version, keepsVersion }) => !keepsVersion && version !== release.version);
+const versionChangeOf = ({ release }, restarting, changes, minor) => changesVersion({ release }, restarting)
 	? {
 		from: changes.map(({ member, version }) => ({ member: member.name, version })),
 		to: release.version,
@@ -27693,7 +27740,7 @@ const versionChangeOf = ({ release }, rolling, changes, minor) => changesVersion
 const describeIntermediateStep = (previous, target) => {
 	const [from, to] = [previous.release.version, target.release.version];
 	const work = from === to ? 'remove the temporary --snapshot-count' : `upgrade it from ${from} to ${to}`;
-	const savesRaftSnapshots = target.waypoints.length === 0 && (0,_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_8__/* .canLoseMembers */ .Jf)(to) && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(to);
+	const savesRaftSnapshots = target.waypoints.length === 0 && (0,_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_8__/* .hasStaleRaftBug */ .LS)(to) && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(to);
 	return ((0,_certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_6__/* .caSummary */ .BN)(target) ??
 		`${work}: ${(0,_changes_js__WEBPACK_IMPORTED_MODULE_10__/* .describeRestartOfAll */ .P)(target)}${savesRaftSnapshots ? ', then save raft snapshots' : ''}`);
 };
@@ -27701,11 +27748,11 @@ const laterReleases = (desired, later) => later.filter(({ release }, index) => r
 const laterReleaseFindings = (desired, later, { upgrade }) => {
 	if (later.length === 0)
 		return [];
-	const between = [desired, ...later.slice(0, -1)];
+	const previousTargets = [desired, ...later.slice(0, -1)];
 	return [
 		...archiveFindings(desired, later),
 		...intermediateFlagFindings([desired, ...later]),
-		...later.flatMap((target, index) => upgradeHopFindings(between[index] ?? desired, target, upgrade)),
+		...later.flatMap((target, index) => upgradeHopFindings(previousTargets[index] ?? desired, target, upgrade)),
 	];
 };
 const archiveFindings = ({ release }, later) => {
@@ -27728,15 +27775,15 @@ const intermediateFlagFindings = (path) => {
 	const versions = path.map(({ release }) => release.version);
 	const last = versions.at(-1);
 	return path.at(-1).etcd.args.flatMap((flag) => {
-		const lacking = versions.slice(0, -1).findLastIndex((version) => (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__/* .whyFlagUnknown */ .RD)(version, flag));
-		if (lacking < 0)
+		const lastWithoutFlag = versions.slice(0, -1).findLastIndex((version) => (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__/* .whyFlagUnknown */ .RD)(version, flag));
+		if (lastWithoutFlag < 0)
 			return [];
-		const version = versions[lacking + 1];
+		const version = versions[lastWithoutFlag + 1];
 		return [
 			{
 				kind: 'flag-unknown-to-release',
 				about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'),
-				problem: `on the way to ${last}, --${flag.name} ${(0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__/* .whyFlagUnknown */ .RD)(versions[lacking], flag)}`,
+				problem: `on the way to ${last}, --${flag.name} ${(0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__/* .whyFlagUnknown */ .RD)(versions[lastWithoutFlag], flag)}`,
 				next: `first deploy ${version} with the etcd-args that the members have now, then repeat this run`,
 				advice: { set: { version }, asBefore: ['etcd-args'], isFirst: true },
 			},
@@ -27797,9 +27844,9 @@ const snapshotToolFindings = ({ release, layout }, { host, version }, next = `se
 /* harmony export */   G2: function() { return /* binding */ newestCompleteSnapshot; },
 /* harmony export */   Ip: function() { return /* binding */ chooseSnapshot; },
 /* harmony export */   M: function() { return /* binding */ refuseSnapshotOfSuccessor; },
-/* harmony export */   gN: function() { return /* binding */ ownSnapshotsNewestFirst; },
 /* harmony export */   j8: function() { return /* binding */ refuseSnapshotOfNeighbour; },
 /* harmony export */   kI: function() { return /* binding */ newestSnapshotsOfLaterClusters; },
+/* harmony export */   qK: function() { return /* binding */ backupsNewestFirst; },
 /* harmony export */   sM: function() { return /* binding */ storedSnapshot; },
 /* harmony export */   tB: function() { return /* binding */ requireRecentSnapshot; }
 /* harmony export */ });
@@ -27830,18 +27877,18 @@ const storedSnapshot = (member, dir, { recordedSize, ...file }) => ({
 	path: `${dir}/${file.name}`,
 	complete: (0,_etcd_storage_snapshot_file_js__WEBPACK_IMPORTED_MODULE_1__/* .hasDigestBySize */ .hr)(file.size) && file.size === recordedSize,
 });
-const ownSnapshotsNewestFirst = (files) => files
+const backupsNewestFirst = (files) => files
 	.filter(({ name, clusterId }) => clusterId !== '' && name.endsWith('.db'))
 	.sort((a, b) => Date.parse(b.time) - Date.parse(a.time) ||
 	Number(BigInt(b.revision) - BigInt(a.revision)) ||
 	Number(b.complete) - Number(a.complete));
 const describeClusters = (snapshots) => [...new Set(snapshots.map(({ clusterId }) => clusterId))].map((id) => {
-	const own = snapshots.filter(({ clusterId }) => clusterId === id);
-	return `cluster ${id} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(own.length, 'snapshot')} since ${own.at(-1).time}, the newest is ${own[0].name}`;
+	const matches = snapshots.filter(({ clusterId }) => clusterId === id);
+	return `cluster ${id} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(matches.length, 'snapshot')} since ${matches.at(-1).time}, the newest is ${matches[0].name}`;
 });
-const chooseSnapshot = (files, { from, clusterId: named, destroyedId, dir }) => {
-	const snapshots = ownSnapshotsNewestFirst(files);
-	const clusterId = named || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '');
+const chooseSnapshot = (files, { from, clusterId: selectedId, destroyedId, dir }) => {
+	const snapshots = backupsNewestFirst(files);
+	const clusterId = selectedId || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '');
 	const defaultAdvice = snapshots.length === 0
 		? 'check snapshot-dir, or set restore-from to a file on this machine, or to old data that the snapshots operation lists'
 		: 'set restore-from to one of the names that the snapshots operation lists';
@@ -27863,15 +27910,15 @@ const chooseSnapshot = (files, { from, clusterId: named, destroyedId, dir }) => 
 	return (candidates.find(({ time }) => from.kind === 'latest' || time <= from.time) ??
 		refuse(`no host has a snapshot${clusterId && ` of cluster ${clusterId}`}${limit} in ${dir}`));
 };
-const neighbourPeerUrl = (inSnapshot, own) => {
+const neighbourPeerUrl = (inSnapshot, peers) => {
 	const parse = (urls) => urls.filter((url) => URL.canParse(url)).map((url) => new URL(url));
-	const [theirs, ours] = [parse(inSnapshot), parse(own.peerUrls)];
+	const [theirs, ours] = [parse(inSnapshot), parse(peers.peerUrls)];
 	if (theirs.some(({ host }) => ours.some((url) => url.host === host)))
 		return undefined;
-	return theirs.find(({ hostname }) => own.addresses.includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .bareHost */ .n0)(hostname)))?.origin;
+	return theirs.find(({ hostname }) => peers.addresses.includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .bareHost */ .n0)(hostname)))?.origin;
 };
-const refuseSnapshotOfNeighbour = ({ name, clusterId }, inSnapshot, own) => {
-	const neighbourUrl = neighbourPeerUrl(inSnapshot, own);
+const refuseSnapshotOfNeighbour = ({ name, clusterId }, inSnapshot, peers) => {
+	const neighbourUrl = neighbourPeerUrl(inSnapshot, peers);
 	if (neighbourUrl === undefined)
 		return;
 	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
@@ -27881,13 +27928,13 @@ const refuseSnapshotOfNeighbour = ({ name, clusterId }, inSnapshot, own) => {
 	});
 };
 const newestSnapshotsOfLaterClusters = (files, clusterId) => {
-	const all = ownSnapshotsNewestFirst(files);
+	const all = backupsNewestFirst(files);
 	const newest = [...new Set(all.map((one) => one.clusterId))].map((id) => all.find((one) => one.clusterId === id));
 	return newest.slice(0, Math.max(0, newest.findIndex((one) => one.clusterId === clusterId)));
 };
-const refuseSnapshotOfSuccessor = ({ name, clusterId }, inSnapshot, own) => {
-	const peerUrls = [...own.peerUrls, ...own.inUnits];
-	if (neighbourPeerUrl(inSnapshot, { ...own, peerUrls }) !== undefined)
+const refuseSnapshotOfSuccessor = ({ name, clusterId }, inSnapshot, peers) => {
+	const peerUrls = [...peers.peerUrls, ...peers.inUnits];
+	if (neighbourPeerUrl(inSnapshot, { ...peers, peerUrls }) !== undefined)
 		return;
 	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
 		what: 'cannot choose a snapshot',
@@ -27910,7 +27957,7 @@ const requireRecentSnapshot = (files, { clusterId, dir, maxAgeMs, now }) => {
 		isDiagnosed: true,
 	});
 };
-const newestCompleteSnapshot = (files, clusterId, now) => ownSnapshotsNewestFirst(files)
+const newestCompleteSnapshot = (files, clusterId, now) => backupsNewestFirst(files)
 	.filter(({ time }) => Date.parse(time) <= Date.parse(now) + CLOCK_TOLERANCE_MS)
 	.find((snapshot) => ['', snapshot.clusterId].includes(clusterId) && snapshot.complete);
 
@@ -27942,14 +27989,14 @@ const replacesCa = (stages) => stages.some((stage) => stage.kind === 'roll' && s
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A7: function() { return /* binding */ removeMarkers; },
 /* harmony export */   Do: function() { return /* binding */ needsRelease; },
 /* harmony export */   MQ: function() { return /* binding */ preparationItems; },
-/* harmony export */   ah: function() { return /* binding */ guard; },
+/* harmony export */   Sd: function() { return /* binding */ startAll; },
+/* harmony export */   UX: function() { return /* binding */ requireWal; },
 /* harmony export */   hd: function() { return /* binding */ fetch; },
 /* harmony export */   iA: function() { return /* binding */ prepare; },
-/* harmony export */   lJ: function() { return /* binding */ confirm; },
-/* harmony export */   mK: function() { return /* binding */ PREPARATION_LABELS; },
-/* harmony export */   z: function() { return /* binding */ firstStart; }
+/* harmony export */   mK: function() { return /* binding */ PREPARATION_LABELS; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
@@ -27962,17 +28009,17 @@ const fetch = {
 	description: 'Downloads the release and verifies its checksum.',
 	label: { mark: ' ', action: ({ version }) => `fetch etcd ${version}`, housekeeping: true },
 	writes: false,
-	incidental: true,
-	plan: ({ desired, later, firstStarts, membership, changes, destinations = [] }) => {
+	needsNoApproval: true,
+	plan: ({ desired, later, firstStarts, membership, changes, newLayoutHosts = [] }) => {
 		const needingRelease = [
-			...[...firstStarts, ...destinations, ...(membership?.firstStarts ?? [])].filter(needsRelease),
+			...[...firstStarts, ...newLayoutHosts, ...(membership?.firstStarts ?? [])].filter(needsRelease),
 			...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
 		];
 		// Every member needs the later releases, even if it has the first one already.
-		const following = later.flatMap(({ release, members }) => members.map(({ name }) => ({ member: name, version: release.version })));
+		const laterItems = later.flatMap(({ release, members }) => members.map(({ name }) => ({ member: name, version: release.version })));
 		return [
 			...needingRelease.map(({ member }) => ({ member: member.name, version: desired.release.version })),
-			...following,
+			...laterItems,
 		].map((item) => ({ ...item, reason: 'to this machine, where it is verified before anything is changed' }));
 	},
 };
@@ -28037,7 +28084,7 @@ const preparationItem = ({ member, differences }, act) => {
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(reasons.length > 0, { member: member.name, act, reason: reasons.join('; ') });
 };
 const directoriesReason = ({ binDir, caDir, dataDir, walDir }) => `if missing: ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`;
-const firstStart = {
+const startAll = {
 	kind: 'bootstrap',
 	description: 'Enables and starts all members at once, and restarts any that use outdated files from an unfinished bootstrap. Reports call this stage `found`.',
 	label: { mark: '+', action: 'start', noun: 'member' },
@@ -28058,7 +28105,7 @@ const startReason = ({ host, differences }) => {
 		? 'members that run with outdated files'
 		: '';
 };
-const guard = {
+const requireWal = {
 	kind: 'guard',
 	description: 'Waits until each member is active, then makes its unit require the WAL directory.',
 	label: { mark: ' ', action: 'wait for', noun: 'member', housekeeping: true },
@@ -28068,14 +28115,14 @@ const guard = {
 		reason: 'until etcd has started and joined the cluster',
 	})),
 };
-const confirm = {
+const removeMarkers = {
 	kind: 'confirm',
 	description: 'Removes the bootstrap marker.',
 	label: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host', housekeeping: true },
 	writes: false,
 	finishesEarlierWork: true,
-	plan: ({ observed, firstStarts, skipsVerdict }) => {
-		const withMarker = skipsVerdict
+	plan: ({ observed, firstStarts, skipsVerify }) => {
+		const withMarker = skipsVerify
 			? []
 			: observed.hosts.filter(({ member, bootstrapMarker }) => bootstrapMarker !== undefined || firstStarts.some((host) => host.member.name === member));
 		return withMarker.map(({ member }) => ({ member, reason: 'the bootstrap is finished' }));
@@ -28220,7 +28267,7 @@ const staging = {
 	writes: true,
 	certifies: ({ parts }) => parts.includes('certificate'),
 	stagesFiles: true,
-	incidental: true,
+	needsNoApproval: true,
 	plan: (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).map(({ member, parts }) => ({
 		member: member.name,
 		parts: [...parts.keys()],
@@ -28262,7 +28309,7 @@ const prune = {
 	description: 'Deletes old releases from the hosts, except those in `keep` (X.Y.Z) and those in use.',
 	label: { mark: '-', action: 'delete older releases on', noun: 'host', housekeeping: true },
 	writes: true,
-	incidental: true,
+	needsNoApproval: true,
 	plan: ({ desired, upgrade }) => {
 		const versions = upgrade?.from.map(({ version }) => version) ?? [];
 		// If a member's version is unknown, any release may be needed again.
@@ -28281,11 +28328,11 @@ const verify = {
 	writes: false,
 	finishesEarlierWork: true,
 	digest: 'nothing',
-	plan: ({ desired, observed, skipsVerdict }) => {
+	plan: ({ desired, observed, skipsVerify }) => {
 		// The check does not hash large databases.
 		const isHashed = (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_0__/* .hashPaceFor */ .FG)(observed.cluster?.statuses ?? []) === 'together';
 		const reason = `every endpoint is healthy${isHashed ? ', and all hold the same data' : ''}`;
-		return skipsVerdict ? [] : desired.members.map(({ name }) => ({ member: name, reason }));
+		return skipsVerify ? [] : desired.members.map(({ name }) => ({ member: name, reason }));
 	},
 };
 
@@ -28556,7 +28603,7 @@ const retire = {
 	label: { mark: '-', action: 'stop and disable etcd on', noun: 'host' },
 	writes: true,
 	plan: ({ membership }) => (membership?.leaving ?? [])
-		.filter(({ reached }) => reached)
+		.filter(({ isInHosts }) => isInHosts)
 		.map(({ member, id }) => ({
 		member: member.name,
 		id,
@@ -28568,7 +28615,7 @@ const readdress = {
 	description: 'Updates the member list for a member that already serves at its new address.',
 	label: { mark: '~', action: 'correct the address in the member list of', noun: 'member' },
 	writes: true,
-	plan: ({ unlisted = [] }) => unlisted.map(({ member, row }) => ({
+	plan: ({ misaddressed = [] }) => misaddressed.map(({ member, row }) => ({
 		member: member.name,
 		id: row.id,
 		reason: `listed at ${row.peerUrls.join(', ')}, and serves at ${member.peerUrl}`,
@@ -28757,7 +28804,7 @@ const prepareNewLayout = {
 	label: { mark: '+', action: ({ act }) => bootstrap/* PREPARATION_LABELS */.mK[act], noun: 'host' },
 	writes: true,
 	certifies: ({ act }) => act === 'place-certificates',
-	plan: ({ desired: { layout }, destinations = [] }) => destinations.flatMap((host) => (0,bootstrap/* preparationItems */.MQ)({ ...layout, dataDir: '', walDir: '' }, host)),
+	plan: ({ desired: { layout }, newLayoutHosts = [] }) => newLayoutHosts.flatMap((host) => (0,bootstrap/* preparationItems */.MQ)({ ...layout, dataDir: '', walDir: '' }, host)),
 };
 
 ;// CONCATENATED MODULE: ./src/plan/stages/old-data.ts
@@ -28794,10 +28841,10 @@ const saveSnapshots = {
 	writes: true,
 	digest: 'nothing',
 	plan: (facts) => {
-		const { desired, observed, membership, unlisted } = facts;
+		const { desired, observed, membership, misaddressed } = facts;
 		const need = facts.enablesDowngrade ? undefined : (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
 		const reason = need?.reason ?? ((0,raft_snapshots/* oldLogPrecaution */.EM)(desired, observed, facts.upgrade) === 'save' && BEFORE_37);
-		if (!reason || unlisted || changesMemberList(membership) || (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed))
+		if (!reason || misaddressed || changesMemberList(membership) || (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed))
 			return [];
 		return desired.members.map(({ name }) => ({ member: name, reason }));
 	},
@@ -28811,7 +28858,7 @@ const lateSaveSnapshots = {
 	plan: (facts) => {
 		const { desired, later, observed, membership, upgrade } = facts;
 		const { version } = desired.release;
-		if (!(0,raft_snapshots/* canLoseMembers */.Jf)(version) || later.length > 0 || facts.rollout)
+		if (!(0,raft_snapshots/* hasStaleRaftBug */.LS)(version) || later.length > 0 || facts.rollout)
 			return [];
 		if (upgrade?.from.some(({ version: from }) => (0,cluster_version/* minorOf */.Hs)(from) !== (0,cluster_version/* minorOf */.Hs)(version))) {
 			return desired.members.map(({ name }) => ({ member: name, reason: AFTER_UPGRADE }));
@@ -28820,7 +28867,7 @@ const lateSaveSnapshots = {
 		if (membership === undefined || cluster === undefined || !changesMemberList(membership))
 			return [];
 		// Between the stages of an upgrade to 3.7, the members run different minor versions.
-		if (cluster.statuses?.some((status) => !(0,raft_snapshots/* canLoseMembers */.Jf)(status.version)))
+		if (cluster.statuses?.some((status) => !(0,raft_snapshots/* hasStaleRaftBug */.LS)(status.version)))
 			return [];
 		const joining = membership.joining.map(({ member }) => member.name);
 		return desired.members
@@ -28941,7 +28988,7 @@ const STAGE_GROUPS = {
 		{ title: () => 'Fetch the release', stages: [bootstrap/* fetch */.hd] },
 		{
 			title: () => 'Bootstrap the cluster',
-			stages: [bootstrap/* prepare */.iA, bootstrap/* firstStart */.z, bootstrap/* guard */.ah],
+			stages: [bootstrap/* prepare */.iA, bootstrap/* startAll */.Sd, bootstrap/* requireWal */.UX],
 		},
 		{ title: () => 'Prepare the new layout', stages: [prepareNewLayout] },
 		{ title: (n) => `Give ${(0,src_text/* count */.U9)(n, 'member')} a certificate`, stages: [tlsFiles] },
@@ -28969,7 +29016,7 @@ const STAGE_GROUPS = {
 		{ title: () => 'End the downgrade', stages: [endDowngrade] },
 		{ title: raftSnapshotTitle, stages: [lateSaveSnapshots] },
 		{ title: (n) => `Renew the certificate of ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [change/* lateCertificates */.ZU] },
-		{ stages: [change/* verify */.MX, bootstrap/* confirm */.lJ] },
+		{ stages: [change/* verify */.MX, bootstrap/* removeMarkers */.A7] },
 		{ title: () => 'Users and authentication', stages: [users, authentication, logins] },
 	],
 	health: [],
@@ -29077,7 +29124,7 @@ const hasNewerFiles = (desired, observed, member) => {
 		host.service.needsReload ||
 		host.process?.caChangedSince === true);
 };
-const turnOf = (desired, observed, member) => {
+const planTurn = (desired, observed, member) => {
 	const { reboot, roll } = desired;
 	const facts = bootFactsOf(observed, member.name);
 	const { need } = facts;
@@ -29109,7 +29156,7 @@ const restartTurns = (desired, observed) => {
 				: 1;
 	return desired.members
 		.flatMap((one) => {
-		const [member, turn] = [one.name, turnOf(desired, observed, one)];
+		const [member, turn] = [one.name, planTurn(desired, observed, one)];
 		if (turn === undefined)
 			return [];
 		const edits = (0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .pendingEdits */ .t)(desired, observed, one).map(({ shown }) => shown);
@@ -29314,17 +29361,17 @@ const cancel = {
 const planRetention = ({ operation, snapshot }, { snapshots, cluster }, member) => {
 	if (snapshots === undefined || cluster === undefined)
 		return {};
-	const own = snapshots.found.filter(({ clusterId }) => clusterId === cluster.clusterId);
-	const keeps = snapshot.isKeepOmitted ? lastGivenSnapshotKeep(own) : undefined;
+	const ofCluster = snapshots.found.filter(({ clusterId }) => clusterId === cluster.clusterId);
+	const keeps = snapshot.isKeepOmitted ? lastGivenSnapshotKeep(ofCluster) : undefined;
 	const rule = !snapshot.isKeepOmitted
-		? { keep: snapshot.keep, among: own, reason: `snapshot-keep is ${snapshot.keep}` }
+		? { keep: snapshot.keep, among: ofCluster, reason: `snapshot-keep is ${snapshot.keep}` }
 		: keeps
-			? { keep: keeps.count, among: own, reason: `snapshot-keep was last set to ${keeps.count}` }
+			? { keep: keeps.count, among: ofCluster, reason: `snapshot-keep was last set to ${keeps.count}` }
 			: operation === 'backup'
-				? { among: own, ...defaultKeepForBackup(snapshots.found, own, snapshot.keep) }
+				? { among: ofCluster, ...defaultKeepForBackup(snapshots.found, ofCluster, snapshot.keep) }
 				: {
 					keep: snapshot.keep,
-					among: own.filter(({ takenBy }) => takenBy === 'deploy'),
+					among: ofCluster.filter(({ takenBy }) => takenBy === 'deploy'),
 					reason: `snapshot-keep was never set, so ${snapshot.keep} of those that deploys took are kept`,
 				};
 	// The new snapshot always stays, even if the clock of another runner was ahead.
@@ -29333,9 +29380,9 @@ const planRetention = ({ operation, snapshot }, { snapshots, cluster }, member) 
 		.slice(rule.keep - 1)
 		.filter(({ inUse }) => !inUse)
 		.reverse();
-	// While members have diverged, an older snapshot may be the only correct one. A host that could not be read
-	// may have recorded a larger `snapshot-keep`, so the number of snapshots is then not reduced.
-	const unrecorded = snapshot.isKeepOmitted ? snapshotWithLostRecord(own, keeps) : undefined;
+	// While members have diverged, an older snapshot may be the only correct one, so none is deleted. An unread
+	// host or a lost record may hide a larger `snapshot-keep`, so at most one is deleted then.
+	const unrecorded = snapshot.isKeepOmitted ? snapshotWithLostRecord(ofCluster, keeps) : undefined;
 	const isUnsure = unrecorded !== undefined || (snapshot.isKeepOmitted && snapshots.hostsRead < snapshots.hosts);
 	const reason = unrecorded
 		? `${rule.reason} (the record of ${unrecorded.name} is lost; if that run changed snapshot-keep, set it again)`
@@ -29346,15 +29393,15 @@ const planRetention = ({ operation, snapshot }, { snapshots, cluster }, member) 
 		...(keeps && { keeps }),
 	};
 };
-const snapshotWithLostRecord = (own, keeps) => {
-	const since = keeps?.time ?? own.findLast(({ release }) => release !== '')?.time;
+const snapshotWithLostRecord = (ofCluster, keeps) => {
+	const since = keeps?.time ?? ofCluster.findLast(({ release }) => release !== '')?.time;
 	if (since === undefined)
 		return undefined;
-	return own.find(({ release, time }) => release === '' && Date.parse(time) > Date.parse(since));
+	return ofCluster.find(({ release, time }) => release === '' && Date.parse(time) > Date.parse(since));
 };
 const lastGivenSnapshotKeep = (snapshots) => snapshots.flatMap(({ keep }) => keep ?? []).sort((a, b) => Date.parse(b.time) - Date.parse(a.time))[0];
-const defaultKeepForBackup = (all, own, defaultKeep) => {
-	const since = own.at(-1)?.time ?? '';
+const defaultKeepForBackup = (all, ofCluster, defaultKeep) => {
+	const since = ofCluster.at(-1)?.time ?? '';
 	const currentIds = new Set(all.filter(({ time }) => time > since).map(({ clusterId }) => clusterId));
 	const former = lastGivenSnapshotKeep(all.filter(({ clusterId }) => !currentIds.has(clusterId)));
 	return former !== undefined && former.count > defaultKeep
@@ -29499,11 +29546,11 @@ const withAddedTlsFiles = (host, { certificates }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   N: function() { return /* binding */ fitsOwnLayout; },
+/* harmony export */   LN: function() { return /* binding */ canGetOurLayout; },
 /* harmony export */   PZ: function() { return /* binding */ runsWithoutCa; },
-/* harmony export */   Xg: function() { return /* binding */ allFitOwnLayout; },
+/* harmony export */   Rc: function() { return /* binding */ orMigrateAdvice; },
 /* harmony export */   YP: function() { return /* binding */ isAdopted; },
-/* harmony export */   o4: function() { return /* binding */ orOwnLayout; },
+/* harmony export */   gW: function() { return /* binding */ allCanGetOurLayout; },
 /* harmony export */   uk: function() { return /* binding */ startConfigOf; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -29530,9 +29577,9 @@ const runsWithoutCa = (hosts) => hosts.some(({ adopted, runBy }) => adopted ?? r
 		const configured = Object.values(adopted?.layout.adopted?.files ?? {}).filter(({ path }) => path !== '');
 		return (adopted ?? runBy) === undefined || (!files.ca?.text && configured.length === 0);
 	});
-const fitsOwnLayout = ({ files, adopted }) => Boolean(files.ca?.text) && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', adopted?.peerCaPem ?? '');
-const allFitOwnLayout = (hosts) => hosts.filter(isAdopted).every(fitsOwnLayout);
-const orOwnLayout = (host) => fitsOwnLayout(host) ? ', or set layout to own' : '';
+const canGetOurLayout = ({ files, adopted }) => Boolean(files.ca?.text) && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', adopted?.peerCaPem ?? '');
+const allCanGetOurLayout = (hosts) => hosts.filter(isAdopted).every(canGetOurLayout);
+const orMigrateAdvice = (host) => canGetOurLayout(host) ? ', or set layout to own' : '';
 
 
 /***/ }),
@@ -29821,13 +29868,13 @@ const inputChooser = (request) => (input, value, found, fallback = value) => (0,
 /* harmony export */   d: function() { return /* binding */ recordedTurns; }
 /* harmony export */ });
 const recordedTurns = ({ hosts, cluster }) => {
-	const all = hosts.flatMap(({ member: host, unfinishedTurns = [] }) => unfinishedTurns.map((turn) => {
+	const turns = hosts.flatMap(({ member: host, unfinishedTurns = [] }) => unfinishedTurns.map((turn) => {
 		const { removal, act } = turn;
 		const hasLeft = removal && cluster?.members.every(({ id }) => id !== removal.id);
 		return { ...turn, host, act: hasLeft ? 'remove' : act === 'remove' ? 'roll' : act };
 	}));
 	// If a member has two markers, the marker of its removal is the newer one.
-	return all.filter((turn) => turn.removal || !all.some(({ member, removal }) => removal && member === turn.member));
+	return turns.filter((turn) => turn.removal || !turns.some(({ member, removal }) => removal && member === turn.member));
 };
 const hasAfterHook = ({ roll }) => roll.afterMember !== '';
 
@@ -29911,10 +29958,10 @@ const withAddressesOfUnit = (given, { address, name, words }) => {
 	const kept = withPeer({ ...member, ...(listen && { listen }) }, member.peer ?? words.peer);
 	return { ...kept, ...detoursDuringChange({ address, ...words }, kept) };
 };
-const detoursDuringChange = (now, next) => {
-	const [from, to] = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .substituteAddress */ .fm)(now), (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .substituteAddress */ .fm)(next)];
-	const viaLoopback = { to: now.address, via: _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .LOOPBACK */ .Ws };
-	if (now.address !== next.address)
+const detoursDuringChange = (current, next) => {
+	const [from, to] = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .substituteAddress */ .fm)(current), (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .substituteAddress */ .fm)(next)];
+	const viaLoopback = { to: current.address, via: _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .LOOPBACK */ .Ws };
+	if (current.address !== next.address)
 		return from === undefined
 			? (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .detoursTo */ .Wg)(next)
 			: { detours: [viaLoopback, ...((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .detoursTo */ .Wg)(next).detours ?? [])] };
@@ -29985,28 +30032,28 @@ const checkGatewayImpersonation = (desired, auth) => {
 	const isUser = (name) => (0,client_auth/* deployUserNames */.dv)(desired, authConfigs).includes(name) ||
 		users.some((user) => user.name === name) ||
 		seen.users.some((user) => user.name === name && user.roles.length > 0);
-	const exposing = authConfigs.filter(({ gatewayUser }) => willBeOn && isUser(gatewayUser));
-	const plainAddresses = exposing.flatMap((authConfig) => authConfig.plainAddresses);
+	const exposedConfigs = authConfigs.filter(({ gatewayUser }) => willBeOn && isUser(gatewayUser));
+	const plainAddresses = exposedConfigs.flatMap((authConfig) => authConfig.plainAddresses);
 	// A root user gains nothing by impersonation, and is needed to switch to `etcd-user` under authentication.
 	const nonRootPasswordUsers = users
 		.filter(({ usesPassword, isRoot }) => usesPassword && !isRoot)
 		.map(({ name }) => name);
 	const hasRoot = (name) => users.find((user) => user.name === name)?.isRoot ??
 		seen.users.some((user) => user.name === name && user.roles.includes(auth_users/* ROOT */.Dl));
-	const issued = (certificates.clients ?? []).filter(({ name, usesPassword }) => usesPassword && !hasRoot(name));
-	const hasClientsWithoutCn = nonRootPasswordUsers.length > 0 || issued.length > 0;
+	const certsWithoutCn = (certificates.clients ?? []).filter(({ name, usesPassword }) => usesPassword && !hasRoot(name));
+	const hasClientsWithoutCn = nonRootPasswordUsers.length > 0 || certsWithoutCn.length > 0;
 	const isPlainOnNetwork = !plainAddresses.every(addresses/* isLoopbackAddress */.Ow);
-	const who = [
+	const clientClauses = [
 		...(0,findings/* when */.z)(hasClientsWithoutCn, 'has a certificate without a name (CN), as clients with a password do'),
 		...(0,findings/* when */.z)(plainAddresses.length > 0, `reaches a listener without TLS${isPlainOnNetwork ? '' : ' on loopback'}`),
 	];
-	if (exposing.length === 0 || who.length === 0)
+	if (exposedConfigs.length === 0 || clientClauses.length === 0)
 		return { findings: [], warnings: [] };
-	const exposedUsers = [...new Set(exposing.map(({ gatewayUser }) => gatewayUser))];
-	const problem = `whoever ${who.join(', or ')}, can act as the members' user ${exposedUsers.map(auth_users/* showName */.$i).join(', ')} without any password, because etcd's JSON gateway lends it that name`;
+	const exposedUsers = [...new Set(exposedConfigs.map(({ gatewayUser }) => gatewayUser))];
+	const problem = `whoever ${clientClauses.join(', or ')}, can act as the members' user ${exposedUsers.map(auth_users/* showName */.$i).join(', ')} without any password, because etcd's JSON gateway lends it that name`;
 	const next = adviceOnImpersonation(desired, auth, exposedUsers);
-	if (seen.isOn && issued.length > 0) {
-		const names = issued.map(({ name }) => name).join(', ');
+	if (seen.isOn && certsWithoutCn.length > 0) {
+		const names = certsWithoutCn.map(({ name }) => name).join(', ');
 		const finding = {
 			kind: 'members-name-lent',
 			about: (0,plan/* aboutInput */.qj)('client-certificates'),
@@ -30040,13 +30087,13 @@ const checkClientAccess = (desired, auth) => {
 };
 const missingUserWarnings = (desired, { authConfigs, seen, willBeOn }) => {
 	const { users = [], certificates } = desired;
-	const known = [
+	const knownUsers = [
 		auth_users/* ROOT */.Dl,
 		...(0,client_auth/* deployUserNames */.dv)(desired, authConfigs),
 		...users.map(({ name }) => name),
 		...seen.names,
 	];
-	const missing = (certificates.clients ?? []).filter(({ name }) => willBeOn && !known.includes(name));
+	const missing = (certificates.clients ?? []).filter(({ name }) => willBeOn && !knownUsers.includes(name));
 	const acceptsCnLogin = authConfigs.some((authConfig) => authConfig.acceptsCnLogin);
 	const byCertificate = missing.filter(({ usesPassword }) => acceptsCnLogin && !usesPassword);
 	const byPassword = missing.filter((client) => !byCertificate.includes(client));
@@ -30110,18 +30157,18 @@ const authConfigsOf = (desired, observed) => desired.members.map((member) => {
 	const checksCommonNames = !adopted || hasCertificateLogin(flags);
 	const acceptsCnLogin = member.clientUrl.startsWith('https:') && checksCommonNames;
 	const file = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`];
-	// In a forecast, a certificate that is yet to be issued has `names`. An adopted member's certificate
-	// keeps its subject when it is renewed, and has `subject` if it is the member's first.
+	// A forecast certificate, which is yet to be issued, has the field `names`. An adopted member's first one
+	// also has `subject`; a renewed one keeps its old subject.
 	const isNew = !isForeign && (file === undefined || 'names' in file || !host.hasMemberData);
-	const isKnown = acceptsCnLogin && (isNew || !observed.users?.withOtherPair.includes(member.name));
-	const nameIn = (one) => isNew || (one && 'subject' in one)
+	const isUserKnown = acceptsCnLogin && (isNew || !observed.users?.withOtherPair.includes(member.name));
+	const cnOf = (one) => isNew || (one && 'subject' in one)
 		? (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject)
 		: (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .commonNameOf */ .K)(one?.text ?? '');
 	return {
 		member: member.name,
 		acceptsCnLogin,
-		etcdctlUser: isKnown ? nameIn(file) : '',
-		gatewayUser: checksCommonNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
+		etcdctlUser: isUserKnown ? cnOf(file) : '',
+		gatewayUser: checksCommonNames && servesGateway(flags) ? cnOf(files.serverCertificate) : '',
 		plainAddresses: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .socketsOf */ .mg)(flags, 'listen-client-urls').flatMap(({ isPlain, address }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isPlain, address)),
 		isNew,
 		usesJwt: /^jwt\b/.test((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(effectiveFlags(host), 'auth-token') ?? ''),
@@ -30259,8 +30306,8 @@ const flagRisks = ({ etcd }, host) => ((0,_etcd_settings_settings_js__WEBPACK_IM
 });
 const variableRisks = (desired, host) => {
 	const next = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartOf */ .fp)(desired, host)?.variables ?? [];
-	const now = (host.environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .processVariables */ .vO)(host.environment)) ?? [];
-	const all = new Map([...now, ...next].map((variable) => [variable.name, variable]));
+	const running = (host.environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .processVariables */ .vO)(host.environment)) ?? [];
+	const all = new Map([...running, ...next].map((variable) => [variable.name, variable]));
 	return [...all.values()].flatMap((variable) => {
 		const name = (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .flagForVariable */ .oE)(variable.name);
 		if (name === undefined || isNeededForTls(host, name))
@@ -30322,10 +30369,10 @@ const quotaOfMember = ({ hosts }, member) => {
 
 
 const settingWarnings = (settings, isInContainer = false) => {
-	const plain = (flag) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .socketsOf */ .mg)(settings, flag).filter(({ isPlain }) => isPlain);
-	const onNetwork = (flag) => plain(flag).filter(({ address }) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .isLoopbackAddress */ .Ow)(address));
+	const plainSockets = (flag) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .socketsOf */ .mg)(settings, flag).filter(({ isPlain }) => isPlain);
+	const onNetwork = (flag) => plainSockets(flag).filter(({ address }) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .isLoopbackAddress */ .Ow)(address));
 	const isOpen = onNetwork('listen-client-urls').length + onNetwork('listen-peer-urls').length > 0;
-	const [local] = plain('listen-client-urls');
+	const [loopbackSocket] = plainSockets('listen-client-urls');
 	const canClose = !isInContainer && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .servesClientsWithTls */ .YR)(settings);
 	const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '');
 	const hasAutoTls = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .servesWithAutoTls */ .d1)(settings);
@@ -30342,9 +30389,9 @@ const settingWarnings = (settings, isInContainer = false) => {
 			? [
 				`etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; ${advice}`,
 			]
-			: local
+			: loopbackSocket
 				? [
-					`unless authentication is on, every user of the host can read and write all data without a certificate, at port ${local.port} of loopback${canClose ? '; local-http-listener: false closes it' : ''}`,
+					`unless authentication is on, every user of the host can read and write all data without a certificate, at port ${loopbackSocket.port} of loopback${canClose ? '; local-http-listener: false closes it' : ''}`,
 				]
 				: []),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)(settings, 'auto-tls') || (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)(settings, 'peer-auto-tls'), 'etcd makes its own certificates (auto-tls), which encrypt but authenticate nobody, so unless authentication is on, anyone who can reach it can read and write all data; no input changes that in a running cluster'),
@@ -30516,8 +30563,8 @@ const diagnosisHeadline = ({ diagnosis }) => {
 const BAR_WIDTH = 20;
 const BAR_LEGEND = '\u2588 live \u2591 history';
 const prefixGrid = ({ prefixes }) => {
-	const most = Math.max(1, ...prefixes.map((row) => row.liveBytes + row.historyBytes));
-	const cells = (bytes) => Math.round((BAR_WIDTH * bytes) / most);
+	const maxBytes = Math.max(1, ...prefixes.map((row) => row.liveBytes + row.historyBytes));
+	const cells = (bytes) => Math.round((BAR_WIDTH * bytes) / maxBytes);
 	const rows = prefixes.map((row) => [
 		'\u2588'.repeat(cells(row.liveBytes)).padEnd(cells(row.liveBytes + row.historyBytes), '\u2591'),
 		(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(row.liveBytes),
@@ -30529,10 +30576,14 @@ const prefixGrid = ({ prefixes }) => {
 };
 const spaceGrids = (diagnosis) => {
 	const { mostRewritten = [], largestValues = [] } = diagnosis.database ?? {};
-	const hot = mostRewritten.map(({ key, revisions, bytes }) => [(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(revisions), (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(bytes), key]);
+	const rewrittenRows = mostRewritten.map(({ key, revisions, bytes }) => [
+		(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(revisions),
+		(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(bytes),
+		key,
+	]);
 	return [
 		prefixGrid(diagnosis),
-		[['Revisions', 'In all', 'Most often rewritten'], ...hot],
+		[['Revisions', 'In all', 'Most often rewritten'], ...rewrittenRows],
 		[['Size', 'Largest values'], ...largestValues.map(({ key, bytes }) => [(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(bytes), key])],
 	].filter((grid) => grid.length > 1);
 };
@@ -30542,16 +30593,18 @@ const databaseFacts = (diagnosis) => {
 		return [];
 	const { member, liveBytes, historyBytes, keys, leases } = database;
 	const { dbSize, dbSizeInUse = 0 } = members.find(({ name }) => name === member) ?? {};
-	const pages = Math.max(0, dbSizeInUse - liveBytes - historyBytes);
-	const rest = dbSize ? `, ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(dbSize - dbSizeInUse)} free, ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(pages)} of overhead` : '';
-	const leased = `, ${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(leases.withoutKeys)} without keys; the longest lasts ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAge */ .nV)(leases.longestTtlSeconds * 1000)}`;
+	const overheadBytes = Math.max(0, dbSizeInUse - liveBytes - historyBytes);
+	const spaceClause = dbSize
+		? `, ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(dbSize - dbSizeInUse)} free, ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(overheadBytes)} of overhead`
+		: '';
+	const leaseClause = `, ${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(leases.withoutKeys)} without keys; the longest lasts ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAge */ .nV)(leases.longestTtlSeconds * 1000)}`;
 	return [
 		[
 			'Database',
-			`${member} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(liveBytes)} live in ${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(keys)} ${keys === 1 ? 'key' : 'keys'}, ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(historyBytes)} of history${rest}`,
+			`${member} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(liveBytes)} live in ${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(keys)} ${keys === 1 ? 'key' : 'keys'}, ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(historyBytes)} of history${spaceClause}`,
 		],
 		['Compaction', (0,_health_causes_js__WEBPACK_IMPORTED_MODULE_3__/* .describeCompaction */ .XD)(diagnosis)],
-		['Leases', leases.count === 0 ? 'none' : `${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(leases.count)}${leased}`],
+		['Leases', leases.count === 0 ? 'none' : `${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(leases.count)}${leaseClause}`],
 	];
 };
 const latencyText = ({ samples, p99Ms }) => p99Ms === undefined ? 'no samples' : `\u2264 ${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .shortMs */ .xc)(p99Ms)} (${(0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(samples)})`;
@@ -30564,9 +30617,9 @@ const memberGrid = ({ members }) => {
 	const speedRow = (title, cell, limit = '') => row(title, ({ speed }) => speed && cell(speed), limit);
 	const size = (bytes) => (bytes === undefined ? undefined : (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(bytes));
 	const tripLimit = (0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .shortMs */ .xc)(Math.min(...members.filter(({ speed }) => speed).map(_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .roundTripLimitMs */ .RF)));
-	const syncRows = (title, work) => [
-		...speedRow(`${title}, now`, (speed) => latencyText(speed[work].window), `${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .RECOMMENDED_MS */ .DF[work]} ms`),
-		...speedRow('\u2026 since start', (speed) => latencyText(speed[work].sinceStart), `${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .RECOMMENDED_MS */ .DF[work]} ms`),
+	const syncRows = (title, metric) => [
+		...speedRow(`${title}, now`, (speed) => latencyText(speed[metric].window), `${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .RECOMMENDED_MS */ .DF[metric]} ms`),
+		...speedRow('\u2026 since start', (speed) => latencyText(speed[metric].sinceStart), `${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .RECOMMENDED_MS */ .DF[metric]} ms`),
 	];
 	const countRows = (title, counter) => [
 		...speedRow(`${title}, now`, (speed) => (0,_health_format_js__WEBPACK_IMPORTED_MODULE_4__/* .withCommas */ .rX)(speed[counter].window)),
@@ -30706,13 +30759,13 @@ var report_redact = __webpack_require__(20649);
 
 
 const errorParts = (error, redact) => {
-	const masked = (data) => (0,report_redact/* redactAll */.$I)(data, { redact, redactName: redact });
-	const { what, where, why = '', state, next, nextRun, advice, each = [] } = masked(shownFacts(error));
-	const parts = error instanceof failure/* Failure */.HR ? masked(error.facts.whatInParts) : undefined;
-	const known = new Map(masked(problemsByText(error)));
-	const hosts = masked((0,failure/* errorChain */.eB)(error).flatMap((one) => (one instanceof failure/* Failure */.HR && one.facts.hosts) || []));
-	const causes = (error instanceof failure/* Failure */.HR && masked(error.facts.causes)) || [{ text: why }];
-	const items = [...(parts?.items ?? []), ...each].map((text) => known.get(text) ?? { what: (0,failure/* withoutPeriod */.Kx)(text) });
+	const mask = (data) => (0,report_redact/* redactAll */.$I)(data, { redact, redactName: redact });
+	const { what, where, why = '', state, next, nextRun, advice, each = [] } = mask(shownFacts(error));
+	const parts = error instanceof failure/* Failure */.HR ? mask(error.facts.whatInParts) : undefined;
+	const problemByText = new Map(mask(problemsByText(error)));
+	const hosts = mask((0,failure/* errorChain */.eB)(error).flatMap((one) => (one instanceof failure/* Failure */.HR && one.facts.hosts) || []));
+	const causes = (error instanceof failure/* Failure */.HR && mask(error.facts.causes)) || [{ text: why }];
+	const items = [...(parts?.items ?? []), ...each].map((text) => problemByText.get(text) ?? { what: (0,failure/* withoutPeriod */.Kx)(text) });
 	return {
 		what: parts?.what ?? what,
 		where,
@@ -30734,30 +30787,30 @@ const problemsByText = (error) => {
 	if (!(error instanceof failure/* Failure */.HR))
 		return [];
 	const { each = [], problems = [], cause } = error.facts;
-	const own = each.length === 0 ? [[error.message, shownFacts(error)]] : [];
-	return [...own, ...problems, ...problemsByText(cause)];
+	const itself = each.length === 0 ? [[error.message, shownFacts(error)]] : [];
+	return [...itself, ...problems, ...problemsByText(cause)];
 };
 const mergeProblems = (problems, hosts) => {
 	const keyOf = ({ where, what, why, state, next, nextRun, advice }) => JSON.stringify([where === undefined, what, why, state, next, nextRun, advice]);
-	const merged = (all, generalize) => (0,group_by/* groupBy */.$)(all, (problem) => keyOf(generalize(problem))).map((group) => {
+	const mergeBy = (all, generalize) => (0,group_by/* groupBy */.$)(all, (problem) => keyOf(generalize(problem))).map((group) => {
 		const locations = new Set(group.map(({ where }) => where));
 		return locations.size === 1 ? group[0] : { ...generalize(group[0]), where: [...locations].join(', ') };
 	});
-	return merged(merged(problems, (problem) => problem), (problem) => withHostPlaceholders(problem, hosts));
+	return mergeBy(mergeBy(problems, (problem) => problem), (problem) => withHostPlaceholders(problem, hosts));
 };
 const withHostPlaceholders = (problem, hosts) => {
 	const { name = problem.where, address } = hosts.find(({ where }) => where === problem.where) ?? {};
-	const general = (text) => (0,advised_command/* editProse */.g$)(text, (prose) => prose.replace(/\[[\da-f:]+\]|\w+(?:[.-]\w+)*/g, (word) => word === address || word === `[${address}]` ? '<host>' : word === name ? '<member>' : word));
+	const generalize = (text) => (0,advised_command/* editProse */.g$)(text, (prose) => prose.replace(/\[[\da-f:]+\]|\w+(?:[.-]\w+)*/g, (word) => word === address || word === `[${address}]` ? '<host>' : word === name ? '<member>' : word));
 	const { what, why, next } = problem;
-	return { ...problem, what: general(what), why: why && general(why), next: next && general(next) };
+	return { ...problem, what: generalize(what), why: why && generalize(why), next: next && generalize(next) };
 };
 const mergeCauses = (causes, hosts) => {
 	const asProblem = ({ text, subject }) => {
 		const host = hosts.find(({ where }) => where === subject);
 		return host ? { where: host.where, what: `each${text.slice(host.where.length)}` } : { what: text };
 	};
-	const original = new Map(causes.map((cause) => [asProblem(cause), cause.text]));
-	return mergeProblems([...original.keys()], hosts).map((one) => original.get(one) ?? `${one.where}: ${one.what}`);
+	const textByProblem = new Map(causes.map((cause) => [asProblem(cause), cause.text]));
+	return mergeProblems([...textByProblem.keys()], hosts).map((one) => textByProblem.get(one) ?? `${one.where}: ${one.what}`);
 };
 
 ;// CONCATENATED MODULE: ./src/report/error-layout.ts
@@ -30768,12 +30821,12 @@ const mergeCauses = (causes, hosts) => {
 const layOutError = (error, redact, commandFor) => {
 	const parts = errorParts(error, redact);
 	const { causes, items } = parts;
-	const [only] = items;
-	const lines = items.length === 1 && only?.next
+	const [firstItem] = items;
+	const lines = items.length === 1 && firstItem?.next
 		? [
-			...fieldLines('Cause', [...causes, (0,failure/* failureTitle */.nV)(only), only.why]),
-			...fieldLines('State', [only.state, parts.state]),
-			...nextLines(parts.next === failure/* FIX_LISTED_PROBLEMS */.LR ? [only] : [only, parts], commandFor),
+			...fieldLines('Cause', [...causes, (0,failure/* failureTitle */.nV)(firstItem), firstItem.why]),
+			...fieldLines('State', [firstItem.state, parts.state]),
+			...nextLines(parts.next === failure/* FIX_LISTED_PROBLEMS */.LR ? [firstItem] : [firstItem, parts], commandFor),
 		]
 		: [
 			...fieldLines('Cause', causes),
@@ -30801,7 +30854,7 @@ const listItemLines = (item, commandFor) => [
 	...[
 		...fieldLines('Cause', [item.why]),
 		...fieldLines('State', [item.state]),
-		// The last command of the error combines the advice of all items.
+		// An item with `advice` gets no command, because the error's last command combines all advice.
 		...nextLines([item], item.advice ? commandFor && (() => undefined) : commandFor),
 	].map((line) => `  ${line}`),
 ];
@@ -30885,8 +30938,8 @@ const reportedStep = (step) => ({
 const continuationFields = (plan) => {
 	if ((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .bringsMembersBack */ .U1)(plan))
 		return { first: true };
-	const [first, ...following] = plan.steps ?? [];
-	const later = following.map(({ version, caStep, summary }) => ({
+	const [first, ...laterSteps] = plan.steps ?? [];
+	const later = laterSteps.map(({ version, caStep, summary }) => ({
 		version,
 		...(caStep && { caStep }),
 		summary,
@@ -31045,19 +31098,21 @@ const rollingChangeClauses = (outcome, stages) => {
 		return done === 0 ? [] : [`${operation}ed ${(0,src_text/* count */.U9)(done, operation === 'reboot' ? 'host' : 'member')}`];
 	}
 	// With `stop-after`, earlier steps restart all members, but only the last reaches the requested version.
-	const staged = plan?.kind === 'ready' ? (0,plan_plan/* stepsIn */.FZ)(plan).find(({ rollout, upgrade }) => rollout && upgrade) : undefined;
-	const items = (staged?.stages ?? stages).flatMap((stage) => (stage.kind === 'roll' ? stage.items : []));
+	const pausedStep = plan?.kind === 'ready' ? (0,plan_plan/* stepsIn */.FZ)(plan).find(({ rollout, upgrade }) => rollout && upgrade) : undefined;
+	const items = (pausedStep?.stages ?? stages).flatMap((stage) => (stage.kind === 'roll' ? stage.items : []));
 	if (items.length === 0)
 		return [];
-	const members = (some) => (0,src_text/* count */.U9)(new Set(some.map(({ member }) => member)).size, 'member');
-	const changing = (part) => items.filter(({ parts }) => parts.includes(part));
-	// The verdict has the lowest version, which is the old one between the stages of an upgrade.
-	const to = staged?.upgrade?.to ?? verdict?.version ?? '';
+	const countMembers = (some) => (0,src_text/* count */.U9)(new Set(some.map(({ member }) => member)).size, 'member');
+	const itemsChanging = (part) => items.filter(({ parts }) => parts.includes(part));
+	// The verdict reports the lowest version, which is still the old one while an upgrade is paused.
+	const to = pausedStep?.upgrade?.to ?? verdict?.version ?? '';
 	const from = before.map(({ version }) => version).filter((version) => version !== '' && version !== to);
-	if (to !== '' && from.length > 0 && changing('release').length > 0)
-		return [`${(0,version/* isDowngrade */.qk)(from, to) ? 'downgraded' : 'upgraded'} ${members(changing('release'))} to ${to}`];
-	const [, purpose = ''] = RESTART_PURPOSES.find(([part]) => changing(part).length > 0) ?? [];
-	return [`restarted ${members(items)}${purpose}`];
+	if (to !== '' && from.length > 0 && itemsChanging('release').length > 0)
+		return [
+			`${(0,version/* isDowngrade */.qk)(from, to) ? 'downgraded' : 'upgraded'} ${countMembers(itemsChanging('release'))} to ${to}`,
+		];
+	const [, purpose = ''] = RESTART_PURPOSES.find(([part]) => itemsChanging(part).length > 0) ?? [];
+	return [`restarted ${countMembers(items)}${purpose}`];
 };
 const accessChangeClauses = (stages) => {
 	const users = new Set(stages.flatMap((one) => (one.kind === 'users' ? one.items.map(({ user }) => user) : [])));
@@ -31150,8 +31205,8 @@ const finalSentence = (outcome) => {
 	const total = outcome.timings.reduce((sum, { ms }) => sum + ms, 0);
 	const { remaining = [] } = outcome;
 	// The summary of a plan lists them already.
-	const rest = remaining.length === 0 || (0,operations/* isPlanOnly */.Mr)(outcome.operation) ? '' : `; ${(0,plan_plan/* describeRemaining */.AZ)(remaining)}`;
-	const text = headline(outcome) + rest;
+	const remainingClause = remaining.length === 0 || (0,operations/* isPlanOnly */.Mr)(outcome.operation) ? '' : `; ${(0,plan_plan/* describeRemaining */.AZ)(remaining)}`;
+	const text = headline(outcome) + remainingClause;
 	// A diagnosis may start with the name of a member.
 	const sentence = outcome.operation === 'diagnose' ? text : text.charAt(0).toUpperCase() + text.slice(1);
 	const result = (0,operations/* isPlanOnly */.Mr)(outcome.operation) ? `Plan: ${text}` : sentence;
@@ -31625,8 +31680,8 @@ const endpointFields = (health) => ({
 
 const planOverview = (plan, gates) => [
 	...versionItems(plan),
-	...unfinishedTurns(plan),
-	...stagedRollout(plan),
+	...unfinishedItems(plan),
+	...stopAfterItems(plan),
 	...overviewItem('Cannot be undone', irreversibleChanges(plan)),
 	...(plan.steps === undefined ? (0,_plan_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .describeImpact */ .an)(plan) : impactOfAllSteps(plan)),
 	...(gates === undefined ? [] : [...gateItems(plan, gates), ...overviewItem('On failure', onFailure(plan))]),
@@ -31639,14 +31694,18 @@ const effectsOnClients = (plan) => (0,_plan_steps_js__WEBPACK_IMPORTED_MODULE_3_
 	...[plan, ...(0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)].flatMap(({ clientEffects = [] }) => clientEffects),
 ]);
 const stepsToShow = (plan) => (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).map(({ notes = [], ...step }, index, steps) => {
-	const shown = [
+	const shownNotes = [
 		...irreversibleChanges(plan),
 		...steps
 			.slice(0, index)
 			.flatMap((other) => other.notes ?? [])
 			.map(_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4),
 	];
-	return { ...step, kind: 'ready', notes: notes.filter((note) => !shown.includes((0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4)(note))) };
+	return {
+		...step,
+		kind: 'ready',
+		notes: notes.filter((note) => !shownNotes.includes((0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4)(note))),
+	};
 });
 const overviewItem = (about, clauses) => clauses.length === 0 ? [] : [{ about, text: [...new Set(clauses)].join('; ') }];
 const hasStage = (plan, ...kinds) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), ...kinds).length > 0;
@@ -31655,20 +31714,22 @@ const versionItems = (plan) => {
 	const [first] = upgrades;
 	if (first === undefined)
 		return [];
-	const done = first.from.filter(({ version }) => version === first.to);
-	const old = first.from.filter((one) => !done.includes(one)).map(({ version }) => version || 'unknown');
-	const path = [[...new Set(old)].join(' and '), ...new Set(upgrades.map(({ to }) => to))];
-	const names = done.map(({ member }) => member).join(', ');
+	const upgraded = first.from.filter(({ version }) => version === first.to);
+	const oldVersions = first.from
+		.filter((one) => !upgraded.includes(one))
+		.map(({ version }) => version || 'unknown');
+	const path = [[...new Set(oldVersions)].join(' and '), ...new Set(upgrades.map(({ to }) => to))];
+	const names = upgraded.map(({ member }) => member).join(', ');
 	return [
 		{ about: 'Version', text: path.join(' -> ') },
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(done.length > 0, {
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(upgraded.length > 0, {
 			about: `Already on ${first.to}`,
-			text: `${names} (${done.length} of ${first.from.length} members)`,
+			text: `${names} (${upgraded.length} of ${first.from.length} members)`,
 		}),
 	];
 };
-const unfinishedTurns = ({ stages }) => overviewItem('Unfinished from an earlier run', stages.flatMap(({ kind, items }) => (kind === 'finish-turns' ? items.map(({ reason }) => reason) : [])));
-const stagedRollout = (plan) => {
+const unfinishedItems = ({ stages }) => overviewItem('Unfinished from an earlier run', stages.flatMap(({ kind, items }) => (kind === 'finish-turns' ? items.map(({ reason }) => reason) : [])));
+const stopAfterItems = (plan) => {
 	const { remaining = [] } = plan;
 	const { upgrade } = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).find(({ rollout }) => rollout !== undefined) ?? {};
 	const previous = upgrade?.minor ? (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .lowestVersion */ .fN)(upgrade.from.map(({ version }) => version)) : '';
@@ -31711,7 +31772,7 @@ const gateItems = (plan, { roll, health }) => {
 		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...WITH_SOAK, ...RENEWALS), `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout) ${soak}; ${limit}`),
 		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...WITH_HOOKS), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
 	];
-	// The job that applies the plan may have other values.
+	// The plan digest omits these settings, so the job that applies the plan may have other values.
 	return overviewItem('Gates (not in the digest)', clauses);
 };
 const formatLimit = (ms) => (0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(ms).replace('.0 s', ' s').replace('min 0 s', 'min');
@@ -31824,13 +31885,13 @@ const allMemberNames = (stages) => [
 	...new Set((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)(stages, 'guard', 'verify')),
 ];
 const linesOfStage = ({ kind, items }, allMembers) => {
-	const { mark, action, noun, oneAtATime, detail, reason, deletions, ...rest } = _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__/* .STAGES */ .an[kind].label;
+	const { mark, action, noun, oneAtATime, detail, reason, deletions, ...weightFlags } = _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__/* .STAGES */ .an[kind].label;
 	const described = items.map((item) => ({
 		member: item.member,
 		action: typeof action === 'string' ? action : action(item),
 		detail: detail ? ` (${detail(item)})` : '',
 		reason: reason ?? item.reason,
-		weight: weightOf(rest, item),
+		weight: weightOf(weightFlags, item),
 	}));
 	const lines = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(described, ({ member, ...shared }) => JSON.stringify(shared)).map((group) => {
 		const [{ action, detail, reason, weight }] = group;
@@ -32158,13 +32219,13 @@ const PUBLISHED_FIELDS = {
 
 ;// CONCATENATED MODULE: ./src/report/publish.ts
 
-const parsed = new Map();
+const fieldsCache = new Map();
 const fieldsOf = (type) => {
-	const fields = parsed.get(type) ??
+	const fields = fieldsCache.get(type) ??
 		new Map(PUBLISHED_FIELDS[type]
 			.split(/\s+/)
 			.map((field) => field.split(':')));
-	parsed.set(type, fields);
+	fieldsCache.set(type, fields);
 	return fields;
 };
 const published = (type, value) => {
@@ -32319,16 +32380,16 @@ const redactField = (field, data, redaction) => {
 };
 const makeSecretRegistry = () => {
 	const secrets = [];
-	let text = makeRedactor(secrets);
-	let name = makeRedactor(secrets);
+	let textRedactor = makeRedactor(secrets);
+	let nameRedactor = makeRedactor(secrets);
 	return {
 		keep: (secret) => {
 			secrets.push(secret);
-			text = makeRedactor(secrets);
-			name = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES));
+			textRedactor = makeRedactor(secrets);
+			nameRedactor = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES));
 		},
-		redact: (shown) => text(shown),
-		redactName: (shown) => name(shown),
+		redact: (shown) => textRedactor(shown),
+		redactName: (shown) => nameRedactor(shown),
 	};
 };
 
@@ -32751,7 +32812,7 @@ const verdictChecksTable = (verdict) => {
 // EXTERNAL MODULE: ./src/report/summary/heading.ts
 var heading = __webpack_require__(69075);
 // EXTERNAL MODULE: ./src/cluster/sizes.ts
-var sizes = __webpack_require__(49024);
+var cluster_sizes = __webpack_require__(49024);
 // EXTERNAL MODULE: ./src/health/latency.ts
 var latency = __webpack_require__(42480);
 // EXTERNAL MODULE: ./src/plan/plan-kind.ts
@@ -32816,25 +32877,25 @@ const latestMemberStates = ({ operation, verdict, lastSeen, before = [] }) => {
 		role: isLeader ? 'leader' : 'follower',
 	}));
 };
-const rowFromVerdict = (seen) => ({
-	name: seen.name,
-	id: seen.memberId,
-	endpoint: seen.endpoint,
+const rowFromVerdict = (endpoint) => ({
+	name: endpoint.name,
+	id: endpoint.memberId,
+	endpoint: endpoint.endpoint,
 	health: [
-		seen.healthy ? '\u2705 healthy' : `\u274c unhealthy: ${seen.error}`,
-		...seen.alarms.map((alarm) => `alarm ${alarm}`),
+		endpoint.healthy ? '\u2705 healthy' : `\u274c unhealthy: ${endpoint.error}`,
+		...endpoint.alarms.map((alarm) => `alarm ${alarm}`),
 	].join(', '),
-	version: seen.version,
-	role: seen.version === '' ? '' : seen.isLeader ? 'leader' : seen.isLearner ? 'learner' : 'follower',
-	readLatency: readLatencyCell(seen),
-	dbSize: seen.version === '' ? '' : (0,sizes/* inMebibytes */.Ko)(seen.dbSize),
+	version: endpoint.version,
+	role: endpoint.version === '' ? '' : endpoint.isLeader ? 'leader' : endpoint.isLearner ? 'learner' : 'follower',
+	readLatency: readLatencyCell(endpoint),
+	dbSize: endpoint.version === '' ? '' : (0,cluster_sizes/* inMebibytes */.Ko)(endpoint.dbSize),
 });
-const readLatencyCell = (seen) => {
+const readLatencyCell = (endpoint) => {
 	// The report of an older release has only `tookMs`.
-	const { tookMs, latencyMs = tookMs, latencyMethod } = seen;
+	const { tookMs, latencyMs = tookMs, latencyMethod } = endpoint;
 	if (latencyMs === undefined)
 		return '';
-	if (!(0,latency/* hasServedRead */.SJ)(seen))
+	if (!(0,latency/* hasServedRead */.SJ)(endpoint))
 		return `failed after ${(0,format/* formatDuration */.a3)(latencyMs)}`;
 	return `${(0,latency/* latencyOverhead */.V2)(latencyMethod) ? '\u2264 ' : ''}${latencyMs.toFixed(1)} ms`;
 };
@@ -32872,14 +32933,14 @@ const describeChange = (outcome, name) => {
 	const { operation } = (0,operations/* operationAndMode */.SQ)(outcome.operation);
 	if ((0,operations/* isRestartOperation */.fp)(operation))
 		return describeRestart(outcome, operation, name);
-	const size = defragmented.find(({ member }) => member === name);
-	if (size)
-		return `defragmented: ${(0,sizes/* inMebibytes */.Ko)(size.before)} \u2192 ${(0,sizes/* inMebibytes */.Ko)(size.after)}`;
+	const sizes = defragmented.find(({ member }) => member === name);
+	if (sizes)
+		return `defragmented: ${(0,cluster_sizes/* inMebibytes */.Ko)(sizes.before)} \u2192 ${(0,cluster_sizes/* inMebibytes */.Ko)(sizes.after)}`;
 	const stages = plan?.kind === 'ready' ? (0,plan_plan/* allStages */.Dk)(plan) : [];
-	const rolling = stages
+	const restartItems = stages
 		.flatMap((stage) => (stage.kind === 'roll' ? stage.items : []))
 		.filter(({ member }) => member === name);
-	const parts = [...new Set(rolling.flatMap((item) => item.parts))].join(', ');
+	const parts = [...new Set(restartItems.flatMap((item) => item.parts))].join(', ');
 	// Unused releases are pruned on all hosts, which changes no member.
 	const isTouched = stages.some((stage) => stage.kind !== 'prune' && (0,planners/* membersChangedBy */.zx)(stage).includes(name));
 	if (roll?.rolled.includes(name))
@@ -32893,7 +32954,7 @@ const describeChange = (outcome, name) => {
 	const isComplete = changed && failure === undefined;
 	if (!changed)
 		return parts === '' ? '' : `planned: ${parts}`;
-	if (rolling.length > 0)
+	if (restartItems.length > 0)
 		return `${isComplete ? 'updated' : 'may be incomplete'}: ${parts}`;
 	if (!isComplete)
 		return 'may be incomplete';
@@ -32979,18 +33040,18 @@ const stepDetails = ({ stages, notes = [], files = [] }) => {
 	];
 };
 const stageTable = (lines) => tableIfAny(['Change', 'What', 'Why'], lines.map(({ mark, title, reason }) => [mark, title, reason]));
-const overviewList = (answers) => (0,findings/* when */.z)(answers.length > 0, (0,markdown/* block */.om)(...answers.map(({ about, text }) => `- **${(0,markdown/* escapeMarkdown */.FV)(about)}:** ${(0,markdown/* escapeMarkdown */.FV)(text)}`)));
+const overviewList = (items) => (0,findings/* when */.z)(items.length > 0, (0,markdown/* block */.om)(...items.map(({ about, text }) => `- **${(0,markdown/* escapeMarkdown */.FV)(about)}:** ${(0,markdown/* escapeMarkdown */.FV)(text)}`)));
 const titledList = (title, items) => items.length === 0 ? [] : [(0,markdown/* block */.om)(`**${title}:**`), (0,markdown/* list */.p_)(items)];
 const fileDiffs = (files) => {
 	const [first] = files;
 	if (files.length === 1 && first !== undefined && first.diff.length <= SHORT_DIFF)
 		return [(0,markdown/* block */.om)((0,markdown/* escapeMarkdown */.FV)(first.title)), (0,markdown/* codeBlock */.DV)('diff', first.diff)];
-	const left = files.length - MAX_FILES;
+	const omitted = files.length - MAX_FILES;
 	return [
 		...files
 			.slice(0, MAX_FILES)
 			.map(({ title, diff }) => ({ title: (0,markdown/* escapeMarkdown */.FV)(title), pieces: [(0,markdown/* codeBlock */.DV)('diff', diff)] })),
-		...(left <= 0 ? [] : [(0,markdown/* block */.om)(`\u2026 and ${(0,src_text/* count */.U9)(left, 'more file')}.`)]),
+		...(omitted <= 0 ? [] : [(0,markdown/* block */.om)(`\u2026 and ${(0,src_text/* count */.U9)(omitted, 'more file')}.`)]),
 	];
 };
 const howToApplySection = ({ operation, plan, planDigest }) => planDigest === undefined || plan?.kind !== 'ready' || plan.stages.length === 0
@@ -33265,10 +33326,10 @@ const writeGapLine = (outcome) => {
 	if (outcome.writeGap === undefined)
 		return [];
 	const { longestMs, during, failed, unmeasuredMs, limitMs } = outcome.writeGap;
-	const applies = during?.phase === 'preparation' ? ' for the restarts' : '';
+	const limitScope = during?.phase === 'preparation' ? ' for the restarts' : '';
 	const notes = [
 		...(during ? [(0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .escapeMarkdown */ .FV)((0,_phases_js__WEBPACK_IMPORTED_MODULE_5__/* .describePhase */ .$)(during))] : []),
-		...(limitMs === undefined ? [] : [`limit ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(limitMs)}${applies}`]),
+		...(limitMs === undefined ? [] : [`limit ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(limitMs)}${limitScope}`]),
 	].join('; ');
 	const figures = [
 		`Took ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(totalMs(outcome))}`,
@@ -33489,9 +33550,9 @@ const snapshotsForPlan = async ({ ci, inputs: { desired }, signal, startedAt }, 
 			ci.info((0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .errorSentence */ .O8)(answer.reason));
 	const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
 	// A snapshot's name has the start time of its run, in whole seconds.
-	const isOwn = ({ takenBy, time }) => takenBy === 'deploy' && Date.parse(time) === Math.floor(startedAt.getTime() / 1000) * 1000;
+	const isFromThisRun = ({ takenBy, time }) => takenBy === 'deploy' && Date.parse(time) === Math.floor(startedAt.getTime() / 1000) * 1000;
 	return {
-		found: (0,_plan_restore_choose_snapshot_js__WEBPACK_IMPORTED_MODULE_3__/* .ownSnapshotsNewestFirst */ .gN)(lists.flat().map((stored) => (isOwn(stored) ? { ...stored, inUse: true } : stored))),
+		found: (0,_plan_restore_choose_snapshot_js__WEBPACK_IMPORTED_MODULE_3__/* .backupsNewestFirst */ .qK)(lists.flat().map((stored) => (isFromThisRun(stored) ? { ...stored, inUse: true } : stored))),
 		hostsRead: lists.length,
 		hosts: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .stayingAndLeavingMembers */ .KB)(desired).length,
 	};
@@ -33529,7 +33590,7 @@ const collectSnapshots = async ({ ci, inputs: { desired }, progress, signal }, p
 			throw answer.reason;
 		ci.warning((0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .errorSentence */ .O8)(answer.reason));
 	}
-	const found = (0,_plan_restore_choose_snapshot_js__WEBPACK_IMPORTED_MODULE_3__/* .ownSnapshotsNewestFirst */ .gN)(lists.flat());
+	const found = (0,_plan_restore_choose_snapshot_js__WEBPACK_IMPORTED_MODULE_3__/* .backupsNewestFirst */ .qK)(lists.flat());
 	progress.snapshots = { found, hostsRead: lists.length, hosts: desired.members.length };
 	return found;
 };
@@ -33587,13 +33648,13 @@ var findings = __webpack_require__(77913);
 
 const commonNameInPem = (pem) => (0,peer_names/* commonNameIn */.cp)((0,certificate/* readCertificate */.w$)(pem)?.subject ?? []);
 const clientsNamedLikeMember = async (site, clients) => {
-	const found = site.discovery?.pems.certificate;
-	if (found !== undefined && (0,peer_names/* clientsNamed */.wV)(clients, [commonNameInPem(found)]).length === 0)
+	const foundPem = site.discovery?.pems.certificate;
+	if (foundPem !== undefined && (0,peer_names/* clientsNamed */.wV)(clients, [commonNameInPem(foundPem)]).length === 0)
 		return [];
 	const facts = await (0,network/* readRunningFacts */.je)(site);
 	const config = site.discovery?.config;
 	const allowed = (0,settings/* runningSettings */.t)({ ...facts, ...(config && { config }) })?.value(peer_names/* ALLOWED_CN */.Dz) ?? '';
-	return (0,peer_names/* clientsNamed */.wV)(clients, [commonNameInPem(found ?? facts.pems.certificate)]).map(({ name }) => ({
+	return (0,peer_names/* clientsNamed */.wV)(clients, [commonNameInPem(foundPem ?? facts.pems.certificate)]).map(({ name }) => ({
 		name,
 		isLimited: (0,peer_names/* admitsNameExplicitly */.Nd)(allowed, name),
 	}));
@@ -33967,6 +34028,7 @@ const abortedRunFailure = (signal, error, progress) => {
 	const isRestore = facts?.kinds?.includes('restore-unfinished');
 	const unchangedState = progress?.changed ? undefined : _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .NOTHING_CHANGED */ .Dh.state;
 	const at = `${why}${progress?.at ?? 'before it began'}`;
+	// If the run aborted itself and the work failed too, both become one message with one next step.
 	if (!isOnlyTheAbort && !isCancelled(signal) && facts?.fixFirst !== undefined && !facts.each && !isRestore)
 		return new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
 			...mergeAbortAndFailure({ ...abort, why: at, state: unchangedState }, facts),
@@ -34084,13 +34146,13 @@ const withChangesOfRun = (error, { begunStages = [], rolledBack = [] }) => {
 	return error.withFacts({ state: `${before}${changes}; nothing else was changed${after}` });
 };
 const describeChanges = (stages, rolledBack) => {
-	const unconfirmed = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'revert-leftovers');
+	const resolved = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'revert-leftovers');
 	const describe = (verb, members) => members.length === 0
 		? []
 		: [`this run ${verb} the change that an earlier run left unconfirmed on ${members.join(', ')}`];
 	const { changes } = (0,_report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .foldHousekeeping */ .Fk)((0,_report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .stageLines */ .io)(stages.filter(({ kind }) => kind !== 'revert-leftovers')));
 	return [
-		...describe('confirmed', [...new Set(unconfirmed)].filter((member) => !rolledBack.includes(member))),
+		...describe('confirmed', [...new Set(resolved)].filter((member) => !rolledBack.includes(member))),
 		...describe('rolled back', rolledBack),
 		...(changes.length === 0
 			? []
@@ -34224,8 +34286,8 @@ const memberToShow = (run, member, down) => {
 };
 const withCauses = (run, { why, causes }, down) => {
 	const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site);
-	const lost = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_11__/* .groupBy */ .$)(refused, ({ layout }) => `${layout.serviceName} ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)}`).map(describeRefusedStart);
-	const added = [...down.map((one) => one.why), ...lost].filter((cause) => cause !== '' && why?.includes(cause) !== true);
+	const lostWalClauses = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_11__/* .groupBy */ .$)(refused, ({ layout }) => `${layout.serviceName} ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)}`).map(describeRefusedStart);
+	const added = [...down.map((one) => one.why), ...lostWalClauses].filter((cause) => cause !== '' && why?.includes(cause) !== true);
 	return {
 		why: [why, ...added].filter((clause) => clause !== undefined && clause !== '').join('; ') || undefined,
 		causes: causes && [...causes, { text: added.join('; ') }],
@@ -34266,8 +34328,8 @@ const showService = async (run, site, lastStart = '') => {
 	const [status, journal] = await Promise.all([(0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .serviceStatus */ .E6)(site), (0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .serviceJournal */ .Bn)(site, JOURNAL_LINES)]);
 	// journald cannot always attribute a short-lived process to its unit. Its lines are then only in
 	// `lastStart`.
-	const known = journal.split('\n');
-	const lines = [...known, ...lastStart.split('\n').filter((line) => !known.includes(line))];
+	const journalLines = journal.split('\n');
+	const lines = [...journalLines, ...lastStart.split('\n').filter((line) => !journalLines.includes(line))];
 	logService(run, site, [status, lines.join('\n')]);
 };
 const showCrash = async (run, site) => {
@@ -34321,6 +34383,7 @@ const retryingOpener = (run, members, options, needs) => {
 	return async () => {
 		const failed = new Map();
 		let pauses = 0;
+		// The first attempt tries all hosts, and later attempts only those that may be booting.
 		for (let wanted = members;;) {
 			const { sessions, failures } = await open(wanted);
 			for (const member of wanted)
@@ -34329,8 +34392,8 @@ const retryingOpener = (run, members, options, needs) => {
 				failed.set(member, failure);
 			const booting = members.filter((member) => (0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .mayBeBooting */ .rB)(failed.get(member)));
 			const leftMs = end - performance.now();
-			const isOver = booting.length === 0 || leftMs <= 0 || (needs === 'all' && booting.length < failed.size);
-			if (isOver && sessions.length + failed.size === members.length) {
+			const isWaitOver = booting.length === 0 || leftMs <= 0 || (needs === 'all' && booting.length < failed.size);
+			if (isWaitOver && sessions.length + failed.size === members.length) {
 				const distinct = new Set(members.filter((one) => failed.has(one)).map((one) => failed.get(one)));
 				const hasTimedOut = run.inputs.waitForHostsMs > 0 && leftMs <= 0;
 				return {
@@ -34340,8 +34403,8 @@ const retryingOpener = (run, members, options, needs) => {
 			}
 			// A host may reboot while another one is awaited, so the sessions are all opened together at the end.
 			await closeSessions(sessions);
-			wanted = isOver ? members.filter((member) => !failed.has(member)) : booting;
-			if (isOver)
+			wanted = isWaitOver ? members.filter((member) => !failed.has(member)) : booting;
+			if (isWaitOver)
 				continue;
 			if (pauses === 0)
 				announceWait(run, booting, failed.get(booting[0]));
@@ -34512,16 +34575,16 @@ const assessHealth = async (run, collector) => {
 	const { timeoutMs } = desired.health;
 	const context = ruleContext(run, collector.from);
 	const attempts = [...(run.progress.failedConnections ?? [])];
-	let first;
-	let last;
+	let firstProbe;
+	let lastProbe;
 	let isStopped = false;
 	const probeVerdict = await (0,probe/* waitHealthy */.hq)({
 		observe: async () => {
 			const began = performance.now();
-			last = await probeOnce(collector, context, first === undefined);
-			first ??= last;
-			attempts.push(toAttempt(began, performance.now(), last.verdict));
-			return last.verdict;
+			lastProbe = await probeOnce(collector, context, firstProbe === undefined);
+			firstProbe ??= lastProbe;
+			attempts.push(toAttempt(began, performance.now(), lastProbe.verdict));
+			return lastProbe.verdict;
 		},
 		isHopeless: async (verdict) => {
 			if (isWaitingPointless(verdict, context) || collector.isRejected?.())
@@ -34539,30 +34602,37 @@ const assessHealth = async (run, collector) => {
 		},
 	});
 	// After a wait, the details are read again, so that their metrics cover all of it.
-	const earlier = last.details ? undefined : await first?.details;
-	const timed = last.reads
-		? Promise.resolve(last.reads)
-		: timeReads(collector, probeVerdict).then((reads) => watchReads(collector, context, probeVerdict, reads));
+	const earlier = lastProbe.details ? undefined : await firstProbe?.details;
+	const timedReads = lastProbe.reads
+		? Promise.resolve(lastProbe.reads)
+		: timeReads(collector, probeVerdict).then((reads) => watchForStalls(collector, context, probeVerdict, reads));
 	const [reads, details] = await (0,abort/* untilAborted */.Eu)(Promise.all([
-		timed,
-		last.details ??
-			collectDetails(collector, { verdict: probeVerdict, passedFirstProbe: false, reads: timed, earlier }),
+		timedReads,
+		lastProbe.details ??
+			collectDetails(collector, {
+				verdict: probeVerdict,
+				passedFirstProbe: false,
+				reads: timedReads,
+				earlier,
+			}),
 	]), run.signal);
 	const members = probeVerdict.endpoints.map(({ name }, index) => {
-		const read = details.members?.[index];
+		const memberSignals = details.members?.[index];
 		// The flags of a cluster that is checked through `endpoints` are unknown.
 		return {
-			...read,
-			quota: read?.quota ?? (desired.members.length > 0 ? (0,flags/* databaseQuota */.Sg)(desired, name) : undefined),
+			...memberSignals,
+			quota: memberSignals?.quota ?? (desired.members.length > 0 ? (0,flags/* databaseQuota */.Sg)(desired, name) : undefined),
 		};
 	});
-	const signals = { ...context, ...last.probed, ...details, members, reads };
+	const signals = { ...context, ...lastProbe.probed, ...details, members, reads };
+	// This is the final verdict. The earlier evaluations only decided whether to keep waiting or measuring.
 	const verdict = withAttempts((0,health_evaluate/* evaluateHealth */.IL)(signals), attempts, run.progress.changed);
 	return { signals, verdict: (0,health_evaluate/* withSkippedChecks */.My)(verdict, run.progress.leftOut), isStopped };
 };
 const probeOnce = async (collector, context, isFirst) => {
 	const probed = await collector.probe();
 	const evaluate = (signals) => (0,health_evaluate/* evaluateHealth */.IL)({ ...context, ...probed, ...signals });
+	// Latency is left out here, because it is checked against the timed reads below.
 	const verdict = (0,health_evaluate/* evaluateHealth */.IL)({
 		...context,
 		...probed,
@@ -34570,18 +34640,18 @@ const probeOnce = async (collector, context, isFirst) => {
 	});
 	if (!verdict.healthy)
 		return { probed, verdict };
-	const timed = timeReads(collector, verdict);
+	const timedReads = timeReads(collector, verdict);
 	const details = isFirst
-		? collectDetails(collector, { verdict, passedFirstProbe: true, reads: timed })
+		? collectDetails(collector, { verdict, passedFirstProbe: true, reads: timedReads })
 		: undefined;
 	// After a cancel, nothing awaits the details.
 	details?.catch(() => undefined);
-	const measured = await timed;
+	const measured = await timedReads;
 	const hasTrouble = !isFirst || evaluate({ ...(await details), reads: measured }).findings.some(isAboutSpeed);
-	const reads = hasTrouble ? await watchReads(collector, context, verdict, measured) : measured;
+	const reads = hasTrouble ? await watchForStalls(collector, context, verdict, measured) : measured;
 	return { probed, verdict: evaluate({ reads }), reads, details };
 };
-const watchReads = async (collector, { expected }, verdict, measured) => expected.maxLatencyMs !== undefined && collector.timeReads
+const watchForStalls = async (collector, { expected }, verdict, measured) => expected.maxLatencyMs !== undefined && collector.timeReads
 	? collector.timeReads((0,read_latency/* membersToTime */._s)(verdict), measured)
 	: measured;
 const isAboutSpeed = ({ kind }) => ['latency', 'slow-disk', 'slow-link', 'slow-requests'].includes(kind);
@@ -34680,12 +34750,12 @@ const clientCollector = (run, probe, { compared, details, isStopped }) => {
 			answers = await (0,_observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__/* .probeHealth */ .v_)(probe, attempts++);
 			return { answers };
 		},
-		details: async (waited) => {
+		details: async (probeResult) => {
 			const [others, data] = await Promise.all([
-				details?.(waited),
+				details?.(probeResult),
 				// Data is compared only once: waiting does not fix a difference, and hashing all keys is expensive.
 				compared ??
-					waited.earlier?.data ??
+					probeResult.earlier?.data ??
 					(answers && (0,_observe_data_js__WEBPACK_IMPORTED_MODULE_2__/* .compareData */ .E5)((0,_observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__/* .comparableMembers */ .Y7)(answers), (0,_observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__/* .dataQueries */ .jG)(probe, answers))),
 			]);
 			return { ...others, data };
@@ -35001,36 +35071,36 @@ var stopped = __webpack_require__(29509);
 const INSPECTION_WAIT_MS = 1000;
 const hostCollector = (run, sites, windowMs) => {
 	const atStart = (0,running_members/* inspectRunningMembers */.v)(run, sites);
-	let running = atStart;
-	let finishSurvey = (0,client_port/* startClientPortChecks */.we)(run.inputs.desired.members, sites);
-	const finishPeerSurvey = startPeerPortChecks(run.inputs.desired.members, sites);
+	let inspection = atStart;
+	let finishClientPorts = (0,client_port/* startClientPortChecks */.we)(run.inputs.desired.members, sites);
+	const finishPeerPorts = startPeerPortChecks(run.inputs.desired.members, sites);
 	const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
 		isStopped: () => (0,stopped/* isClusterStopped */.A)(run, sites),
 		details: async ({ verdict, passedFirstProbe }) => {
 			if (!passedFirstProbe) {
-				running = (0,running_members/* inspectRunningMembers */.v)(run, sites);
-				finishSurvey = (0,client_port/* startClientPortChecks */.we)(run.inputs.desired.members, sites);
+				inspection = (0,running_members/* inspectRunningMembers */.v)(run, sites);
+				finishClientPorts = (0,client_port/* startClientPortChecks */.we)(run.inputs.desired.members, sites);
 			}
 			const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name));
 			const [{ members, otherRun }, peerPorts, raft, unfinishedRestore] = await Promise.all([
-				running,
-				finishPeerSurvey(verdict.endpoints),
+				inspection,
+				finishPeerPorts(verdict.endpoints),
 				(0,raft_members/* findRaftMismatches */.N)(verdict, sites),
-				running.then(({ mayBeRestoring }) => (mayBeRestoring ? (0,unfinished/* findUnfinishedRestore */.p)(sites) : undefined)),
+				inspection.then(({ mayBeRestoring }) => (mayBeRestoring ? (0,unfinished/* findUnfinishedRestore */.p)(sites) : undefined)),
 			]);
-			const ports = await finishSurvey(serving);
+			const ports = await finishClientPorts(serving);
 			const withPorts = members.map((member, index) => ({ ...member, clientPort: ports[index] }));
 			// A run that has ended since the start explains failed attempts, but no error that remains.
-			const ended = verdict.healthy ? (await atStart).otherRun : undefined;
-			return { members: withPorts, peerPorts, ...raft, unfinishedRestore, otherRun: otherRun ?? ended };
+			const endedRun = verdict.healthy ? (await atStart).otherRun : undefined;
+			return { members: withPorts, peerPorts, ...raft, unfinishedRestore, otherRun: otherRun ?? endedRun };
 		},
 	});
 	return {
 		...(0,metrics/* withMetrics */.m)(run, collector, { sources: (0,metrics_sources/* metricsFromHosts */.XP)(run, sites), sites, windowMs }),
 		// Reads are timed after the probe, and the inspection of the hosts would compete with them.
-		probe: () => collector.probe().finally(() => (0,abort/* waitAtMost */._R)(running, INSPECTION_WAIT_MS)),
+		probe: () => collector.probe().finally(() => (0,abort/* waitAtMost */._R)(inspection, INSPECTION_WAIT_MS)),
 		timeReads: (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites),
-		running: () => running,
+		inspection: () => inspection,
 	};
 };
 
@@ -35145,7 +35215,9 @@ const needsLongerWindow = (signal, all) => (0,slow_disk/* slowSyncsNow */.Wm)(si
 		isSyncing(signal, all) ||
 		(0,slow_disk/* hasSlowSyncsInWindow */.nr)(signal) ||
 		(0,requests/* hasTooFewSlowRequests */.ik)(signal));
-const isSyncing = (signal, all) => signal.speed.logSyncs.window.samples === 0 &&
+const isSyncing = (signal, all) => 
+// etcd records a sync only when it ends, and every member syncs every write.
+signal.speed.logSyncs.window.samples === 0 &&
 	all.some(({ pendingProposals, speed }) => pendingProposals > 0 || speed.logSyncs.window.samples > 0);
 
 // EXTERNAL MODULE: ./src/observe/health/metrics.ts
@@ -35192,9 +35264,9 @@ const withMetrics = (run, collector, request) => ({
 });
 const readAfterProbe = async ({ passedFirstProbe }, { sources }) => {
 	const first = await Promise.all(sources.map((source) => source.first()));
-	const read = valuesOf(first);
-	const isCheap = !read.some(({ wasReadOnHost }) => wasReadOnHost);
-	if (!passedFirstProbe || !isCheap || !read.some(({ text }) => (0,vital_signs/* hasHadSlowSync */.E2)(text)))
+	const readings = valuesOf(first);
+	const isCheap = !readings.some(({ wasReadOnHost }) => wasReadOnHost);
+	if (!passedFirstProbe || !isCheap || !readings.some(({ text }) => (0,vital_signs/* hasHadSlowSync */.E2)(text)))
 		return [];
 	return Promise.all(sources.map(async (source, index) => (first[index].ok ? source.again() : first[index])));
 };
@@ -35207,12 +35279,12 @@ const collectMetrics = async (run, { verdict, passedFirstProbe, reads }, members
 	// A member that did not respond and is still down would only cost another timeout.
 	const readAgain = () => Promise.all(sources.map((source, index) => !first[index].ok && verdict.endpoints[index].down ? source.first() : source.again()));
 	let [last, signals] = [first, signalsUpTo(first)];
-	const timed = await reads;
+	const latencies = await reads;
 	// The counters of a member that has run for months hardly move when it becomes slow, but its reads do.
 	const wasSlow = verdict.endpoints.some(({ tookMs = 0 }, index) => {
 		const timeouts = members[index]?.timeouts ?? vital_signs/* DEFAULT_TIMEOUTS */.Rh;
 		// A slow link can also keep the reads from being timed. etcdctl's check takes two round trips or more.
-		const readMs = timed?.[index]?.latencyMs ?? tookMs / 2;
+		const readMs = latencies?.[index]?.latencyMs ?? tookMs / 2;
 		return tookMs >= timeouts.electionMs || readMs >= (0,diagnosis/* roundTripLimitMs */.RF)(timeouts);
 	});
 	const hasTrouble = windowMs !== undefined ||
@@ -35221,7 +35293,7 @@ const collectMetrics = async (run, { verdict, passedFirstProbe, reads }, members
 		signals.some((one) => (one.ok ? isSuspicious(one.value) : one.isUnexpected));
 	const duringProbe = signalsUpTo(afterProbe);
 	const mayHaveSlowDisk = duringProbe.some((one, index) => one.ok &&
-		mayHaveBecomeSlow(one.value, valuesOf(duringProbe), readDelayMs(verdict, index, timed?.[index])));
+		mayHaveBecomeSlow(one.value, valuesOf(duringProbe), readDelayMs(verdict, index, latencies?.[index])));
 	if (hasTrouble || mayHaveSlowDisk) {
 		const elapsedMs = () => performance.now() - Math.max(...valuesOf(first).map(({ receivedAt }) => receivedAt));
 		let lengthMs = windowMs ?? SHORT_WINDOW_MS;
@@ -35236,6 +35308,7 @@ const collectMetrics = async (run, { verdict, passedFirstProbe, reads }, members
 		const roundTrips = sources.map(async (source, index) => hasTrouble && last[index].ok ? source.roundTrips?.() : undefined);
 		signals = signalsUpTo(last, await Promise.all(roundTrips));
 	}
+	// The first poll reuses the last reading.
 	const unused = [last];
 	const siteOf = (name) => sites.find(({ member }) => member === name);
 	const links = await (0,poll/* pollUntil */.g)(async () => (0,observe_links/* withOpenStreams */.uR)(peersInReadings(run, verdict, unused.pop() ?? (await readAgain())), siteOf), observe_links/* areAllLinked */.Fe, {
@@ -35256,17 +35329,17 @@ const isInconclusive = ({ healthy }, signals) => {
 	const read = valuesOf(signals);
 	return healthy && read.some((signal) => needsLongerWindow(signal, read));
 };
-const metricsSignal = (first, last, known) => {
+const metricsSignal = (first, last, knownTimeouts) => {
 	if (!last.ok)
 		return last;
 	const [before, after] = [first.ok ? first.value : last.value, last.value];
-	const timeouts = known ?? vital_signs/* DEFAULT_TIMEOUTS */.Rh;
+	const timeouts = knownTimeouts ?? vital_signs/* DEFAULT_TIMEOUTS */.Rh;
 	const texts = before === after ? [after.text] : [before.text, after.text];
 	const read = (0,vital_signs/* parseVitalMetrics */.x$)(texts, { now: after.now, ...timeouts });
 	if (read === undefined)
 		return (0,metrics/* noMetrics */.zc)('they lack the start time of the process');
 	const windowMs = after.receivedAt - before.receivedAt;
-	return { ok: true, value: { ...read, ...timeouts, knowsTimeouts: known !== undefined, windowMs } };
+	return { ok: true, value: { ...read, ...timeouts, knowsTimeouts: knownTimeouts !== undefined, windowMs } };
 };
 const withNamedRoundTrips = (signal, peers, kernelTimes = []) => {
 	if (!signal.ok)
@@ -35319,8 +35392,8 @@ const findRaftMismatches = async ({ endpoints, members }, sites) => {
 	const replies = await Promise.all(endpoints.map(async ({ name, version }) => {
 		// Without a quorum there is no member list.
 		const site = members.length > 0 ? sites.find(({ member }) => member === name) : undefined;
-		const seen = site && (await (0,_observe_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .queryRaftMembers */ .vW)(site, version).catch(() => undefined));
-		return { name, seen, mayDisagree: version === '' || (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(version) };
+		const seen = site && (await (0,_observe_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .fetchAndObserveRaft */ .zg)(site, version).catch(() => undefined));
+		return { name, seen, mayDisagree: version === '' || (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(version) };
 	}));
 	return {
 		atOdds: replies.flatMap(({ name, seen }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .findRaftMismatch */ .bb)(name, seen, members) ?? []),
@@ -35422,17 +35495,17 @@ const watchReadLatency = async (route, { version }, measured) => {
 const withStalls = (measured, durations) => {
 	const sorted = [...durations].sort((a, b) => b - a);
 	let leftMs = sorted.reduce((sum, ms) => sum + ms + WATCH_PAUSE_MS, 0) / 4;
-	const slowMs = sorted.find((ms) => (leftMs -= ms + WATCH_PAUSE_MS) <= 0);
+	const p75Ms = sorted.find((ms) => (leftMs -= ms + WATCH_PAUSE_MS) <= 0);
 	const [slowestMs, fastestMs] = [sorted[0], sorted.at(-1)];
 	if (!measured)
-		return { latencyMs: rounded(slowMs), latencyMethod: 'request', slowestReadMs: rounded(slowestMs) };
+		return { latencyMs: rounded(p75Ms), latencyMethod: 'request', slowestReadMs: rounded(slowestMs) };
 	// The fastest read shows how long the path from the runner is at most.
 	const pathMs = Math.max(0, fastestMs - measured.latencyMs);
-	const stalled = (ms, otherwise) => ms - fastestMs < MIN_STALL_MS ? otherwise : Math.max(otherwise, rounded(ms - pathMs));
+	const withStall = (ms, otherwise) => ms - fastestMs < MIN_STALL_MS ? otherwise : Math.max(otherwise, rounded(ms - pathMs));
 	return {
 		...measured,
-		latencyMs: stalled(slowMs, measured.latencyMs),
-		slowestReadMs: stalled(slowestMs, measured.slowestReadMs ?? measured.latencyMs),
+		latencyMs: withStall(p75Ms, measured.latencyMs),
+		slowestReadMs: withStall(slowestMs, measured.slowestReadMs ?? measured.latencyMs),
 	};
 };
 
@@ -35873,7 +35946,7 @@ const findMembers = async (initialRun, sessions, unitDir = _cluster_paths_js__WE
 	if (units.length === 0)
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
 	const missing = filesMissingOnAllHosts(desired.layout, units);
-	// Our drop-in may start a different release from the one in the unit.
+	// Our drop-in may start a different release from the one in the unit. `other` leads to a search below.
 	const inUnits = units.some((reply) => !reply.missing.includes(dropIn))
 		? 'other'
 		: (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutInUnits */ .dv)(desired, units);
@@ -35895,8 +35968,8 @@ const findMembers = async (initialRun, sessions, unitDir = _cluster_paths_js__WE
 	return run.group('Find the members', () => searchHosts(run, sessions, hasCopies));
 };
 const mergeLayout = ({ ci, inputs: { desired, givenPlaces: given } }, inUnits, missing) => {
-	const elsewhere = missing.filter(({ key }) => inUnits[key] !== desired.layout[key]);
-	const wrong = elsewhere.filter(({ key }) => key in given);
+	const misplaced = missing.filter(({ key }) => inUnits[key] !== desired.layout[key]);
+	const wrong = misplaced.filter(({ key }) => key in given);
 	if (wrong.length > 0) {
 		throw (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .failureBeforeAnyChange */ .IZ)({
 			what: 'the members cannot be queried with these inputs',
@@ -35904,8 +35977,8 @@ const mergeLayout = ({ ci, inputs: { desired, givenPlaces: given } }, inUnits, m
 			next: `set ${wrong.map(({ input, key }) => `${input} to ${inUnits[key]}`).join(' and ')}, to match the members' units`,
 		});
 	}
-	if (elsewhere.length > 0)
-		ci.info(`the members have ${elsewhere.map(({ input, key }) => `${input} ${inUnits[key]}`).join(' and ')}`);
+	if (misplaced.length > 0)
+		ci.info(`the members have ${misplaced.map(({ input, key }) => `${input} ${inUnits[key]}`).join(' and ')}`);
 	return { ...inUnits, ...Object.fromEntries(Object.entries(given).filter(([key]) => key in inUnits)) };
 };
 const searchHosts = async (run, sessions, hasCopies) => {
@@ -35924,13 +35997,13 @@ const searchHosts = async (run, sessions, hasCopies) => {
 		...desired,
 		members: desired.members.map((one) => (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .withAdvertisedUrls */ .ew)(one, etcdOf(one), model)),
 	};
-	const unnamed = await Promise.all(sessions.map(async (session, index) => (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .makeSite */ .KK)(session, desired, await (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .discoverMember */ .An)(run, session, (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(atUrls, session), etcds[index]))));
-	if (hasCopies && model.running && !unnamed.some(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt))
+	const unnamedSites = await Promise.all(sessions.map(async (session, index) => (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .makeSite */ .KK)(session, desired, await (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .discoverMember */ .An)(run, session, (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(atUrls, session), etcds[index]))));
+	if (hasCopies && model.running && !unnamedSites.some(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt))
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
-	(0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .requireClientTools */ .mt)(run, unnamed);
-	const members = (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .withListedNames */ .aU)(atUrls.members, await requireMemberList(atUrls, unnamed.filter(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt)));
+	(0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .requireClientTools */ .mt)(run, unnamedSites);
+	const members = (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .withListedNames */ .aU)(atUrls.members, await requireMemberList(atUrls, unnamedSites.filter(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt)));
 	const found = withDataOf((0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .withPortsOf */ .yl)({ ...desired, members }, model), model, givenPlaces.dataDir);
-	const sites = unnamed.map((site, index) => {
+	const sites = unnamedSites.map((site, index) => {
 		const { name } = members[desired.members.indexOf(hosts[index].member)];
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .makeSite */ .KK)({ ...site, member: name }, found, site.discovery);
 	});
@@ -36241,8 +36314,8 @@ const readClientAccess = async ({ certificates: { clients = [] } }, runCalls, re
 		const authConfigs = await readAuthConfigs();
 		const names = [...authConfigs.map(({ gatewayUser }) => gatewayUser), ...clients.map(({ name }) => name)];
 		const accounts = await (0,observe_users/* queryAccounts */.bY)(runCalls, [...new Set(names)].filter(Boolean));
-		const seen = { ...accounts, isOn: true, roles: [], withOtherPair: [] };
-		return { authConfigs, seen, willBeOn: true, changes: [] };
+		const users = { ...accounts, isOn: true, roles: [], withOtherPair: [] };
+		return { authConfigs, seen: users, willBeOn: true, changes: [] };
 	}
 	catch (error) {
 		return { unread: (0,failure/* errorClause */.Y7)(error) };
@@ -36361,8 +36434,8 @@ const withLostQuorumAdvice = async (run, sites, check) => {
 	}
 	catch (error) {
 		const { verdict } = run.progress;
-		const serves = !verdict || (0,health_advice/* isBlockedByAuthentication */.OD)(verdict) || verdict.endpoints.some(({ healthy }) => healthy);
-		if (run.signal.aborted || !(error instanceof failure/* Failure */.HR) || serves || (0,maintenance/* isDisruptedByRun */.BB)(verdict))
+		const mayHaveQuorum = !verdict || (0,health_advice/* isBlockedByAuthentication */.OD)(verdict) || verdict.endpoints.some(({ healthy }) => healthy);
+		if (run.signal.aborted || !(error instanceof failure/* Failure */.HR) || mayHaveQuorum || (0,maintenance/* isDisruptedByRun */.BB)(verdict))
 			throw error;
 		// The advice needs the members' data, which is not read at the paths that a search has found.
 		if (sites.some(({ discovery }) => discovery))
@@ -36464,10 +36537,10 @@ const reconnectingCollector = (run, first) => {
 			await includeLateHosts();
 			return collector.probe();
 		},
-		details: (waited) => collector.details(waited),
+		details: (probeResult) => collector.details(probeResult),
 		timeReads: (...args) => collector.timeReads(...args),
 		isStopped: () => (0,stopped/* isClusterStopped */.A)(run, sites),
-		running: () => collector.running(),
+		inspection: () => collector.inspection(),
 		sites: () => sites,
 		close: () => {
 			isClosed = true;
@@ -36648,13 +36721,13 @@ const requireCheckableWithoutRoot = ({ inputs: { desired } }, sites, refusals) =
 		'expect-cluster-id': health.expectClusterId !== '',
 		'max-snapshot-age': maxSnapshotAgeMs !== undefined,
 	}).flatMap(([input, isSet]) => (isSet ? input : []));
-	const mayBeSecond = etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll || sites.some(({ layout }) => layout.serviceName !== 'etcd');
+	const mayBeSecondCluster = etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll || sites.some(({ layout }) => layout.serviceName !== 'etcd');
 	const obstacles = [
 		...inputs.map((input) => ({
 			why: `the metrics port cannot answer ${input}`,
 			next: input === 'expect-cluster-id' ? `set ${input} to none for this check` : `leave out ${input}`,
 		})),
-		...(mayBeSecond && namedMetricsUrl(desired) === undefined
+		...(mayBeSecondCluster && namedMetricsUrl(desired) === undefined
 			? [
 				{
 					why: `peer-port or service-name may mean a second cluster on these hosts, and ${flags/* METRICS_URL */._O} may be another's`,
@@ -36733,15 +36806,16 @@ const checkHealth = async (run) => {
 	if (run.inputs.desired.endpoints.length > 0)
 		await healthFromRunner(run);
 	else
-		await (0,sessions/* withLocatedMembers */.uA)(run, (located, sites, _, logins) => healthFromHosts(located, { initialRun: run, sites, logins: logins }), (logins) => healthWithoutRoot(run, logins));
+		// The first callback checks with root. The second runs instead if the login cannot become root anywhere.
+		await (0,sessions/* withLocatedMembers */.uA)(run, (locatedRun, sites, _, logins) => healthFromHosts(locatedRun, { initialRun: run, sites, logins: logins }), (logins) => healthWithoutRoot(run, logins));
 	(0,health_failure/* enforceFailOn */.M)(run);
 };
 const healthWithoutWaiting = (run) => {
 	const { desired } = run.inputs;
 	return health((0,run_run/* withDesired */.Be)(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } }));
 };
-const healthFromHosts = async (run, first) => {
-	const collector = reconnectingCollector(run, first);
+const healthFromHosts = async (run, connection) => {
+	const collector = reconnectingCollector(run, connection);
 	await checkWithRoot(run, collector).finally(collector.close);
 };
 const checkWithRoot = async (run, collector) => {
@@ -36749,11 +36823,11 @@ const checkWithRoot = async (run, collector) => {
 	const lists = (0,snapshots/* startSnapshotLists */.Al)(run, sites);
 	const clientAccess = startClientAccess(run, sites);
 	await withLostQuorumAdvice(run, sites, () => (0,check/* requireHealthy */.FE)(run, collector).finally(async () => {
-		const { certificates, readings: members } = await collector.running();
+		const { certificates, readings: members } = await collector.inspection();
 		(0,expiry/* recordCertificateExpiry */.K2)(run, certificates);
 		run.progress.readings = { from: 'hosts', members, snapshots: await (0,snapshots/* findNewestSnapshot */.qS)(run, lists) };
 	}));
-	await (0,commit_latency/* probeCommits */.t)(run, collector.sites(), (await collector.running()).requestMs);
+	await (0,commit_latency/* probeCommits */.t)(run, collector.sites(), (await collector.inspection()).requestMs);
 	await (0,snapshots/* checkSnapshotAge */.KD)(run, lists);
 	await issueCheckedCertificates(run, sites, await clientAccess());
 };
@@ -36768,6 +36842,7 @@ var load_executors = __webpack_require__(27690);
 
 
 const lazily = (load, name) => async (run) => (await load())[name](run);
+// `deploy` covers every change of the desired state: a new cluster, upgrades, settings and membership.
 const DEPLOY = { plan: lazily(lazy/* loadDeploy */.u, 'showDeployPlan'), do: lazily(lazy/* loadDeploy */.u, 'deploy') };
 const inBothModes = (handler) => ({ plan: handler, do: handler });
 const HANDLERS = {
@@ -37365,11 +37440,11 @@ const withSessions = async (run, work) => {
 			return opened.sessions;
 		await (0,first_connection/* closeSessions */.MK)(opened.sessions);
 		const { operation } = run.inputs.desired;
-		const ifBooting = operation === 'deploy' && run.inputs.waitForHostsMs === 0;
-		const ifLost = opened.sessions.length > 0 && IF_HOST_IS_LOST[operation];
+		const suggestsWait = operation === 'deploy' && run.inputs.waitForHostsMs === 0;
+		const lostAdvice = opened.sessions.length > 0 && IF_HOST_IS_LOST[operation];
 		const advised = opened.failures.map((failure) => withMoreAdvice(failure, [
-			ifBooting && (0,connect_failure/* isTransient */.dg)(failure) && 'if the host is still booting, set wait-for-hosts',
-			ifLost && (0,connect_failure/* isUnreachable */.R0)(failure) && `if that host is permanently lost, ${ifLost}`,
+			suggestsWait && (0,connect_failure/* isTransient */.dg)(failure) && 'if the host is still booting, set wait-for-hosts',
+			lostAdvice && (0,connect_failure/* isUnreachable */.R0)(failure) && `if that host is permanently lost, ${lostAdvice}`,
 		]));
 		throw (0,session/* combineHostFailures */.PA)(advised, members.length);
 	});
@@ -37415,11 +37490,11 @@ const isRootSession = ({ whyNotRoot }) => whyNotRoot === undefined;
 const warnOfSudoLogs = ({ ci, inputs }, sessions) => {
 	if (['health', 'status', 'snapshots'].includes(inputs.desired.operation) && !inputs.desired.etcdUser)
 		return;
-	const recording = (0,desired/* stayingAndLeavingMembers */.KB)(inputs.desired).flatMap(({ name, ssh: { user } }) => {
+	const loggingHosts = (0,desired/* stayingAndLeavingMembers */.KB)(inputs.desired).flatMap(({ name, ssh: { user } }) => {
 		const streams = sessions.find(({ member }) => member === name)?.sudoRecords;
 		return streams ? { name, user, streams } : [];
 	});
-	for (const hosts of (0,group_by/* groupBy */.$)(recording, ({ user, streams }) => [user, ...streams].join())) {
+	for (const hosts of (0,group_by/* groupBy */.$)(loggingHosts, ({ user, streams }) => [user, ...streams].join())) {
 		const { user, streams } = hosts[0];
 		ci.warning((0,sudo_log/* sudoLogWarning */.Ao)(hosts.map(({ name }) => name), user, streams, inputs.secrets.sudoPassword !== ''));
 	}
@@ -37520,23 +37595,23 @@ const newRunLock = (run, wanted) => {
 		operation: run.given.operation,
 	};
 	let held;
-	let isNeeded = false;
+	let abortsIfLost = false;
 	return {
 		target: session.target,
 		serviceName,
-		expectLoss: () => void (isNeeded = false),
+		expectLoss: () => void (abortsIfLost = false),
 		take: async () => {
-			if (isNeeded)
+			if (abortsIfLost)
 				return;
 			const taken = (held = await (0,lock/* holdLock */.xH)(session, { serviceName, info }));
-			isNeeded = true;
+			abortsIfLost = true;
 			void taken.ended.then(() => {
-				if (isNeeded && held === taken)
+				if (abortsIfLost && held === taken)
 					run.abort(lostLockFailure(wanted));
 			});
 		},
 		release: () => {
-			isNeeded = false;
+			abortsIfLost = false;
 			// The release is not awaited. Locks end with the connections at the latest, and the next run waits a
 			// moment for them (host/sh/service/lock.sh).
 			void held?.release();
@@ -37568,12 +37643,12 @@ const withLocatedMembers = (initialRun, work, withoutRoot) => {
 		const explainedWork = () => (0,why_it_failed/* withFailureExplained */.jz)(run, sites, doWork);
 		return locks ? withLocks(run, (0,locate_sites/* locksToTake */.Rw)(located), explainedWork) : explainedWork();
 	};
-	const explained = (opened, ...rest) => findAndWork(opened, ...rest).catch(async (error) => {
+	const workOrExplain = (opened, ...rest) => findAndWork(opened, ...rest).catch(async (error) => {
 		throw (0,operations/* isHealthCheck */.v9)(operation) ? await (0,unfinished/* explainUnfinishedRestore */.J)(initialRun, opened, error) : error;
 	});
 	return hosts === 'all'
-		? withSessions(initialRun, explained)
-		: withReachable(initialRun, explained, withoutRoot);
+		? withSessions(initialRun, workOrExplain)
+		: withReachable(initialRun, workOrExplain, withoutRoot);
 };
 
 
@@ -37820,9 +37895,9 @@ const tryDownload = async (url, path, route, { limits, onProgress, signal }) => 
 	if (signal?.aborted)
 		cancel();
 	signal?.addEventListener('abort', cancel);
-	const stop = controller.signal;
+	const attemptSignal = controller.signal;
 	try {
-		const response = await httpGet(newClient, url, route, stop);
+		const response = await httpGet(newClient, url, route, attemptSignal);
 		timer.refresh();
 		speedCheck.refresh();
 		checkStatus(response, url, route);
@@ -37842,7 +37917,7 @@ const tryDownload = async (url, path, route, { limits, onProgress, signal }) => 
 			},
 		});
 		try {
-			await (0,external_node_stream_promises_.pipeline)(response, meter, (0,external_node_fs_.createWriteStream)(path, { mode: 0o600 }), { signal: stop });
+			await (0,external_node_stream_promises_.pipeline)(response, meter, (0,external_node_fs_.createWriteStream)(path, { mode: 0o600 }), { signal: attemptSignal });
 		}
 		catch (error) {
 			// Node.js reports a body that ends before its Content-Length only as "aborted".
@@ -37854,7 +37929,7 @@ const tryDownload = async (url, path, route, { limits, onProgress, signal }) => 
 		return { bytes, sha256: hash.digest('hex') };
 	}
 	catch (error) {
-		throw stop.aborted ? stop.reason : error;
+		throw attemptSignal.aborted ? attemptSignal.reason : error;
 	}
 	finally {
 		clearTimeout(timer);
@@ -38076,15 +38151,15 @@ const knownDigest = ({ version, archiveSha256 }, arch) => {
 const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
 	const { fileName, sumsUrl } = (0,releases_release/* releaseArchive */.aw)(release.downloadBaseUrl, release.version, arch);
 	const address = (0,releases_release/* publicUrl */.x6)(sumsUrl);
-	const known = (0,releases_release/* newestPinned */.b9)(release.version, arch);
+	const pinnedVersion = (0,releases_release/* newestPinned */.b9)(release.version, arch);
 	const what = `no checksum is known for ${fileName}`;
-	const orKnown = known === undefined ? '' : `, or use etcd ${known}`;
+	const orPinned = pinnedVersion === undefined ? '' : `, or use etcd ${pinnedVersion}`;
 	const sums = await withPartialFile(options.cacheDir, (partial) => downloadText(sumsUrl, partial, { limits: options.limits, signal: options.signal })).catch((error) => {
 		if (error instanceof MissingDownload) {
 			throw error.withFacts({
 				what: `etcd ${release.version} was not found`,
 				why: (0,failure/* errorClause */.Y7)(error),
-				next: `check version${orKnown}; if your mirror has no SHA256SUMS, set archive-sha256`,
+				next: `check version${orPinned}; if your mirror has no SHA256SUMS, set archive-sha256`,
 			});
 		}
 		// The user asked for a release, so the message must explain why this file is needed.
@@ -38094,12 +38169,12 @@ const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
 	});
 	const sha256 = (0,releases_release/* digestInSums */.yt)(sums, fileName);
 	if (sha256 === undefined) {
-		const next = `check that etcd ${release.version} exists for ${arch} and set archive-sha256${orKnown}`;
+		const next = `check that etcd ${release.version} exists for ${arch} and set archive-sha256${orPinned}`;
 		throw new failure/* Failure */.HR({ what, why: `this action has none, and ${address} does not list it`, next });
 	}
 	warn(`No checksum is pinned for etcd ${release.version} on ${arch}, so ${fileName} is checked against ${address} only. That finds ` +
 		'damaged downloads, but not a forged release: anyone who can change the archive there can change that file too. ' +
-		`To be sure, set archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose checksum is known`}.`);
+		`To be sure, set archive-sha256${pinnedVersion === undefined ? '' : `, or use etcd ${pinnedVersion}, whose checksum is known`}.`);
 	return { sha256, source: address };
 };
 const digestFailure = (what, sha256, expected, why) => new failure/* Failure */.HR({
@@ -38185,13 +38260,13 @@ const writePrivately = async (directory, files, warn) => {
 		await requirePrivateDirectory(directory, handle);
 		const keys = Object.keys(files).filter((name) => name.endsWith('.key'));
 		await (0,_git_js__WEBPACK_IMPORTED_MODULE_6__/* .ignoreInGit */ .es)(directory, keys.flatMap((name) => [name, `.${name}.*`]), warn);
-		const inside = `/proc/self/fd/${handle.fd}`;
+		const fdPath = `/proc/self/fd/${handle.fd}`;
 		const renames = [];
 		for (const [name, text] of Object.entries(files)) {
-			const partial = `${inside}/.${name}.${(0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomUUID)()}`;
+			const partial = `${fdPath}/.${name}.${(0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomUUID)()}`;
 			temporaryPaths.push(partial);
 			await writeNewPrivateFile(partial, text);
-			renames.push([partial, `${inside}/${name}`]);
+			renames.push([partial, `${fdPath}/${name}`]);
 		}
 		// A rename replaces an existing file or link, and does not follow the link.
 		for (const [from, to] of renames)
@@ -38218,13 +38293,13 @@ const requirePrivateDirectory = async (path, handle) => {
 		throw new Error('it belongs to another user');
 	if (isWritableByOthers(stats))
 		throw new Error('others may write there');
-	for (let below = path; below !== (0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(below); below = (0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(below)) {
-		const above = await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.lstat)(`${(0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(below)}/.`);
-		const { uid } = await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.lstat)(below);
+	for (let child = path; child !== (0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(child); child = (0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(child)) {
+		const parent = await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.lstat)(`${(0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(child)}/.`);
+		const { uid } = await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.lstat)(child);
 		// In a sticky directory like /tmp, users cannot replace each other's entries.
-		const isProtected = (above.mode & STICKY) !== 0 && (uid === process.getuid() || uid === 0);
-		if (isWritableByOthers(above) && !isProtected)
-			throw new Error(`others may replace ${below}`);
+		const isProtected = (parent.mode & STICKY) !== 0 && (uid === process.getuid() || uid === 0);
+		if (isWritableByOthers(parent) && !isProtected)
+			throw new Error(`others may replace ${child}`);
 	}
 };
 const STICKY = 0o1000;
@@ -38553,8 +38628,8 @@ const reasonSuffix = (line) => (line === '' ? '' : `: ${line.slice(0, MAX_REASON
 const MAX_PRINTED = 1024 * 1024;
 const MAX_STDERR = 600;
 const runSigner = async (command, signing) => {
-	const { request, holder: of, days, env = process.env } = signing;
-	const [name, variable] = 'member' in of ? [of.member, 'ETCD_DEPLOY_MEMBER'] : [of.client, 'ETCD_DEPLOY_CLIENT'];
+	const { request, holder: subject, days, env = process.env } = signing;
+	const [name, variable] = 'member' in subject ? [subject.member, 'ETCD_DEPLOY_MEMBER'] : [subject.client, 'ETCD_DEPLOY_CLIENT'];
 	signing.signal.throwIfAborted();
 	const variables = { [variable]: name, ETCD_DEPLOY_CERTIFICATE_DAYS: String(days) };
 	const shell = await startLocalCommand(command, {
@@ -38620,12 +38695,12 @@ const agentIdentities = (socketPath) => new Promise((resolve, reject) => {
 		if (answer.length < 4 || answer.length < 4 + answer.readUInt32BE())
 			return;
 		socket.destroy();
-		const [kind, all] = [answer[4], answer.subarray(9, 4 + answer.readUInt32BE())];
+		const [kind, keyList] = [answer[4], answer.subarray(9, 4 + answer.readUInt32BE())];
 		if (kind !== IDENTITIES_ANSWER)
 			return reject(new Error('it refuses to list its keys'));
 		try {
 			// Each key is followed by its comment.
-			resolve((0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .fieldReader */ .AL)(all)
+			resolve((0,_wire_js__WEBPACK_IMPORTED_MODULE_2__/* .fieldReader */ .AL)(keyList)
 				.rest()
 				.filter((_, index) => index % 2 === 0));
 		}
@@ -38690,13 +38765,13 @@ const identityAgent = (find, client) => {
 		}, (error) => done(error));
 	};
 	const sign = (offered, data, _, done) => {
-		const used = identities.find(({ publicKey, certificate }) => (certificate?.blob ?? publicKey).equals(offered.getPublicSSH()));
-		const connected = client();
-		if (!used || !connected)
+		const identity = identities.find(({ publicKey, certificate }) => (certificate?.blob ?? publicKey).equals(offered.getPublicSSH()));
+		const sshClient = client();
+		if (!identity || !sshClient)
 			return done(new Error('there is no such key'));
-		used
+		identity
 			.sign(data)
-			.then((signature) => sendSignedLoginRequest(connected, used.publicKey, data, signature), done);
+			.then((signature) => sendSignedLoginRequest(sshClient, identity.publicKey, data, signature), done);
 	};
 	return Object.assign(new ((0,_library_js__WEBPACK_IMPORTED_MODULE_1__/* .ssh2 */ .p6)().BaseAgent)(), { getIdentities, sign });
 };
@@ -38899,10 +38974,10 @@ const explainAlgorithms = ({ message, exchanges, lacksChaCha, }) => {
 			next: 'raise ulimit -v on this machine to 12 GB or more, or add aes256-gcm@openssh.com to Ciphers in the sshd_config of that host',
 		};
 	}
-	const found = exchanges.filter((name) => POST_QUANTUM.test(name));
-	return /key exchange/.test(message) && found.length > 0
+	const postQuantum = exchanges.filter((name) => POST_QUANTUM.test(name));
+	return /key exchange/.test(message) && postQuantum.length > 0
 		? {
-			why: `its SSH server allows only key exchanges that etcd-deploy does not support (${found.join(', ')})`,
+			why: `its SSH server allows only key exchanges that etcd-deploy does not support (${postQuantum.join(', ')})`,
 			next: 'add curve25519-sha256, or ecdh-sha2-nistp256, to KexAlgorithms in the sshd_config of that host, and reload sshd',
 		}
 		: {
@@ -39249,16 +39324,16 @@ const openTcpOver = (connection, address, port, timeoutMs) => new Promise((resol
 	const lost = connection.lost();
 	if (lost !== undefined)
 		return reject(new _host_session_js__WEBPACK_IMPORTED_MODULE_7__/* .OpenFailure */ .B('failed', `${CONNECTION_LOST}: ${lost}`));
-	let late = false;
+	let isTimedOut = false;
 	const timer = setTimeout(() => {
-		late = true;
+		isTimedOut = true;
 		reject(new _host_session_js__WEBPACK_IMPORTED_MODULE_7__/* .OpenFailure */ .B('timeout', `no answer within ${timeoutMs} ms`));
 	}, timeoutMs);
 	connection.client.forwardOut('127.0.0.1', 0, address, port, (error, channel) => {
 		clearTimeout(timer);
 		if (error)
 			reject(toOpenFailure(error));
-		else if (late)
+		else if (isTimedOut)
 			channel.close();
 		else
 			resolve(channelStream(channel, connection));
@@ -39344,7 +39419,7 @@ const frameReader = (mark, maxBytes, onFrame) => {
 	let state = 'before';
 	let chunks = [];
 	let bytes = 0;
-	let needed = 0;
+	let nextScanAt = 0;
 	let noise = Buffer.alloc(0);
 	let noiseBytes = 0;
 	const keepAsNoise = (foreign) => {
@@ -39357,46 +39432,46 @@ const frameReader = (mark, maxBytes, onFrame) => {
 	const keepOnly = (rest) => {
 		chunks = rest.length > 0 ? [rest] : [];
 		bytes = rest.length;
-		needed = bytes + 1;
+		nextScanAt = bytes + 1;
 	};
 	const scan = () => {
-		const all = chunks.length === 1 && chunks[0] ? chunks[0] : Buffer.concat(chunks);
-		chunks = [all];
-		const start = all.indexOf(markBytes);
+		const buffer = chunks.length === 1 && chunks[0] ? chunks[0] : Buffer.concat(chunks);
+		chunks = [buffer];
+		const start = buffer.indexOf(markBytes);
 		if (start < 0) {
 			// The buffer may end with the beginning of a mark.
-			const noiseEnd = Math.max(0, all.length - markBytes.length + 1);
-			keepAsNoise(all.subarray(0, noiseEnd));
-			keepOnly(all.subarray(noiseEnd));
+			const noiseEnd = Math.max(0, buffer.length - markBytes.length + 1);
+			keepAsNoise(buffer.subarray(0, noiseEnd));
+			keepOnly(buffer.subarray(noiseEnd));
 			return false;
 		}
 		if (start > 0) {
-			keepAsNoise(all.subarray(0, start));
-			keepOnly(all.subarray(start));
+			keepAsNoise(buffer.subarray(0, start));
+			keepOnly(buffer.subarray(start));
 			return state !== 'too-much';
 		}
 		state = 'within';
-		const head = all.toString('latin1', markBytes.length, 2 * markBytes.length + MAX_HEAD_LENGTH);
-		const second = head.indexOf(mark.text);
-		const length = HEAD.exec(head.slice(0, Math.max(second, 0)))?.[1];
+		const head = buffer.toString('latin1', markBytes.length, 2 * markBytes.length + MAX_HEAD_LENGTH);
+		const secondMarkAt = head.indexOf(mark.text);
+		const length = HEAD.exec(head.slice(0, Math.max(secondMarkAt, 0)))?.[1];
 		if (length === undefined) {
-			needed = bytes + 1;
-			if (second >= 0 || all.length >= 2 * markBytes.length + MAX_HEAD_LENGTH)
+			nextScanAt = bytes + 1;
+			if (secondMarkAt >= 0 || buffer.length >= 2 * markBytes.length + MAX_HEAD_LENGTH)
 				state = 'mangled';
 			return false;
 		}
-		const from = markBytes.length + second + markBytes.length;
+		const from = markBytes.length + secondMarkAt + markBytes.length;
 		const end = from + Number(length);
 		if (end - from > maxBytes)
 			state = 'too-much';
-		else if (all.length < end + markBytes.length)
-			needed = end + markBytes.length;
-		else if (!all.subarray(end, end + markBytes.length).equals(markBytes))
+		else if (buffer.length < end + markBytes.length)
+			nextScanAt = end + markBytes.length;
+		else if (!buffer.subarray(end, end + markBytes.length).equals(markBytes))
 			state = 'mangled';
 		else {
 			state = 'whole';
-			onFrame(all.subarray(from, end));
-			keepOnly(all.subarray(end + markBytes.length));
+			onFrame(buffer.subarray(from, end));
+			keepOnly(buffer.subarray(end + markBytes.length));
 			return bytes > 0;
 		}
 		return false;
@@ -39407,7 +39482,7 @@ const frameReader = (mark, maxBytes, onFrame) => {
 				return;
 			chunks.push(chunk);
 			bytes += chunk.length;
-			if (bytes >= needed)
+			if (bytes >= nextScanAt)
 				while (scan())
 					;
 		},
@@ -39418,7 +39493,7 @@ const frameReader = (mark, maxBytes, onFrame) => {
 	};
 };
 const STATUS_BYTES = 4;
-const startOfPossibleEnd = (bytes, mark) => {
+const findPossibleTrailer = (bytes, mark) => {
 	const from = Math.max(0, bytes.length - mark.text.length - MAX_HEAD_LENGTH);
 	const tail = bytes.toString('latin1', from);
 	const colon = tail.lastIndexOf(':');
@@ -39446,7 +39521,7 @@ const streamReader = (mark, onText, onStatus) => {
 	const passText = () => {
 		while (state === 'within') {
 			const endAt = pending.indexOf(end);
-			const textEnd = endAt < 0 ? startOfPossibleEnd(pending, mark) : Math.max(0, pending.lastIndexOf(':', endAt));
+			const textEnd = endAt < 0 ? findPossibleTrailer(pending, mark) : Math.max(0, pending.lastIndexOf(':', endAt));
 			if (textEnd > 0)
 				onText(pending.subarray(0, textEnd));
 			const status = pending.subarray(textEnd, endAt);
@@ -39850,9 +39925,9 @@ const MAX_BANNER_LENGTH = 4096;
 const createLoginRecorder = (user, credentials, client) => {
 	const { key, certificate, agentSocket, hostIdentities } = credentials;
 	let certificates = [];
-	let offered = [];
+	let serverMethods = [];
 	let allowsPublicKey = false;
-	let partial = false;
+	let isPartialSuccess = false;
 	let hasOfferedKey = false;
 	let banner = '';
 	// "none" comes first, because it makes the server list its methods, and Tailscale SSH logs in with it.
@@ -39881,13 +39956,13 @@ const createLoginRecorder = (user, credentials, client) => {
 			// A banner before the first list of methods is a general notice, and explains no rejection.
 			if (!hasOfferedKey)
 				banner = '';
-			// ssh2 loses the partial success of an RSA key, which it offers again. A partial success also shows in
-			// that the server no longer lists publickey.
+			// Detect a server that accepted the key but wants a second method. ssh2 loses `partialSuccess` for an
+			// RSA key, which it offers again, so it also counts if the server no longer lists publickey.
 			if (hasOfferedKey &&
 				(partialSuccess || (allowsPublicKey && methodsLeft.length > 0 && !methodsLeft.includes('publickey'))))
-				partial = true;
+				isPartialSuccess = true;
 			allowsPublicKey ||= methodsLeft.includes('publickey');
-			offered = methodsLeft;
+			serverMethods = methodsLeft;
 		}
 		const method = methods.shift();
 		hasOfferedKey ||= method !== undefined && methodsLeft !== null;
@@ -39900,8 +39975,8 @@ const createLoginRecorder = (user, credentials, client) => {
 		banner: () => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(banner),
 		attempt: async () => ({
 			user,
-			partial,
-			offered,
+			partial: isPartialSuccess,
+			offered: serverMethods,
 			source: key ? 'key' : agentSocket ? 'agent' : 'nothing',
 			keys: key ? [typeAndFingerprint(key)] : agentSocket ? await agentKeys(agentSocket) : [],
 			certificates,
@@ -39932,45 +40007,45 @@ const keyIdsOfIdentity = (identity) => {
 const MAX_LISTED_KEYS = 4;
 const explainLogin = (attempt, ending, banner) => {
 	const { user, offered, source, keys, partial } = attempt;
-	const list = formatKeys(keys);
+	const keyList = formatKeys(keys);
 	const acceptedMethods = offered.length > 0 ? `the server accepts ${offered.join(', ')}` : '';
 	const quotedBanner = banner === '' ? '' : `the host printed: ${banner}`;
-	const refused = (tried, ...more) => [`login as ${user} was refused: ${tried}`, ...more, quotedBanner].filter((part) => part !== '').join('; ');
+	const refusal = (tried, ...more) => [`login as ${user} was refused: ${tried}`, ...more, quotedBanner].filter((part) => part !== '').join('; ');
 	if (partial) {
 		const rest = offered.length > 0 ? offered.join(' or ') : 'more';
 		return {
-			why: refused(`the server accepted the key (${list}), and the server also requires ${rest}`),
+			why: refusal(`the server accepted the key (${keyList}), and the server also requires ${rest}`),
 			next: `let ${user} log in with only a key ("AuthenticationMethods publickey" below "Match User ${user}" in its sshd_config), ` +
 				'because etcd-deploy cannot answer a second prompt',
 		};
 	}
 	if (ending === 'too-many' && source === 'agent') {
 		return {
-			why: refused(`the server closed the connection after too many wrong keys: the ssh-agent has ${keys.length} (${list})`),
+			why: refusal(`the server closed the connection after too many wrong keys: the ssh-agent has ${keys.length} (${keyList})`),
 			next: 'set ssh-private-key to the one key for these hosts (the agent is then not used), or keep only that key in the agent',
 		};
 	}
 	if (banner !== '' && offered.length === 0) {
 		return {
-			why: refused('the server offered no authentication method'),
+			why: refusal('the server offered no authentication method'),
 			next: `allow this machine to log in as ${user} in the server's access policy (docs/ssh.md#log-in-without-a-key)`,
 		};
 	}
 	// sshd checks the account only after it has accepted a key.
 	if (banner !== '' && ending === 'closed') {
-		return { why: refused('the account may not log in now'), next: accountAdvice(banner, user) };
+		return { why: refusal('the account may not log in now'), next: accountAdvice(banner, user) };
 	}
 	if (source === 'keyring' && (offered.length === 0 || offered.includes('publickey'))) {
 		const tooMany = ending === 'too-many' ? 'the server closed the connection after too many wrong keys' : '';
 		return {
-			why: refused(attempt.keySummary ?? '', tooMany),
+			why: refusal(attempt.keySummary ?? '', tooMany),
 			next: `check that ${user} is the right user (ssh-user), and specify the key: with IdentityFile in ~/.ssh/config, ` +
 				'or with --ssh-private-key @FILE',
 		};
 	}
 	if (source === 'nothing') {
 		return {
-			why: refused('there is neither a private key nor an agent to log in with', acceptedMethods),
+			why: refusal('there is neither a private key nor an agent to log in with', acceptedMethods),
 			next: process.env['GITLAB_CI'] === 'true'
 				? 'set the CI/CD variable ETCD_DEPLOY_SSH_PRIVATE_KEY; if you did, check its environment scope, and that this ' +
 					'branch is protected, because other branches do not get protected variables'
@@ -39984,30 +40059,30 @@ const explainLogin = (attempt, ending, banner) => {
 		? 'it has no Ed25519 host key, so it may forbid that type, as under FIPS'
 		: '';
 	const otherType = isTypeSuspect ? `use an ECDSA key (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ssh-keygen -t ecdsa`}) if so; otherwise ` : '';
-	const certified = explainCertificateLogin(attempt);
-	if (certified && (offered.length === 0 || offered.includes('publickey'))) {
-		const plain = keys.length > 0 ? `nor was the key without it (${list})` : '';
+	const certificateHint = explainCertificateLogin(attempt);
+	if (certificateHint && (offered.length === 0 || offered.includes('publickey'))) {
+		const plainKeyClause = keys.length > 0 ? `nor was the key without it (${keyList})` : '';
 		return {
-			why: refused(certified.tried, plain, acceptedMethods, suspicion),
-			next: otherType + certified.next,
+			why: refusal(certificateHint.tried, plainKeyClause, acceptedMethods, suspicion),
+			next: otherType + certificateHint.next,
 		};
 	}
 	if (source === 'agent' && keys.length === 0) {
 		return {
-			why: refused('the ssh-agent has no key', acceptedMethods),
+			why: refusal('the ssh-agent has no key', acceptedMethods),
 			next: 'add the key to the agent with ssh-add, or set ssh-private-key',
 		};
 	}
 	if (offered.length > 0 && !offered.includes('publickey')) {
 		return {
-			why: refused(`the server does not accept public keys (tried ${list})`, acceptedMethods),
+			why: refusal(`the server does not accept public keys (tried ${keyList})`, acceptedMethods),
 			next: 'set "PubkeyAuthentication yes" in the sshd_config of that host',
 		};
 	}
 	return {
-		why: refused(source === 'agent'
-			? `the server accepted none of the agent's keys (${list})`
-			: `the server did not accept the key (${list})`, acceptedMethods, ending === 'too-many' ? 'the server closed the connection after too many failures' : '', suspicion),
+		why: refusal(source === 'agent'
+			? `the server accepted none of the agent's keys (${keyList})`
+			: `the server did not accept the key (${keyList})`, acceptedMethods, ending === 'too-many' ? 'the server closed the connection after too many failures' : '', suspicion),
 		next: banner === '' || !ACCOUNT_PROBLEM.test(banner)
 			? `${otherType}check that this key is in ~${user}/.ssh/authorized_keys there, that the file and its directories are writable by ${user} only, ` +
 				'that sshd allows its type (PubkeyAcceptedAlgorithms), and that ssh-user is right' +
@@ -40271,21 +40346,21 @@ const sendSignatureWithKey = (client, { key }) => {
 };
 const spareSessionPool = (open) => {
 	let limit = Infinity;
-	let waiting = [];
+	let spares = [];
 	const openSpare = () => {
 		const opening = open().catch(() => {
-			waiting = waiting.filter((other) => other !== opening);
-			limit = waiting.length;
+			spares = spares.filter((other) => other !== opening);
+			limit = spares.length;
 			return undefined;
 		});
 		return opening;
 	};
 	return {
 		// The server may have closed an idle session (sshd's ChannelTimeout).
-		take: () => waiting.shift()?.then((channel) => (channel && isOpen(channel) ? channel : undefined)),
+		take: () => spares.shift()?.then((channel) => (channel && isOpen(channel) ? channel : undefined)),
 		fill: (count) => {
-			while (waiting.length < Math.min(count, limit))
-				waiting.push(openSpare());
+			while (spares.length < Math.min(count, limit))
+				spares.push(openSpare());
 		},
 	};
 };
@@ -40310,14 +40385,14 @@ const commandStarter = (client, lost) => {
 		}
 	};
 	const start = async (line, input) => {
-		const taken = pool.take();
-		const own = taken ? undefined : openSessionChannel(client);
+		const pendingSpare = pool.take();
+		const fresh = pendingSpare ? undefined : openSessionChannel(client);
 		// Spares are requested after our own session, because the server may allow only one.
 		refill();
-		const spare = await taken;
+		const spare = await pendingSpare;
 		if (spare)
 			return startIn(spare, line, input);
-		return startIn(await (own ?? openSessionChannel(client)), line, input);
+		return startIn(await (fresh ?? openSessionChannel(client)), line, input);
 	};
 	return async (line, input) => {
 		const reason = lost();
@@ -40463,7 +40538,7 @@ const connectOnce = async (request, deadline, onlyKey) => {
 const handshake = async (request, sock, readyTimeout, { onlyKey, hasChaCha }) => {
 	const { host, port, user } = request.target;
 	let stage = 'handshake';
-	let refusedKey;
+	let hostKeyProblem;
 	let reportAccepted = () => { };
 	const verifyHostKey = (blob) => {
 		const { verdict, accepted } = request.hostKeys.check(host, port, blob);
@@ -40471,7 +40546,7 @@ const handshake = async (request, sock, readyTimeout, { onlyKey, hasChaCha }) =>
 			reportAccepted = accepted;
 		if (verdict.kind === 'known')
 			return true;
-		refusedKey = { kind: 'host-key', verdict, key: (0,wire/* keyIdOf */.yg)(blob), line: (0,known_hosts/* knownHostsLine */.TZ)(host, port, blob) };
+		hostKeyProblem = { kind: 'host-key', verdict, key: (0,wire/* keyIdOf */.yg)(blob), line: (0,known_hosts/* knownHostsLine */.TZ)(host, port, blob) };
 		return false;
 	};
 	const ssh = new ((0,library/* nodeSsh */.Fs)().NodeSSH)();
@@ -40508,17 +40583,17 @@ const handshake = async (request, sock, readyTimeout, { onlyKey, hasChaCha }) =>
 		await ready;
 	}
 	catch (error) {
-		if (refusedKey)
-			throw new failure_kinds/* ConnectError */.T$(refusedKey);
+		if (hostKeyProblem)
+			throw new failure_kinds/* ConnectError */.T$(hostKeyProblem);
 		if (error instanceof keyring/* KeyLocked */.S)
 			throw error;
-		const refused = async (ending) => ({
+		const loginProblem = async (ending) => ({
 			kind: 'login',
 			attempt: { ...(await login.attempt()), lacksEd25519: (0,connect_failure/* lacksEd25519 */.GZ)(greeting.parse()) },
 			ending,
 			banner: login.banner(),
 		});
-		throw new failure_kinds/* ConnectError */.T$(await classifyHandshakeError(error, { stage, greeting: greeting.parse() }, request.timeoutMs, refused, login.banner()));
+		throw new failure_kinds/* ConnectError */.T$(await classifyHandshakeError(error, { stage, greeting: greeting.parse() }, request.timeoutMs, loginProblem, login.banner()));
 	}
 	const lost = connection?.lost();
 	if (!connection || lost !== undefined) {
@@ -40526,14 +40601,14 @@ const handshake = async (request, sock, readyTimeout, { onlyKey, hasChaCha }) =>
 	}
 	return connection;
 };
-const classifyHandshakeError = async (error, { stage, greeting }, timeoutMs, refused, banner) => {
+const classifyHandshakeError = async (error, { stage, greeting }, timeoutMs, loginProblem, banner) => {
 	if (error instanceof failure_kinds/* ConnectError */.T$)
 		return error.problem;
 	const { message, level, code } = error;
 	if (level === 'client-timeout')
 		return { kind: 'timeout', stage, afterMs: timeoutMs, banner };
 	if (level === 'client-authentication')
-		return refused('refused');
+		return loginProblem('refused');
 	if (level === 'agent')
 		return { kind: 'agent', message };
 	if (/no matching/.test(message))
@@ -40544,10 +40619,10 @@ const classifyHandshakeError = async (error, { stage, greeting }, timeoutMs, ref
 			lacksChaCha: !(await (0,library/* loadCiphers */.T)()),
 		};
 	if (stage === 'login' && /too many authentication failures/i.test(message))
-		return refused('too-many');
+		return loginProblem('too-many');
 	// With PAM, sshd sends the reason why an account may not log in, and closes the connection.
 	if (stage === 'login' && banner !== '')
-		return refused('closed');
+		return loginProblem('closed');
 	return {
 		kind: 'closed',
 		stage,
@@ -40624,30 +40699,30 @@ class SessionRefused extends Error {
 	}
 }
 const createConnectionPool = (first, connectAgain) => {
-	const all = [{ connection: first, commands: 0 }];
+	const connections = [{ connection: first, commands: 0 }];
 	let isConnecting = false;
 	let isClosed = false;
-	let failed;
-	const leastBusy = () => all
+	let lastFailure;
+	const leastBusy = () => connections
 		.filter(({ connection }) => connection === first || connection.lost() === undefined)
 		.reduce((best, other) => (other.commands < best.commands ? other : best));
 	const grow = async () => {
 		// If a connection without commands gets no session, another one would get none either.
 		if (isConnecting || leastBusy().commands === 0)
 			return;
-		if (failed && Date.now() - failed.at < RECONNECT_WAIT_MS)
+		if (lastFailure && Date.now() - lastFailure.at < RECONNECT_WAIT_MS)
 			return;
 		isConnecting = true;
 		try {
 			const connection = await connectAgain();
-			failed = undefined;
+			lastFailure = undefined;
 			if (isClosed)
 				await connection.close();
 			else
-				all.unshift({ connection, commands: 0 });
+				connections.unshift({ connection, commands: 0 });
 		}
 		catch (error) {
-			failed = { error, at: Date.now() };
+			lastFailure = { error, at: Date.now() };
 		}
 		finally {
 			isConnecting = false;
@@ -40678,7 +40753,7 @@ const createConnectionPool = (first, connectAgain) => {
 		exec: async (line, timeoutMs, input) => {
 			const since = Date.now();
 			for (;;) {
-				const connectionCount = all.length;
+				const connectionCount = connections.length;
 				try {
 					return await execOnce(line, timeoutMs, input);
 				}
@@ -40688,17 +40763,17 @@ const createConnectionPool = (first, connectAgain) => {
 					const waitedMs = Date.now() - since;
 					if (waitedMs >= GROW_AFTER_MS)
 						void grow();
-					const limitMs = failed ? Math.min(timeoutMs, MAX_SESSION_WAIT_MS) : timeoutMs;
+					const limitMs = lastFailure ? Math.min(timeoutMs, MAX_SESSION_WAIT_MS) : timeoutMs;
 					// Keep waiting while a login is in progress, which has its own timeout and may outlast this one.
-					if (waitedMs >= limitMs && !isConnecting && all.length === connectionCount)
-						throw new SessionRefused(error.message, limitMs, failed?.error);
+					if (waitedMs >= limitMs && !isConnecting && connections.length === connectionCount)
+						throw new SessionRefused(error.message, limitMs, lastFailure?.error);
 					await (0,promises_.setTimeout)(REFUSED_WAIT_MS);
 				}
 			}
 		},
 		close: async () => {
 			isClosed = true;
-			await Promise.all(all.map(({ connection }) => connection.close()));
+			await Promise.all(connections.map(({ connection }) => connection.close()));
 		},
 	};
 };
@@ -40773,10 +40848,10 @@ const sendCommandLine = async (context, command, kind, sudo) => {
 	if (!releaseSlot) {
 		throw notStarted(`no session on the connection became free within ${(0,format/* formatDuration */.a3)(command.timeoutMs)}`);
 	}
-	const lost = pool.lost();
-	if (lost !== undefined) {
+	const lostReason = pool.lost();
+	if (lostReason !== undefined) {
 		releaseSlot();
-		throw notStarted(`the SSH connection is lost (${lost})`);
+		throw notStarted(`the SSH connection is lost (${lostReason})`);
 	}
 	try {
 		const { stdin = '' } = command;
@@ -41016,9 +41091,9 @@ const waitUntilReady = (context, command, execution) => new Promise((resolve, re
 	};
 	const fail = (why) => settle(() => reject(unknownOutcomeFailure(context, label, why + noise())));
 	const timer = setTimeout(() => fail(`it was not ready within ${(0,format/* formatDuration */.a3)(timeoutMs)}`), timeoutMs);
-	const end = `${execution.mark.text}=`;
-	const lines = (0,ssh_frame/* frameReader */.Pl)(execution.mark, MAX_KEPT_BYTES, (bytes) => {
-		const [line = '', ending] = bytes.toString('utf8').split(end);
+	const statusPrefix = `${execution.mark.text}=`;
+	const reader = (0,ssh_frame/* frameReader */.Pl)(execution.mark, MAX_KEPT_BYTES, (bytes) => {
+		const [line = '', ending] = bytes.toString('utf8').split(statusPrefix);
 		status ??= ending;
 		if (line === 'ready')
 			return settle(resolve);
@@ -41027,15 +41102,15 @@ const waitUntilReady = (context, command, execution) => new Promise((resolve, re
 			printed.push(line.trim());
 	});
 	const noise = () => {
-		const text = (0,src_text/* visibleLine */.P8)(`${unframedStderr}\n${lines.noise()}`);
+		const text = (0,src_text/* visibleLine */.P8)(`${unframedStderr}\n${reader.noise()}`);
 		return text === '' ? '' : `; the host printed: ${text}`;
 	};
 	// Both streams are read to the end even after `ready`, because a full pipe would block the command.
 	execution.read((chunk) => {
-		lines.take(chunk);
-		if (lines.state() === 'mangled')
+		reader.take(chunk);
+		if (reader.state() === 'mangled')
 			fail('its output was mixed with other output');
-		if (lines.state() === 'too-much')
+		if (reader.state() === 'too-much')
 			fail(`it printed more than ${MAX_KEPT_BYTES} bytes`);
 	}, (chunk) => {
 		if (unframedStderr.length < MAX_KEPT_BYTES)
@@ -41080,17 +41155,17 @@ var sudo_log = __webpack_require__(91698);
 
 
 const openJumpChain = async (jumps, request) => {
-	const open = [];
+	const connections = [];
 	// The last one is closed first, because each runs inside the one before it.
 	const close = async () => {
-		for (const connection of [...open].reverse())
+		for (const connection of [...connections].reverse())
 			await connection.close();
 	};
 	let { dial } = request;
 	for (const [index, target] of jumps.entries()) {
 		try {
 			const connection = await connect({ ...request, target, dial });
-			open.push(connection);
+			connections.push(connection);
 			dial = dialThrough(connection, (0,known_hosts/* formatTarget */.P4)(target));
 		}
 		catch (error) {
@@ -41128,9 +41203,9 @@ const checkLogin = async (context, user, first) => {
 		return { sudoRecords: (0,sudo_log/* parseRecordedStreams */.nv)(streams), prefetched };
 	}
 	// A second attempt without sudo shows whether sudo or the login causes the failure.
-	const plain = context.sudo ? await queryUserId({ ...context, sudo: false }) : outcome;
-	if (plain.kind === 'none')
-		return { whyNotRoot: noCommandsFailure(context, user, plain) };
+	const withoutSudo = context.sudo ? await queryUserId({ ...context, sudo: false }) : outcome;
+	if (withoutSudo.kind === 'none')
+		return { whyNotRoot: noCommandsFailure(context, user, withoutSudo) };
 	return { whyNotRoot: notRootFailure(context, user, outcome.output) };
 };
 const queryUserId = (context, first) => tryRemoteCommand(context, {
@@ -41160,9 +41235,9 @@ const noCommandsFailure = (context, user, { why, output }) => {
 	});
 };
 const noCommandsAdvice = (output, user) => {
-	const other = /please login as the user "?([\w.-]+)"? rather than/i.exec(output)?.[1];
-	if (other !== undefined) {
-		return (`set ssh-user to ${other}, which needs sudo there, or remove the command="..." in front of the key in ` +
+	const suggestedUser = /please login as the user "?([\w.-]+)"? rather than/i.exec(output)?.[1];
+	if (suggestedUser !== undefined) {
+		return (`set ssh-user to ${suggestedUser}, which needs sudo there, or remove the command="..." in front of the key in ` +
 			`~${user}/.ssh/authorized_keys`);
 	}
 	if (/password.{0,80}(expired|change)|(expired|change).{0,80}password/is.test(output)) {
@@ -41512,8 +41587,8 @@ const zshSaysSudoNotFound = (output) => output
 	.some((line) => line.includes('not found') && line.lastIndexOf('sudo') > line.indexOf('not found'));
 const sudoLines = (output) => {
 	const lines = output.split('\n');
-	const own = lines.filter((line) => /\bsudo(ers)?\b/.test(line));
-	return (own.length > 0 ? own : lines).join('\n');
+	const sudoOnly = lines.filter((line) => /\bsudo(ers)?\b/.test(line));
+	return (sudoOnly.length > 0 ? sudoOnly : lines).join('\n');
 };
 
 
@@ -41574,11 +41649,11 @@ const createSudoLogins = (password) => {
 		return undefined;
 	const logins = new Map();
 	return (target) => {
-		let last = Promise.resolve();
+		let queue = Promise.resolve();
 		const login = logins.get((0,_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTarget */ .P4)(target)) ?? {
 			user: target.user,
 			isRejected: false,
-			enqueue: (attempt) => void (last = last.then(() => attempt(password))),
+			enqueue: (attempt) => void (queue = queue.then(() => attempt(password))),
 		};
 		logins.set((0,_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTarget */ .P4)(target), login);
 		return login;
@@ -41747,13 +41822,13 @@ const cachedTlsContext = (material) => {
 	contexts.set(material, context);
 	return context;
 };
-const OPEN_MS = 5000;
+const SERIAL_TIMEOUT_MS = 5000;
 const NO_TRUST = { ca: [] };
 const isInternalErrorAlert = (error) => error instanceof Error && /alert internal error|SSL alert number 80/.test(error.message);
 const servedSerial = async (session, address, port) => {
-	const stream = await session.openTcp(address, port, OPEN_MS);
+	const stream = await session.openTcp(address, port, SERIAL_TIMEOUT_MS);
 	return new Promise((resolve, reject) => {
-		const timer = setTimeout(() => reject(new Error(`no TLS handshake at ${address}:${port} within ${OPEN_MS} ms`)), OPEN_MS);
+		const timer = setTimeout(() => reject(new Error(`no TLS handshake at ${address}:${port} within ${SERIAL_TIMEOUT_MS} ms`)), SERIAL_TIMEOUT_MS);
 		const peerSerial = () => socket.getPeerX509Certificate()?.serialNumber ?? '';
 		const done = (serial) => resolve(serial.toLowerCase().replace(/^0+/, ''));
 		// The serial is only compared, so no CA is needed, and loading Node's own CAs would be slow.
@@ -42457,4 +42532,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -193,11 +193,15 @@ const withEntry = (text, name, entry) => {
 	const lineStart = (offset) => text.slice(0, offset).lastIndexOf('\n') + 1;
 	const columnOf = ({ range: [start] }) => text.slice(lineStart(start), start).replace('\uFEFF', '').length;
 	const margin = pairs[0] ? columnOf(pairs[0].key) : 0;
-	const first = isMap(clusters) ? clusters.items[0] : undefined;
-	const indent = first ? columnOf(first.key) - margin : 2;
-	const next = index < 0 ? undefined : pairs[index + 1];
-	const limit = next ? lineStart(next.key.range[0]) : (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length);
-	const head = index < 0 ? text.slice(0, limit) : withoutTrailingComments(text.slice(0, limit), margin + indent);
+	const firstCluster = isMap(clusters) ? clusters.items[0] : undefined;
+	const indent = firstCluster ? columnOf(firstCluster.key) - margin : 2;
+	const nextPair = index < 0 ? undefined : pairs[index + 1];
+	const sectionEnd = nextPair
+		? lineStart(nextPair.key.range[0])
+		: (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length);
+	const head = index < 0
+		? text.slice(0, sectionEnd)
+		: withoutTrailingComments(text.slice(0, sectionEnd), margin + indent);
 	const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
 	const lines = stringify({ clusters: { [name]: entry } }, { indent, lineWidth: 0, singleQuote: true })
 		.split('\n')
@@ -282,16 +286,16 @@ const environmentLines = ({ environment, server }, { id }) => {
 		? [`environment: ${name}`]
 		: [`environment: { name: ${name}, deployment: false }`];
 };
-const renderJob = (settings, all, spec) => {
+const renderJob = (settings, clusterInputs, spec) => {
 	const { cluster, runsOn, uses } = settings;
 	const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec;
-	const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'read-only');
+	const secrets = secretInputs(clusterInputs, id === 'deploy' ? 'changes' : 'read-only');
 	const inputs = {
 		operation: id,
 		cluster,
 		...spec.inputs,
 		// Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
-		...Object.fromEntries(clusters_file/* COMMAND_INPUTS */.GP.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
+		...Object.fromEntries(clusters_file/* COMMAND_INPUTS */.GP.flatMap((name) => (clusterInputs[name] ? [[name, clusterInputs[name]]] : []))),
 		...Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${secretName(settings, name)} }}`])),
 	};
 	const inputLines = toYaml(inputs, 'block')
@@ -491,11 +495,11 @@ const renderWorkflows = (settings, inputs) => {
 		'',
 	].join('\n');
 	// An input of the step would override the user's own limit in the cluster file.
-	const age = inputs['max-snapshot-age'] ? {} : { 'max-snapshot-age': MAX_SNAPSHOT_AGE };
+	const ageInput = inputs['max-snapshot-age'] ? {} : { 'max-snapshot-age': MAX_SNAPSHOT_AGE };
 	return {
 		deploy: render('deploy', deployWorkflow(settings)),
 		plan: render('plan', planWorkflow(settings)),
-		health: render('health', scheduledWorkflow(settings, 'health', age)),
+		health: render('health', scheduledWorkflow(settings, 'health', ageInput)),
 		backup: render('backup', scheduledWorkflow(settings, 'backup', {})),
 	};
 };
@@ -530,13 +534,13 @@ const defaultConfigPath = (directory, root) => {
 };
 const ORIGIN = 'refs/remotes/origin/';
 const readRemotes = async (root, print) => {
-	const usual = ['main', 'master'];
+	const usualBranches = ['main', 'master'];
 	const urls = (0,git/* repositoryRoot */.Hn)(root) === undefined ? '' : await (0,git/* queryGit */.x6)(root, 'remote', '--verbose');
 	if (urls === undefined)
 		print(`Warning: git cannot read ${root}, so init assumes that its default branch is main or master`);
 	const head = urls === undefined ? '' : await (0,git/* queryGit */.x6)(root, 'symbolic-ref', `${ORIGIN}HEAD`);
 	return {
-		branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usual,
+		branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usualBranches,
 		host: !urls ? 'none' : /\bgithub\.com[:/]/i.test(urls) ? 'github.com' : 'other',
 	};
 };
@@ -858,11 +862,13 @@ const readInitRequest = async (commandLine, environment) => {
 	const location = await askCluster(commandLine, { name, config }, environment);
 	const { inherited } = location;
 	const hosts = await askHosts(flagInputs.hosts, { ...inherited, ...flagInputs }, environment);
-	const lastHost = (await environment.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...inherited, ...flagInputs, hosts })))?.hops.at(-1);
+	const route = await environment.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...inherited, ...flagInputs, hosts }));
+	const memberHops = route?.hops.slice(-(0,list/* parseList */.E1)(hosts, parse_host/* parseHostLine */.O2).count) ?? [];
+	const [firstUser, ...otherUsers] = new Set(memberHops.map(({ target }) => target.user));
 	const user = await (0,init_dialog/* askQuestion */.e$)(dialog, {
 		text: 'SSH user (root, or one with sudo)',
 		given: flagInputs['ssh-user'],
-		suggested: inherited['ssh-user'] ?? lastHost?.target.user ?? (0,table/* defaultOf */.HA)('ssh-user'),
+		suggested: inherited['ssh-user'] ?? (otherUsers.length === 0 ? firstUser : undefined) ?? (0,table/* defaultOf */.HA)('ssh-user'),
 		check: (answer) => {
 			const parsed = (0,parse_host/* parseLoginName */.O5)(answer);
 			if (!parsed.ok)
@@ -871,27 +877,34 @@ const readInitRequest = async (commandLine, environment) => {
 	});
 	const keyFile = flagInputs['ssh-private-key'] || !dialog.prompt
 		? undefined
-		: await askKeyFile(environment, lastHost?.identityFiles);
-	const answered = { ...flagInputs, hosts, 'ssh-user': user };
+		: await askKeyFile(environment, memberHops.at(-1)?.identityFiles);
+	const withAnswers = { ...flagInputs, hosts, 'ssh-user': user };
+	// `ssh-user` takes precedence over ~/.ssh/config, so the default must not replace each host's own user.
+	const keepsUsers = otherUsers.length > 0 && user === (0,table/* defaultOf */.HA)('ssh-user') && !{ ...inherited, ...flagInputs }['ssh-user'];
 	// The host keys in `defaults` must not replace those of ~/.ssh/known_hosts.
-	const read = (0,inputs_source/* inputReaderFor */.$k)({ ...inherited, 'ssh-known-hosts': '', ...answered });
+	const read = (0,inputs_source/* inputReaderFor */.$k)({
+		...inherited,
+		'ssh-known-hosts': '',
+		...withAnswers,
+		...(keepsUsers && { 'ssh-user': '' }),
+	});
 	const login = await environment.findLogin?.(read, keyFile, { ...environment, prompt: dialog.prompt });
 	for (const warning of login?.warnings ?? [])
 		dialog.print(`Warning: ${warning}`);
 	// A runner has no ~/.ssh/config, so the route must be written to the cluster file.
-	const routed = ['hosts', 'ssh-jump', 'ssh-proxy-command'].filter((name) => login?.texts[name]);
-	if (routed.length > 0)
-		dialog.print(`${routed.join(' and ')}: as in ~/.ssh/config.`);
-	const given = { ...answered, ...login?.texts };
+	const routeInputs = ['hosts', 'ssh-jump', 'ssh-proxy-command'].filter((name) => login?.texts[name]);
+	if (routeInputs.length > 0)
+		dialog.print(`${routeInputs.join(' and ')}: as in ~/.ssh/config.`);
+	const given = { ...withAnswers, ...login?.texts };
 	(0,secrets/* secretTexts */.V)((name) => given[name] ?? '').forEach(environment.keepSecret);
-	const [first] = parseForSurvey(withInheritedLogin(given, inherited), env).desired.members;
+	const [firstMember] = parseForSurvey(withInheritedLogin(given, inherited), env).desired.members;
 	const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
 		? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
 		: []);
-	const others = existingClusters(location.configPath);
-	const wave = await askWave(commandLine, others, dialog);
+	const otherClusters = existingClusters(location.configPath);
+	const wave = await askWave(commandLine, otherClusters, dialog);
 	const remotes = await readRemotes(location.root, dialog.print);
-	const jobs = await askJobSettings(commandLine, { ...location, remotes, others }, dialog);
+	const jobs = await askJobSettings(commandLine, { ...location, remotes, others: otherClusters }, dialog);
 	return {
 		given,
 		login,
@@ -901,7 +914,7 @@ const readInitRequest = async (commandLine, environment) => {
 		branches: remotes.branches,
 		wave,
 		...jobs,
-		...(await askPaths(commandLine, { ...location, ...jobs, address: first?.address ?? '' }, environment)),
+		...(await askPaths(commandLine, { ...location, ...jobs, address: firstMember?.address ?? '' }, environment)),
 	};
 };
 const askHosts = async (given, inputs, environment) => {
@@ -952,28 +965,28 @@ const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
 		readFile: inputs_source/* readTextFile */.Gu,
 	});
 	(0,secrets/* secretTexts */.V)(source.read).forEach(keepSecret);
-	const isChanged = (name) => (source.read(name) || (table/* NEW_CLUSTER_DEFAULTS */.vI[name] ?? '')) !== (0,table/* defaultOf */.HA)(name);
-	const unusable = [
+	const isNonDefault = (name) => (source.read(name) || (table/* NEW_CLUSTER_DEFAULTS */.vI[name] ?? '')) !== (0,table/* defaultOf */.HA)(name);
+	const unsupported = [
 		['--json', commandLine.json, 'it makes no report'],
 		['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
 		['--yes', commandLine.yes, 'without a terminal it asks nothing, and host keys are never accepted unseen'],
 		['--exit-code', commandLine.exitCode, 'use plan for that'],
-		['operation', isChanged('operation'), 'it writes a workflow for each'],
+		['operation', isNonDefault('operation'), 'it writes a workflow for each'],
 		[
 			'ssh-host-key-checking',
-			isChanged('ssh-host-key-checking'),
+			isNonDefault('ssh-host-key-checking'),
 			'every host key must be known or confirmed',
 		],
 	];
 	const problems = [
 		...source.problems,
-		...unusable.flatMap(([input, isSet, why]) => isSet ? [{ input, value: '', rule: `does not apply to init: ${why}`, example: '' }] : []),
+		...unsupported.flatMap(([input, isSet, why]) => isSet ? [{ input, value: '', rule: `does not apply to init: ${why}`, example: '' }] : []),
 	];
 	if (problems.length > 0)
 		throw (0,table/* inputFailure */.vQ)(problems);
 	for (const warning of source.warnings)
 		dialog.print(`Warning: ${warning}`);
-	const names = table/* INPUT_NAMES */.Qh.filter((name) => flags.has(name) || name in source.variables || isChanged(name));
+	const names = table/* INPUT_NAMES */.Qh.filter((name) => flags.has(name) || name in source.variables || isNonDefault(name));
 	const isForOneRun = (name) => !(0,clusters_file/* isFileKey */.eF)(name) && !table/* MASKED_INPUTS */.wx.has(name) && !['operation', 'cluster', 'config'].includes(name);
 	for (const name of names.filter(isForOneRun))
 		dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`);
@@ -1069,13 +1082,13 @@ const askPaths = async ({ flags }, { root, cluster, ci, server, address, }, envi
 	if (ci !== 'none' && (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)) !== (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(defaultPath)))
 		dialog.print(`Warning: the server looks for this repository's workflows only in ${directory}`);
 	const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', environment);
-	const keys = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+	const keysAnswer = await (0,init_dialog/* askQuestion */.e$)(dialog, {
 		text: 'Directory for keys, outside the repository',
 		given: flags.get('keys-dir')?.at(-1),
 		suggested: (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(configDir, 'etcd-deploy', address)),
 		check: (path) => checkKeysDir(absolutePath(path, environment), workflowPath),
 	});
-	return { workflowPath, keysDir: absolutePath(keys, environment) };
+	return { workflowPath, keysDir: absolutePath(keysAnswer, environment) };
 };
 const checkKeysDir = (directory, workflowPath) => {
 	const project = /^(.+)\/\.\w+\/workflows$/.exec((0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)))?.[1];
@@ -1348,10 +1361,10 @@ const sshOptionPath = (path) => {
 };
 const authorizeKey = ({ keysDir, inputFiles, home, login }, { desired, inputs }) => {
 	const { jumps } = desired.ssh;
-	const ownKey = inputFiles['ssh-private-key'];
+	const userKey = inputFiles['ssh-private-key'];
 	const proxy = inputs['ssh-proxy-command'];
-	// A proxy command may be a script in the repository, so avoid `cd` and use absolute paths. That is unsafe
-	// if the path has these characters, because ssh-copy-id passes it through `eval`.
+	// The commands normally `cd` to the key directory. That would break a proxy command that is a script in the
+	// repository, so use absolute paths then, unless ssh-copy-id's `eval` would misread their characters.
 	const usesAbsolutePaths = Boolean(proxy) && !/[$`"\\]/.test(keysDir);
 	const keyFile = (name) => (usesAbsolutePaths ? (0,external_node_path_.join)(keysDir, name) : name);
 	const hopAt = (target) => login?.hops.find((hop) => (0,known_hosts/* formatTarget */.P4)(hop.target) === (0,known_hosts/* formatTarget */.P4)(target));
@@ -1359,7 +1372,7 @@ const authorizeKey = ({ keysDir, inputFiles, home, login }, { desired, inputs })
 	const jumpTo = (target) => (0,known_hosts/* formatTarget */.P4)({ ...target, host: hopAt(target)?.alias ?? target.host });
 	const command = (target, through) => {
 		const { user, host, port } = target;
-		const keys = new Set([...(ownKey ? [(0,external_node_path_.resolve)(ownKey)] : []), ...(hopAt(target)?.identityFiles ?? [])]);
+		const keys = new Set([...(userKey ? [(0,external_node_path_.resolve)(userKey)] : []), ...(hopAt(target)?.identityFiles ?? [])]);
 		const route = through.length > 0 ? `ProxyJump=${through.map(jumpTo).join(',')}` : proxy && `ProxyCommand=${proxy}`;
 		const options = [
 			`UserKnownHostsFile=${sshOptionPath(keyFile(key_records/* KEY_FILE_NAMES */._Q['ssh-known-hosts']))}`,
@@ -1371,13 +1384,13 @@ const authorizeKey = ({ keysDir, inputFiles, home, login }, { desired, inputs })
 		// Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
 		return (0,advised_command/* shell */.vf) `ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`;
 	};
-	const copies = [
+	const copyCommands = [
 		...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
 		...desired.members.map(({ ssh }) => command(ssh, jumps)),
 	];
 	return [
 		(0,advised_command/* shell */.vf) `mkdir -p ~/.ssh`,
-		...(usesAbsolutePaths ? copies : [`cd ${shellPath(keysDir, home)}`, ...copies, 'cd -']),
+		...(usesAbsolutePaths ? copyCommands : [`cd ${shellPath(keysDir, home)}`, ...copyCommands, 'cd -']),
 	];
 };
 
@@ -1481,13 +1494,13 @@ const otherEtcdServices = (hosts) => {
 	return [...new Set(units.flatMap((unit) => /^([\w.@-]+)\.service$/.exec(unit)?.[1] ?? []))].sort();
 };
 const inputsForMembers = (desired, hosts, login) => {
-	const found = desired.members.flatMap((member, index) => {
+	const described = desired.members.flatMap((member, index) => {
 		const host = hosts[index];
 		const settings = host && (0,settings_settings/* serviceSettings */.xw)(host);
 		return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : [];
 	});
-	const gaps = [...new Set(found.flatMap((member) => member.gaps))].map((gap) => {
-		const names = found.filter((member) => member.gaps.includes(gap)).map(({ name }) => name);
+	const gaps = [...new Set(described.flatMap((member) => member.gaps))].map((gap) => {
+		const names = described.filter((member) => member.gaps.includes(gap)).map(({ name }) => name);
 		return `${names.join(', ')}: ${gap}`;
 	});
 	const inputs = {
@@ -1495,24 +1508,24 @@ const inputsForMembers = (desired, hosts, login) => {
 		'allow-even-members': String(desired.members.length % 2 === 0),
 	};
 	for (const input of table/* INPUT_NAMES */.Qh) {
-		const values = found.flatMap((member) => member.inputs[input] ?? []);
+		const values = described.flatMap((member) => member.inputs[input] ?? []);
 		const frequency = (value) => values.filter((other) => other === value).length;
 		const [common] = values.toSorted((a, b) => frequency(b) - frequency(a));
 		if (common === undefined)
 			continue;
 		inputs[input] = common;
-		const others = found
+		const differing = described
 			.filter((member) => (member.inputs[input] ?? common) !== common)
 			.map(({ name }) => name);
-		if (others.length > 0)
-			gaps.push(`${others.join(', ')}: ${input} differs from that of the other members`);
+		if (differing.length > 0)
+			gaps.push(`${differing.join(', ')}: ${input} differs from that of the other members`);
 	}
 	return { inputs, gaps };
 };
 const hostLine = (member, host, login) => {
 	const settings = (host && (0,settings_settings/* serviceSettings */.xw)(host)) ?? (0,settings_settings/* resolveSettings */.Mo)({ argv: [] });
-	const found = addressingOf(member, host ? (0,current_member/* unitTextOf */.X7)(host) : '', settings);
-	const { address } = found;
+	const addressing = addressingOf(member, host ? (0,current_member/* unitTextOf */.X7)(host) : '', settings);
+	const { address } = addressing;
 	const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0];
 	const name = member.name === (0,cluster_member/* defaultMemberName */.f6)(member.address) ? (foundName ?? member.name) : member.name;
 	const target = (0,known_hosts/* formatTarget */.P4)(member.ssh);
@@ -1520,7 +1533,7 @@ const hostLine = (member, host, login) => {
 		address,
 		...(name === (0,cluster_member/* defaultMemberName */.f6)(address) ? [] : [`name=${name}`]),
 		...(target === (0,known_hosts/* formatTarget */.P4)({ ...login, host: address }) ? [] : [`ssh=${target}`]),
-		...((0,addresses/* formatAddressOptions */.Qt)(found) === '' ? [] : [(0,addresses/* formatAddressOptions */.Qt)(found)]),
+		...((0,addresses/* formatAddressOptions */.Qt)(addressing) === '' ? [] : [(0,addresses/* formatAddressOptions */.Qt)(addressing)]),
 	].join(' ');
 };
 const addressingOf = (member, unit, settings) => {
@@ -1549,21 +1562,21 @@ const inputsForMember = (desired, member, host, settings) => {
 	};
 };
 const etcdArgsInput = (desired, member, settings) => {
-	const plain = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } };
-	const standard = new Set([flags_flags/* TOKEN_FLAG */.TL, ...(0,flags_flags/* memberFlags */.mR)(plain, member).map(({ name }) => name)]);
+	const withoutArgs = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } };
+	const standardNames = new Set([flags_flags/* TOKEN_FLAG */.TL, ...(0,flags_flags/* memberFlags */.mR)(withoutArgs, member).map(({ name }) => name)]);
 	const flags = settings.configFile
 		? [{ name: 'config-file', value: settings.configFile.path }]
 		: settings.known.filter(({ name }) => settings.get(name).from === 'flag');
-	const extra = flags.filter(({ name, value }) => !standard.has(name) ||
+	const extraFlags = flags.filter(({ name, value }) => !standardNames.has(name) ||
 		(!desired.etcd.inherited && flags_flags/* TUNING */.oT.some((flag) => flag.name === name && flag.value !== value)));
 	const lines = [];
 	const gaps = [];
-	for (const flag of extra) {
+	for (const flag of extraFlags) {
 		const name = `--${flag.name}`;
 		const line = `${name}=${flag.value}`;
 		if ((0,settings_redact/* redactValue */.FI)(name, flag.value) !== flag.value)
 			gaps.push(`${name} may contain a secret`);
-		else if (/\p{Cc}/u.test(line) || (0,check_flag/* checkFlag */.hw)('', flag, extra)?.verdict === 'refused')
+		else if (/\p{Cc}/u.test(line) || (0,check_flag/* checkFlag */.hw)('', flag, extraFlags)?.verdict === 'refused')
 			gaps.push(`etcd-args does not accept ${name}`);
 		else
 			lines.push(line);
@@ -1612,8 +1625,8 @@ const NEW_CLUSTER = {
 	'ca-dir': '/etc/etcd/pki',
 	'certificate-subject': 'CN=etcd',
 };
-const directoriesToOmit = (plan, wanted) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
-	? ['bin-dir', 'ca-dir'].filter((name) => wanted[name] === undefined)
+const directoriesToOmit = (plan, userInputs) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
+	? ['bin-dir', 'ca-dir'].filter((name) => userInputs[name] === undefined)
 	: [];
 const RECONFIGURING_INPUTS = [...desired/* KEPT_INPUTS */.fe, 'etcd-args', 'layout'];
 const surveyHosts = async ({ given, inherited }, sessions, environment) => {
@@ -1624,23 +1637,28 @@ const surveyHosts = async ({ given, inherited }, sessions, environment) => {
 		const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: new Date() });
 		return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' };
 	};
-	const found = await detectClusterInputs({ ...withInheritedLogin(given, inherited), ...given }, sessions, environment);
-	const wanted = { ...inherited, ...given };
-	const preferred = found.isRunning
-		? { ...inherited, ...(found.version && { version: found.version }), ...found.inputs }
-		: { ...NEW_CLUSTER, ...wanted, ...(await caForNewCluster(wanted, environment)), ...found.inputs };
-	let result = await planWith(preferred);
+	const detected = await detectClusterInputs({ ...withInheritedLogin(given, inherited), ...given }, sessions, environment);
+	const userInputs = { ...inherited, ...given };
+	const firstChoice = detected.isRunning
+		? { ...inherited, ...(detected.version && { version: detected.version }), ...detected.inputs }
+		: {
+			...NEW_CLUSTER,
+			...userInputs,
+			...(await caForNewCluster(userInputs, environment)),
+			...detected.inputs,
+		};
+	let result = await planWith(firstChoice);
 	const planWithout = (names) => planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) });
-	const taken = found.isRunning ? [] : directoriesToOmit(result.plan, wanted);
-	if (taken.length > 0)
-		result = await planWithout(taken);
+	const takenDirs = detected.isRunning ? [] : directoriesToOmit(result.plan, userInputs);
+	if (takenDirs.length > 0)
+		result = await planWithout(takenDirs);
 	// Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
 	// empty: `init` must not change a running cluster.
-	for (const names of found.isRunning ? [RECONFIGURING_INPUTS, ['version']] : []) {
-		const implicit = names.filter((name) => preferred[name] && !(name in found.inputs));
-		const isEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0;
-		if (!isEmpty && implicit.length > 0)
-			result = await planWithout(implicit);
+	for (const names of detected.isRunning ? [RECONFIGURING_INPUTS, ['version']] : []) {
+		const droppable = names.filter((name) => firstChoice[name] && !(name in detected.inputs));
+		const isPlanEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0;
+		if (!isPlanEmpty && droppable.length > 0)
+			result = await planWithout(droppable);
 	}
 	const { inputs, desired, plan, warnings, clusterId } = result;
 	if (plan.kind === 'blocked')
@@ -1648,8 +1666,12 @@ const surveyHosts = async ({ given, inherited }, sessions, environment) => {
 	for (const warning of new Set([...warnings, ...(plan.warnings ?? []).map(src_message/* renderMessage */.e4)]))
 		dialog.print(`Warning: ${warning}`);
 	return {
-		isNewCluster: !found.isRunning,
-		inputs: { 'expect-cluster-id': clusterId, ...(!found.isRunning && { version: release/* RECOMMENDED */.Q$ }), ...inputs },
+		isNewCluster: !detected.isRunning,
+		inputs: {
+			'expect-cluster-id': clusterId,
+			...(!detected.isRunning && { version: release/* RECOMMENDED */.Q$ }),
+			...inputs,
+		},
 		desired,
 		plan,
 	};
@@ -1669,37 +1691,42 @@ const detectClusterInputs = async (given, sessions, environment) => {
 		port: Number(given['ssh-port'] ?? (0,table/* defaultOf */.HA)('ssh-port')),
 	};
 	const requested = parseAfterLogin(() => parseForSurvey(given, env)).desired;
-	const request = { ports: [requested.etcd.clientPort, requested.etcd.peerPort] };
+	const factsRequest = { ports: [requested.etcd.clientPort, requested.etcd.peerPort] };
 	const observe = (serviceOn) => Promise.all(sessions.map(async (session, index) => {
 		const layout = { ...requested.layout, serviceName: serviceOn(index) ?? requested.layout.serviceName };
-		return (await (0,facts/* readFacts */.M)((0,locate_sites/* makeSite */.KK)(session, { ...requested, layout }), request)).host;
+		return (await (0,facts/* readFacts */.M)((0,locate_sites/* makeSite */.KK)(session, { ...requested, layout }), factsRequest)).host;
 	}));
-	const first = await observe(() => undefined);
-	const [services, byHost] = [etcdServicesOn(first), first.map((host) => etcdServicesOn([host]))];
+	// Observe the default service first, to learn which etcd services the hosts have.
+	const initialFacts = await observe(() => undefined);
+	const [services, servicesByHost] = [
+		etcdServicesOn(initialFacts),
+		initialFacts.map((host) => etcdServicesOn([host])),
+	];
 	// Some tools name the service after its member. With one on each host, there is nothing to choose.
-	const isNamedByHost = services.length > 1 && byHost.every((names) => names.length <= 1);
+	const isNamedByHost = services.length > 1 && servicesByHost.every((names) => names.length <= 1);
 	const service = given['service-name'] ??
-		(isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, first), dialog));
+		(isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, initialFacts), dialog));
 	const serviceInputs = {
-		...(service && (paths/* SERVICE_NAME */.OX.test(service) ? { 'service-name': service } : portInputs(service, first))),
+		...(service &&
+			(paths/* SERVICE_NAME */.OX.test(service) ? { 'service-name': service } : portInputs(service, initialFacts))),
 		...given,
 	};
-	const running = await observe((index) => service ?? byHost[index]?.[0]);
-	const hostsInput = (members) => inputsForMembers({ ...requested, members }, running, login).inputs.hosts ?? '';
+	const serviceFacts = await observe((index) => service ?? servicesByHost[index]?.[0]);
+	const hostsInput = (members) => inputsForMembers({ ...requested, members }, serviceFacts, login).inputs.hosts ?? '';
 	const { desired, sites, observed } = await observeAsDeploy(parseAfterLogin(() => parseForSurvey({ ...serviceInputs, hosts: hostsInput(requested.members) }, env)), sessions, environment);
 	const hasEtcd = (host) => host && (host.runBy ?? (0,settings_settings/* serviceSettings */.xw)(host));
 	const advertised = requested.members.map(async (one, index) => hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, requested.members, environment));
 	const hosts = hostsInput(await Promise.all(advertised));
-	const member = observed.hosts.find(hasEtcd);
-	if (member === undefined)
+	const etcdHost = observed.hosts.find(hasEtcd);
+	if (etcdHost === undefined)
 		return { isRunning: false, inputs: { hosts } };
 	const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login);
-	dialog.print(`Found etcd as ${member.runBy ?? (0,paths/* unitName */.Cq)(sites[observed.hosts.indexOf(member)].layout)}.`);
+	dialog.print(`Found etcd as ${etcdHost.runBy ?? (0,paths/* unitName */.Cq)(sites[observed.hosts.indexOf(etcdHost)].layout)}.`);
 	if (gaps.length > 0)
 		dialog.print(['No input can describe this:', ...gaps].join('\n  - '));
 	const merged = { ...inputs, ...(services.length > 1 ? serviceInputs : given), hosts };
-	const [version = '', ...others] = new Set(observed.hosts.map((host) => (0,versions/* servedVersion */.aw)(host, observed.cluster)));
-	const isOneVersion = others.length === 0 && version !== '' && (0,parse_release/* parseVersionInput */.gX)(version).ok;
+	const [version = '', ...otherVersions] = new Set(observed.hosts.map((host) => (0,versions/* servedVersion */.aw)(host, observed.cluster)));
+	const isOneVersion = otherVersions.length === 0 && version !== '' && (0,parse_release/* parseVersionInput */.gX)(version).ok;
 	if (merged['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
 		return { isRunning: true, inputs: merged, ...(isOneVersion && { version }) };
 	throw new src_failure/* Failure */.HR({
@@ -2027,7 +2054,7 @@ const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/*
 	suggested: '',
 	check: () => undefined,
 });
-const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .connectProblems */ .Hl)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
+const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .connectProblems */ .Hl)(error).flatMap((problem) => problem.kind === 'host-key' && problem.verdict.kind === 'unknown' ? [problem] : []);
 const SHOW_FINGERPRINTS = (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`;
 const confirmKeys = async (keys, dialog) => {
 	dialog.print('These host keys are not known yet:');
@@ -2107,4 +2134,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');

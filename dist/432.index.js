@@ -73,11 +73,11 @@ const openApi = (settings) => {
 				const { data, link } = await call('GET', `${path}?${search}`);
 				if (data !== null && !Array.isArray(data))
 					throw new ApiFailure(`${path} is not a list`);
-				const known = items.size;
+				const sizeBefore = items.size;
 				for (const item of (data ?? []))
 					items.set(item.id, item);
 				// Some of Gitea's lists have no Link header, and others ignore the page number.
-				if (isGitea ? items.size === known : !link.includes('rel="next"'))
+				if (isGitea ? items.size === sizeBefore : !link.includes('rel="next"'))
 					return [...items.values()];
 			}
 			throw new ApiFailure(`${path} has more than ${MAX_PAGES} pages`);
@@ -108,22 +108,22 @@ const sendWithinServer = async ({ token, signal }, method, first, body) => {
 };
 const parseReply = (label, reply) => {
 	const { status, text } = reply;
-	const answered = `${label} returned ${status}`;
+	const outcome = `${label} returned ${status}`;
 	if (status >= 400) {
 		const { message } = (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .jsonFields */ .yX)(text);
 		const detail = typeof message === 'string' && message !== '' ? ` (${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .visibleLine */ .P8)(message)})` : '';
 		const waitMs = rateLimitWaitMs(reply);
 		if (waitMs === undefined)
-			throw new ApiFailure(answered + detail, status, status >= 500 ? 0 : undefined);
-		throw new ApiFailure(`${answered}: the rate limit ends in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}`, status, waitMs);
+			throw new ApiFailure(outcome + detail, status, status >= 500 ? 0 : undefined);
+		throw new ApiFailure(`${outcome}: the rate limit ends in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}`, status, waitMs);
 	}
 	if (status >= 300)
-		throw new ApiFailure(`${answered}, a redirect to another server or in a loop`, status);
+		throw new ApiFailure(`${outcome}, a redirect to another server or in a loop`, status);
 	try {
 		return JSON.parse(text);
 	}
 	catch {
-		throw new ApiFailure(`${answered} without JSON`, status);
+		throw new ApiFailure(`${outcome} without JSON`, status);
 	}
 };
 const rateLimitWaitMs = ({ status, headers, text }) => {
@@ -306,9 +306,9 @@ const findPlannedMerge = async (repository, { subject, indexWaitsMs = INDEX_WAIT
 	const { env } = access;
 	const isPush = env['GITHUB_EVENT_NAME'] === 'push';
 	const event = isPush && !repository.api.isGitea ? await (0,forge_repository/* readEvent */.j_)(env) : undefined;
-	const pushed = (event?.['commits'] ?? []).map(({ id }) => id);
+	const pushedCommits = (event?.['commits'] ?? []).map(({ id }) => id);
 	let reason;
-	for (const commit of new Set([(0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_SHA'), ...pushed.toReversed()])) {
+	for (const commit of new Set([(0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_SHA'), ...pushedCommits.toReversed()])) {
 		const pull = await findMergedPull(repository, commit, event ? indexWaitsMs : [], access);
 		if (pull === undefined) {
 			const branch = (0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_REF').replace(/^refs\/heads\//, '');
@@ -343,17 +343,17 @@ const refuseIfOutdated = async ({ api, path }, { files, commit, tip }, env) => {
 		return (await (0,forge_api/* unlessDenied */.qi)(api.request('GET', url)))?.sha;
 	};
 	const blobsAt = (ref) => Promise.all(files.map((file) => blobAt(ref, file)));
-	const later = new Set([(0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_SHA'), tip].filter((each) => each !== commit));
-	if (later.size === 0)
+	const laterCommits = new Set([(0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_SHA'), tip].filter((each) => each !== commit));
+	if (laterCommits.size === 0)
 		return;
-	const approved = await blobsAt(commit);
-	for (const ref of later) {
-		const blobs = ref === undefined ? approved : await blobsAt(ref);
-		const changed = files.filter((_, index) => blobs[index] !== approved[index]);
+	const approvedBlobs = await blobsAt(commit);
+	for (const ref of laterCommits) {
+		const blobs = ref === undefined ? approvedBlobs : await blobsAt(ref);
+		const changed = files.filter((_, index) => blobs[index] !== approvedBlobs[index]);
 		if (ref !== undefined && changed.length > 0)
 			throw new NotApproved(`the approval is for commit ${shortSha(commit)}, and a later commit has changed ${changed.join(', ')}`, { next: `do nothing if the deploy of commit ${shortSha(ref)} succeeds` });
 	}
-	if (Number(env['GITHUB_RUN_ATTEMPT']) > 1 && (tip === undefined || approved[0] === undefined))
+	if (Number(env['GITHUB_RUN_ATTEMPT']) > 1 && (tip === undefined || approvedBlobs[0] === undefined))
 		throw new NotApproved(`this is a re-run of commit ${shortSha(commit)}, and the server does not show whether a later commit has changed the cluster's settings`);
 };
 
@@ -593,12 +593,12 @@ const coversCommit = (review, head) => review.commit_id === head || review.stale
 const followsComment = (review, comment) => Date.parse(review.submitted_at ?? '') > Date.parse(comment.updated_at);
 const isCommentApproved = async (repository, { number, commit }, comment) => [...(await latestReviews(repository, number)).values()].some((review) => isApproval(review) && coversCommit(review, commit) && followsComment(review, comment));
 const findApprover = async (repository, pull, comment) => {
-	const planned = (0,plan_comment/* parsePlanMarker */.Bk)(comment.body ?? '')?.commit;
+	const plannedCommit = (0,plan_comment/* parsePlanMarker */.Bk)(comment.body ?? '')?.commit;
 	const objections = [];
 	let allowsMerge = false;
 	for (const [login, review] of await latestReviews(repository, pull.number)) {
 		// GitHub may have moved the review to a commit of someone who only updated the branch.
-		const commits = new Set([review.commit_id ?? pull.head.sha, planned ?? pull.head.sha]);
+		const commits = new Set([review.commit_id ?? pull.head.sha, plannedCommit ?? pull.head.sha]);
 		const pushers = await Promise.all([...commits].map((commit) => pusherOf(repository, pull, commit)));
 		const isValidForServer = isApproval(review) && (await canWrite(repository, login, review));
 		const objection = objectionTo(review, { pull, comment, pushers }, repository.login) ??
@@ -655,4 +655,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -56,15 +56,17 @@ const EMPTY_FIELDS = { files: [], later: [] };
 const comparePlans = (reported, replayed) => {
 	const differences = [];
 	const unreported = new Set();
-	const compare = (was, is, path) => {
-		if (!(0,publish/* isObjectOrArray */.Ev)(was) || !(0,publish/* isObjectOrArray */.Ev)(is) || Array.isArray(was) !== Array.isArray(is)) {
-			if (was !== is)
-				differences.push(`${path}: was ${jsonOrMissing(was)}, is ${jsonOrMissing(is)}`);
+	const compare = (before, after, path) => {
+		if (!(0,publish/* isObjectOrArray */.Ev)(before) ||
+			!(0,publish/* isObjectOrArray */.Ev)(after) ||
+			Array.isArray(before) !== Array.isArray(after)) {
+			if (before !== after)
+				differences.push(`${path}: was ${jsonOrMissing(before)}, is ${jsonOrMissing(after)}`);
 			return;
 		}
-		for (const name of new Set([...Object.keys(was), ...Object.keys(is)])) {
-			if (Array.isArray(was) || name in was)
-				compare(was[name], is[name], `${path}.${name}`);
+		for (const name of new Set([...Object.keys(before), ...Object.keys(after)])) {
+			if (Array.isArray(before) || name in before)
+				compare(before[name], after[name], `${path}.${name}`);
 			else
 				unreported.add(`${path.replace(/\.\d{1,9}/g, '[]')}.${name}`);
 		}
@@ -117,9 +119,9 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
 	const { now, hides } = facts;
 	const [requested, observed] = [(0,record/* recordedInputs */.KQ)(facts), (0,record/* fromRecordedObservation */.B_)(facts.observed)];
 	const replanned = (0,make_plan/* planRun */.nY)(requested, observed, { now: new Date(now) });
-	// With `expect-plan`, the run may have deleted only some of what it could: those that the digest approved.
-	const approved = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined;
-	const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(approved ?? replanned.plan, requested, observed));
+	// With `expect-plan`, the run made only the deletions that the digest approved, so the replay does too.
+	const approvedPlan = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined;
+	const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(approvedPlan ?? replanned.plan, requested, observed));
 	const newDigest = (0,steps_digest/* planDigest */.Gb)(replanned.plan, replanned.target, {
 		request: requested,
 		hosts: observed.hosts,
@@ -134,7 +136,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
 				? ['The plan is the same as in the report.']
 				: ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
 			...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
-			...(approved || newDigest === (digest ?? '')
+			...(approvedPlan || newDigest === (digest ?? '')
 				? []
 				: [
 					`The digest of the report is ${digest}, this one is ${newDigest}. Digests can differ between releases.`,
@@ -338,17 +340,17 @@ const needsSigner = (inputs, hosts, stages) => {
 };
 const MAX_ATTEMPTS = 3;
 const progressGuard = () => {
-	const done = new Map();
+	const attempts = new Map();
 	return (stages) => {
 		const fingerprint = (0,digest/* workFingerprint */.Y3)(stages);
-		const times = done.get(fingerprint) ?? 0;
+		const times = attempts.get(fingerprint) ?? 0;
 		if (times === MAX_ATTEMPTS) {
 			throw new failure/* Failure */.HR({
 				what: 'the planned changes were made, but the same changes are still needed',
 				...(0,failure/* retryAfter */.P9)('check the journals of all members'),
 			});
 		}
-		done.set(fingerprint, times + 1);
+		attempts.set(fingerprint, times + 1);
 	};
 };
 
@@ -424,10 +426,10 @@ const logConnectedClients = async (run, sites, caveat) => {
 	}
 };
 const describeClients = ({ addresses, programs }, members) => {
-	const own = [...members.flatMap(cluster_addresses/* allAddressesOf */.dG), '127.0.0.1', '::1'];
-	const others = addresses.filter((address) => !own.includes(address));
-	const here = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`);
-	return [...others, ...here].join(', ') || 'only members';
+	const memberAddresses = [...members.flatMap(cluster_addresses/* allAddressesOf */.dG), '127.0.0.1', '::1'];
+	const others = addresses.filter((address) => !memberAddresses.includes(address));
+	const localClients = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`);
+	return [...others, ...localClients].join(', ') || 'only members';
 };
 
 // EXTERNAL MODULE: ./src/run/deploy/decide.ts + 2 modules
@@ -455,6 +457,7 @@ var check = __webpack_require__(94517);
 // EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
 var host_collector = __webpack_require__(46902);
 ;// CONCATENATED MODULE: ./src/run/deploy/upgrade-evidence.ts
+// During an unfinished rollout, gathers the history (such as crashes) and health of the changed members.
 
 
 
@@ -478,14 +481,15 @@ const withHistories = async (observed, sites, previous, next) => {
 		(completed !== undefined && !completed.isAssumed && (0,cluster_version/* compareMinors */.I2)(version, `${completed.from}.0`) > 0);
 	if (!members.some(({ version }) => isNewer(version)) && !dependsOnHistories(next))
 		return observed;
-	const read = await Promise.all(members.flatMap(({ member, version }) => sites.filter((site) => site.member === member).map((site) => readOrExplain(site, version))));
-	const histories = read
+	const replies = await Promise.all(members.flatMap(({ member, version }) => sites.filter((site) => site.member === member).map((site) => readOrExplain(site, version))));
+	// Keeps the history of an upgraded member, and that of a version that crashed and no longer runs.
+	const histories = replies
 		.map(({ release }) => release)
-		.filter(({ member, version, crashes = 0 }) => members.some((now) => now.member === member && now.version === version)
+		.filter(({ member, version, crashes = 0 }) => members.some((current) => current.member === member && current.version === version)
 		? isNewer(version) || version === previous?.upgrade?.to
 		: crashes > 0);
 	const hasData = ({ member }) => observed.hosts.some((host) => host.member === member && host.hasMemberData);
-	const settingsHistories = read.map(({ settings }) => settings).filter(hasData);
+	const settingsHistories = replies.map(({ settings }) => settings).filter(hasData);
 	return { ...observed, ...(histories.length > 0 && { histories }), settingsHistories };
 };
 const dependsOnHistories = (plan) => plan.kind === 'ready' &&
@@ -501,8 +505,8 @@ const readOrExplain = (site, version) => (0,start_history/* readMemberHistory */
 });
 const memberVersions = ({ hosts, cluster }) => hosts.map((host) => ({ member: host.member, version: (0,versions/* servedVersion */.aw)(host, cluster) }));
 const showUpgradeEvidence = async (run, sites, observed, next) => {
-	const lacking = next.kind === 'ready' ? [...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(next), 'unit'), ...(next.remaining ?? [])] : [];
-	const histories = observed.histories ?? (0,staged_settings/* membersAhead */.Fs)(observed, lacking);
+	const unchanged = next.kind === 'ready' ? [...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(next), 'unit'), ...(next.remaining ?? [])] : [];
+	const histories = observed.histories ?? (0,staged_settings/* membersAhead */.Fs)(observed, unchanged);
 	if (histories.length === 0)
 		return;
 	const { desired } = run.inputs;
@@ -595,40 +599,40 @@ const checkPlainHttpRefused = async (site, sockets) => {
 	const answers = await (0,connections/* probePlainHttp */.$)(site, targets);
 	const where = (answer) => sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`);
 	return {
-		faults: where('answers').map((socket) => `it answers plain HTTP at ${socket}`),
+		problems: where('answers').map((socket) => `it answers plain HTTP at ${socket}`),
 		unchecked: where('unknown').map((socket) => `whether plain HTTP is disabled at ${socket}`),
 	};
 };
 const checkTlsServed = async (site, { clientUrl }) => {
 	if (!(0,cluster_member/* isPlainUrl */.Aj)(clientUrl))
-		return { faults: [], unchecked: [] };
+		return { problems: [], unchecked: [] };
 	const endpoint = (0,cluster_member/* withScheme */.GV)(clientUrl, 'https');
 	if (!(0,as_member/* canQuery */.Nt)(site))
-		return { faults: [], unchecked: [`whether it serves at ${endpoint}`] };
+		return { problems: [], unchecked: [`whether it serves at ${endpoint}`] };
 	const status = await (0,query/* queryEndpoint */._L)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint } }, query/* STATUS */.XQ);
-	return { faults: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] };
+	return { problems: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] };
 };
 const requireRequestedTls = async ({ ci, progress, inputs: { desired } }, sites, observed) => {
 	const { tls } = desired;
 	if (tls === undefined)
 		return;
-	const seen = await Promise.all((0,gateway/* memberSites */.$f)(desired, sites).map(async ({ member, site }) => ({
+	const results = await Promise.all((0,gateway/* memberSites */.$f)(desired, sites).map(async ({ member, site }) => ({
 		name: member.name,
 		...(await (tls === 'only'
 			? checkPlainHttpRefused(site, socketsThatNeedTls(desired, member, (0,hosts/* hostOf */.w4)(observed, member)))
 			: checkTlsServed(site, member))),
 	})));
-	const faults = seen.flatMap(({ name, faults }) => faults.map((text) => `${name}: ${text}`));
-	if (faults.length > 0) {
+	const problems = results.flatMap(({ name, problems }) => problems.map((text) => `${name}: ${text}`));
+	if (problems.length > 0) {
 		throw new failure/* Failure */.HR({
 			what: `tls: ${tls} is not in effect`,
-			why: faults.join('; '),
+			why: problems.join('; '),
 			state: 'every endpoint is healthy',
 			next: 'compare its URLs and TLS files with systemctl cat of the service and the first lines that etcd logs',
 			kinds: ['tls-not-in-force'],
 		});
 	}
-	const notes = (0,plan_steps/* mergeSentences */.r2)(seen.flatMap(({ name, unchecked }) => unchecked.map((what) => (0,message/* ofMember */.mB)(name, `could not check ${what}`))));
+	const notes = (0,plan_steps/* mergeSentences */.r2)(results.flatMap(({ name, unchecked }) => unchecked.map((what) => (0,message/* ofMember */.mB)(name, `could not check ${what}`))));
 	for (const note of notes)
 		ci.info(note);
 	if (notes.length === 0)
@@ -822,4 +826,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { re
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');

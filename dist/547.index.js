@@ -263,7 +263,7 @@ const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/*
 	suggested: '',
 	check: () => undefined,
 });
-const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .connectProblems */ .Hl)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
+const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .connectProblems */ .Hl)(error).flatMap((problem) => problem.kind === 'host-key' && problem.verdict.kind === 'unknown' ? [problem] : []);
 const SHOW_FINGERPRINTS = (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`;
 const confirmKeys = async (keys, dialog) => {
 	dialog.print('These host keys are not known yet:');
@@ -469,6 +469,7 @@ const performAfterApproval = async (inputs, approval) => {
 	const planning = start({ ...inputs, desired: { ...requested, mode: 'plan' } }, log.first);
 	if (requested.operation !== 'deploy')
 		await (0,operations/* performOperation */.R)(planning, planning.inputs.desired);
+	// `planOrFinishDeploy` returns true if it has finished the deploy itself, because there was nothing to ask.
 	else if (await (await (0,lazy/* loadDeploy */.u)()).planOrFinishDeploy(planning, () => start(inputs, log.second)))
 		return;
 	const { plan, planDigest = '' } = planning.progress;
@@ -495,7 +496,7 @@ const performAfterApproval = async (inputs, approval) => {
 	});
 };
 const performRest = async (inputs, approval, earlier) => {
-	// The new run has its own position and plan.
+	// Carry over the results, but not the earlier run's current phase and plan.
 	const { at, plan, planDigest, recorded, ...results } = earlier;
 	const start = (next, ci) => {
 		const run = approval.start(next, ci);
@@ -855,12 +856,12 @@ const connectAndRun = async (commandLine, context) => {
 		fallbacks: { 'ssh-known-hosts': () => (0,inputs_source/* userKnownHosts */.ms)(env, inputs_source/* readTextFile */.Gu) },
 	});
 	(0,secrets/* secretTexts */.V)(source.read).forEach(keepSecret);
-	const parse = (known, keyring) => {
-		for (const warning of known.warnings)
+	const parse = (completed, keyring) => {
+		for (const warning of completed.warnings)
 			ci.warning(warning);
-		if (known.file && !known.cluster)
-			throw (0,table/* inputFailure */.vQ)(known.problems);
-		return (0,read/* readInputs */.Ko)(known.read, env, startedAt, { ...known, keyring, secrets: table/* GENERIC_WORDING */.h8 });
+		if (completed.file && !completed.cluster)
+			throw (0,table/* inputFailure */.vQ)(completed.problems);
+		return (0,read/* readInputs */.Ko)(completed.read, env, startedAt, { ...completed, keyring, secrets: table/* GENERIC_WORDING */.h8 });
 	};
 	const { inputs, log } = !(0,port/* isInCi */._F)(env)
 		? await (0,found_inputs.readWithFoundKeys)({ ...context, source, parse })
@@ -980,23 +981,23 @@ const parseKeyRecord = (text, env) => {
 const readKeyRecords = (env) => {
 	const root = (0,key_records/* keyRecordsDirectory */.N0)(env);
 	const names = (0,external_node_fs_.statSync)(root, { throwIfNoEntry: false })?.isDirectory() ? (0,external_node_fs_.readdirSync)(root) : [];
-	const written = names
+	const recordFiles = names
 		.map((name) => (0,external_node_path_.join)(root, name))
 		.filter((path) => path.endsWith('.json') && isPlainFile(path))
 		.toSorted((a, b) => (0,external_node_fs_.statSync)(b).mtimeMs - (0,external_node_fs_.statSync)(a).mtimeMs)
 		.map((path) => ({ path, record: parseKeyRecord((0,identities/* readFileIfExists */.QD)(path) ?? '', env) }));
-	const records = written.flatMap(({ record }) => record ?? []);
+	const records = recordFiles.flatMap(({ record }) => record ?? []);
 	const implicit = names
 		.filter((name) => !name.endsWith('.json') && !records.some(({ folder }) => folder === (0,external_node_path_.join)(root, name)))
 		.map((name) => {
 		const record = { hosts: [name], folder: (0,external_node_path_.join)(root, name), files: {} };
 		const lines = readSaved([record], 'ssh-known-hosts').flatMap(({ text }) => text.split('\n'));
-		const listed = lines.map((line) => line.split(' ')[0].replace('[', '').split(']')[0]);
-		return { ...record, hosts: [name, ...listed] };
+		const knownNames = lines.map((line) => line.split(' ')[0].replace('[', '').split(']')[0]);
+		return { ...record, hosts: [name, ...knownNames] };
 	});
 	return {
 		records: [...records, ...implicit],
-		damaged: written.flatMap(({ path, record }) => (record ? [] : path)),
+		damaged: recordFiles.flatMap(({ path, record }) => (record ? [] : path)),
 	};
 };
 const findKeyRecords = (addresses, caCert, env) => {
@@ -1036,8 +1037,8 @@ var ssh_route = __webpack_require__(61118);
 
 
 
-const newSearch = (known) => ({
-	...known,
+const newSearch = (fields) => ({
+	...fields,
 	values: {},
 	from: {},
 	logLineParts: [],
@@ -1084,7 +1085,7 @@ const findLoginForInit = async (read, keyFile, finder) => {
 };
 const findCertificates = (search, source) => {
 	const { readInput, isSet, records, values, env } = search;
-	const defaultNamedPaths = [];
+	const standardPaths = [];
 	const useFile = (input, file) => {
 		if (file === undefined)
 			return;
@@ -1092,17 +1093,17 @@ const findCertificates = (search, source) => {
 		search.from[input] = (0,ssh_config/* withTilde */.tQ)(file.path, env);
 		// A file name that the user chose does not show which input the file contains.
 		if ((0,external_node_path_.basename)(file.path) === key_records/* KEY_FILE_NAMES */._Q[input])
-			defaultNamedPaths.push(file.path);
+			standardPaths.push(file.path);
 		else
 			search.logLineParts.push(`${input} from ${(0,ssh_config/* withTilde */.tQ)(file.path, env)}`);
 	};
 	const candidates = (input) => (isSet(input) ? [] : readSaved(records, input));
 	const valueOf = (input) => values[input] ?? readInput(input);
-	const authorities = candidates('ca-cert');
-	if (new Set(authorities.map(({ text }) => text.trim())).size <= 1)
-		useFile('ca-cert', authorities[0]);
+	const caFiles = candidates('ca-cert');
+	if (new Set(caFiles.map(({ text }) => text.trim())).size <= 1)
+		useFile('ca-cert', caFiles[0]);
 	else {
-		const paths = authorities.map(({ path }) => (0,ssh_config/* withTilde */.tQ)(path, env)).join(', ');
+		const paths = caFiles.map(({ path }) => (0,ssh_config/* withTilde */.tQ)(path, env)).join(', ');
 		search.warnings.push(`init has left several CAs for these hosts, so none is used: ${paths}; set ca-cert`);
 	}
 	const lacksSigner = !isSet('ca-key') && readInput('ca-sign-command') === '';
@@ -1120,8 +1121,8 @@ const findCertificates = (search, source) => {
 		useFile('etcd-password', candidates('etcd-password')[0]);
 	if (readInput('users') !== '')
 		useFile('user-passwords', candidates('user-passwords')[0]);
-	for (const folder of new Set(defaultNamedPaths.map(external_node_path_.dirname))) {
-		const names = defaultNamedPaths.filter((path) => (0,external_node_path_.dirname)(path) === folder).map((path) => (0,external_node_path_.basename)(path));
+	for (const folder of new Set(standardPaths.map(external_node_path_.dirname))) {
+		const names = standardPaths.filter((path) => (0,external_node_path_.dirname)(path) === folder).map((path) => (0,external_node_path_.basename)(path));
 		search.logLineParts.push(`${names.join(', ')} in ${(0,ssh_config/* withTilde */.tQ)(folder, env)}`);
 	}
 	const defaultRecord = { hosts: [], folder: (0,external_node_path_.join)((0,key_records/* keyRecordsDirectory */.N0)(env), search.address), files: {} };
@@ -1156,7 +1157,7 @@ const findLogins = async (search) => {
 	// `init` omits the default user from the cluster file, but the saved key still belongs to that user.
 	const user = readInput('ssh-user') || (records[0]?.user === (0,table/* defaultOf */.HA)('ssh-user') ? records[0].user : '');
 	const route = await (0,ssh_route.findRoute)((name) => (name === 'ssh-user' ? user : readInput(name)), env);
-	// No route means no hosts or malformed inputs. In the second case, do not also report a missing key.
+	// The run has no hosts, or its inputs are malformed. A stub keyring then avoids a "missing key" error.
 	if (route === undefined)
 		return { keyring: readInput('hosts') === '' ? undefined : () => undefined, hops: [] };
 	Object.assign(search.values, route.overrides);
@@ -1168,13 +1169,13 @@ const findLogins = async (search) => {
 	return { keyring, hops: route.hops };
 };
 const logRoute = ({ logLineParts }, { hops, overrides }) => {
-	const changed = [
+	const applied = [
 		...(overrides.hosts ? ['logins'] : []),
 		...(overrides['ssh-jump'] ? [`jump host ${overrides['ssh-jump'].replaceAll('\n', ', ')}`] : []),
 		...(overrides['ssh-proxy-command'] ? ['ProxyCommand'] : []),
 	];
-	if (changed.length > 0)
-		logLineParts.push(`${changed.join(' and ')} of ${ssh_config/* SSH_CONFIG */.QR}`);
+	if (applied.length > 0)
+		logLineParts.push(`${applied.join(' and ')} of ${ssh_config/* SSH_CONFIG */.QR}`);
 	const ignored = [...new Set(hops.flatMap((hop) => hop.ignored))];
 	if (ignored.length > 0)
 		logLineParts.push(`ignoring in ${ssh_config/* SSH_CONFIG */.QR}: ${ignored.join(', ')}`);
@@ -1230,30 +1231,30 @@ const askPassphraseOfKeyInput = async ({ readInput, prompt, values }) => {
 const findHostKeys = (search, hops) => {
 	const { readInput, isSet, records, env } = search;
 	const given = (0,ssh/* cleanKnownHosts */.yw)(readInput('ssh-known-hosts'));
-	const [lines, searched, used] = [new Set(), new Set(), new Set()];
+	const [lines, searchedFiles, usedFiles] = [new Set(), new Set(), new Set()];
 	for (const hop of hops) {
-		const listed = (0,ssh_route/* hostKeyLines */.t)(hop, given, true);
+		const givenLines = (0,ssh_route/* hostKeyLines */.t)(hop, given, true);
 		if (hop.alias !== hop.target.host)
-			lines.add(listed);
-		if (listed !== '' || (isSet('ssh-known-hosts') && !hop.isJumpFromConfig))
+			lines.add(givenLines);
+		if (givenLines !== '' || (isSet('ssh-known-hosts') && !hop.isJumpFromConfig))
 			continue;
 		const savedPaths = savedPathsOf(records, 'ssh-known-hosts');
 		for (const path of [...savedPaths, ...hop.knownHostsFiles]) {
 			const text = isPlainFile(path) ? ((0,identities/* readFileIfExists */.QD)(path) ?? '') : '';
 			const matching = (0,ssh_route/* hostKeyLines */.t)(hop, text, savedPaths.includes(path));
 			if (text !== '' || !path.startsWith('/etc/'))
-				searched.add((0,ssh_config/* withTilde */.tQ)(path, env));
+				searchedFiles.add((0,ssh_config/* withTilde */.tQ)(path, env));
 			if (matching !== '' && !lines.has(matching))
-				used.add((0,ssh_config/* withTilde */.tQ)(path, env));
+				usedFiles.add((0,ssh_config/* withTilde */.tQ)(path, env));
 			for (const line of [matching, ...revocationsIn(text)])
 				lines.add(line);
 		}
 	}
 	search.values['ssh-known-hosts'] = [given, ...lines].filter((text) => text !== '').join('\n');
-	if (searched.size > 0 && !isSet('ssh-known-hosts'))
-		search.from['ssh-known-hosts'] = `looked for in ${[...searched].join(', ')}`;
-	if (used.size > 0)
-		search.logLineParts.push(`host keys of ${[...used].join(', ')}`);
+	if (searchedFiles.size > 0 && !isSet('ssh-known-hosts'))
+		search.from['ssh-known-hosts'] = `looked for in ${[...searchedFiles].join(', ')}`;
+	if (usedFiles.size > 0)
+		search.logLineParts.push(`host keys of ${[...usedFiles].join(', ')}`);
 };
 const revocationsIn = (text) => text
 	.split('\n')
@@ -1405,9 +1406,9 @@ const USABLE_TYPE = /^(?:ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp\d{3})$/;
 const OPENSSH_MAGIC = 'openssh-key-v1\0';
 const parsePublicKey = (text = '') => {
 	const [type, encoded = ''] = text.trim().split(' ');
-	const listed = Buffer.from(encoded, 'base64');
-	if (type !== '' && (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .keyTypeOf */ .zj)(listed) === type)
-		return listed;
+	const blob = Buffer.from(encoded, 'base64');
+	if (type !== '' && (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .keyTypeOf */ .zj)(blob) === type)
+		return blob;
 	const bytes = Buffer.from(text.split('-----')[2] ?? '', 'base64');
 	if (bytes.toString('latin1', 0, OPENSSH_MAGIC.length) !== OPENSSH_MAGIC)
 		return undefined;
@@ -1454,22 +1455,22 @@ const makeIdentityFinder = (options) => {
 			locations.defaultFiles.map(fileAt),
 		];
 		// An encrypted PEM file also hides its public key, so it must be unlocked before it can be offered.
-		const hasOthers = agent.identities.length > 0 || [...configuredFiles, ...defaultFiles].some(({ publicKey }) => publicKey);
-		for (const file of hasOthers ? configuredFiles : [...configuredFiles, ...defaultFiles])
+		const hasPublicKey = agent.identities.length > 0 || [...configuredFiles, ...defaultFiles].some(({ publicKey }) => publicKey);
+		for (const file of hasPublicKey ? configuredFiles : [...configuredFiles, ...defaultFiles])
 			if (!file.publicKey)
 				await file.unlock?.();
 		const certificates = [
 			...locations.certificates,
 			...[...configuredFiles, ...defaultFiles].map(({ path }) => readFileIfExists(`${path}-cert.pub`) ?? ''),
 		].flatMap((text) => (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .readSshCertificate */ .e)(text) ?? []);
-		const offer = () => arrangeKeys({
+		const arrange = () => arrangeKeys({
 			configuredFiles,
 			defaultFiles,
 			agent,
 			certificates,
 			identitiesOnly: locations.identitiesOnly,
 		});
-		return { ...offer(), current: () => offer().forHost };
+		return { ...arrange(), current: () => arrange().forHost };
 	};
 };
 const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, queuePrompt) => {
@@ -1484,9 +1485,9 @@ const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, queuePrompt)
 	}
 	if (text === undefined)
 		return file;
-	const plain = (0,_ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__/* .checkPrivateKey */ .f)(text);
-	const isEncrypted = !plain.ok && plain.kind === 'needs-passphrase';
-	const check = isEncrypted && passphrase !== '' ? (0,_ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__/* .checkPrivateKey */ .f)(text, passphrase) : plain;
+	const firstCheck = (0,_ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__/* .checkPrivateKey */ .f)(text);
+	const isEncrypted = !firstCheck.ok && firstCheck.kind === 'needs-passphrase';
+	const check = isEncrypted && passphrase !== '' ? (0,_ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__/* .checkPrivateKey */ .f)(text, passphrase) : firstCheck;
 	if (check.ok)
 		return { ...file, key: check.key, publicKey: check.key.key.getPublicSSH() };
 	if (!isEncrypted)
@@ -1495,15 +1496,15 @@ const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, queuePrompt)
 	if (prompt === undefined)
 		return file;
 	const encrypted = text;
-	let asking;
-	file.unlock = () => (asking ??= queuePrompt(async () => {
-		const opened = await askPassphraseOf(prompt, file.name, encrypted);
+	let unlocking;
+	file.unlock = () => (unlocking ??= queuePrompt(async () => {
+		const unlocked = await askPassphraseOf(prompt, file.name, encrypted);
 		file.unlock = undefined;
-		if (opened === undefined)
+		if (unlocked === undefined)
 			return;
-		keepSecret(opened.passphrase);
-		file.key = opened.key;
-		file.publicKey = opened.key.key.getPublicSSH();
+		keepSecret(unlocked.passphrase);
+		file.key = unlocked.key;
+		file.publicKey = unlocked.key.key.getPublicSSH();
 	}));
 	return file;
 };
@@ -1521,9 +1522,9 @@ const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, ident
 			return inAgent;
 		return [{ publicKey, sign: () => Promise.reject(new _ssh_keyring_js__WEBPACK_IMPORTED_MODULE_4__/* .KeyLocked */ .S(unlock)) }];
 	};
-	const needsPrompt = (file) => Number(!file.key && agentKeysFor(file).length === 0);
+	const promptRank = (file) => Number(!file.key && agentKeysFor(file).length === 0);
 	const offersOf = (files) => files
-		.toSorted((a, b) => needsPrompt(a) - needsPrompt(b))
+		.toSorted((a, b) => promptRank(a) - promptRank(b))
 		.flatMap((file) => identitiesOf(file).map((identity) => ({ identity, location: file.name })));
 	const offers = [
 		...offersOf(configuredFiles),
@@ -1541,22 +1542,25 @@ const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, ident
 		.filter(({ identity }, at, all) => all.findIndex((one) => blobOf(one.identity).equals(blobOf(identity))) === at);
 	const identities = distinct.map(({ identity }) => identity);
 	const locations = [...new Set(distinct.map(({ location }) => location))];
-	const unused = [...configuredFiles, ...defaultFiles].filter((file) => identitiesOf(file).length === 0);
-	const missing = unused.filter(({ problem }) => problem === undefined).map(({ name }) => name);
+	const keylessFiles = [...configuredFiles, ...defaultFiles].filter((file) => identitiesOf(file).length === 0);
+	const missingFiles = keylessFiles.filter(({ problem }) => problem === undefined).map(({ name }) => name);
 	const problems = [
-		...unused.flatMap(({ name, problem }) => (problem === undefined ? [] : `${name} ${problem}`)),
+		...keylessFiles.flatMap(({ name, problem }) => (problem === undefined ? [] : `${name} ${problem}`)),
 		...certificates.flatMap((certificate) => isValid(certificate) ? [] : `a certificate ${(0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .whySshCertificateUnusable */ .dt)(certificate, new Date())}`),
 		...(agent.problem === undefined ? [] : [agent.problem]),
 	];
-	const missingReasons = [...problems, ...(missing.length > 0 ? [`there is no ${missing.join(', ')}`] : [])];
-	const tried = locations.length > 0 ? `the server rejected the keys from ${locations.join(', ')}` : 'no key is left';
-	const likely = identities[0]?.certificate ? undefined : configuredFiles.find(({ key }) => key)?.key;
+	const missingReasons = [
+		...problems,
+		...(missingFiles.length > 0 ? [`there is no ${missingFiles.join(', ')}`] : []),
+	];
+	const outcome = locations.length > 0 ? `the server rejected the keys from ${locations.join(', ')}` : 'no key is left';
+	const likelyKey = identities[0]?.certificate ? undefined : configuredFiles.find(({ key }) => key)?.key;
 	const forHost = {
 		identities,
-		preferredKey: likely,
-		keySummary: [tried, ...missingReasons].join('; '),
+		preferredKey: likelyKey,
+		keySummary: [outcome, ...missingReasons].join('; '),
 	};
-	const unusable = unused.flatMap((file) => configuredFiles.includes(file) && file.problem ? `${file.name} ${file.problem}` : []);
+	const unusable = keylessFiles.flatMap((file) => configuredFiles.includes(file) && file.problem ? `${file.name} ${file.problem}` : []);
 	return { forHost, locations, missingReasons, unusable };
 };
 
@@ -1775,7 +1779,7 @@ const findRoute = async (read, env) => {
 	const isAsWritten = (login, { target }) => target.host === login.host &&
 		target.user === (login.user ?? user.value ?? (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_5__/* .defaultOf */ .HA)('ssh-user')) &&
 		target.port === (login.port ?? port.value ?? Number((0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_5__/* .defaultOf */ .HA)('ssh-port')));
-	const areAsWritten = (written, hops) => written.length === hops.length && written.every((login, at) => isAsWritten(login, hops[at]));
+	const areAsWritten = (logins, hops) => logins.length === hops.length && logins.every((login, at) => isAsWritten(login, hops[at]));
 	const overrides = {
 		...(!areAsWritten(logins, hosts) && {
 			hosts: replaceItems(read('hosts'), lines.values.map(({ text }, at) => withLogin(text, hosts[at].target))),
@@ -1849,8 +1853,8 @@ const resolveProxyChain = async (hosts, env, depth) => {
 			isJumpFromConfig: true,
 		};
 	}));
-	const before = await resolveProxyChain(jumps.slice(0, 1), env, depth + 1);
-	return { jumps: [...before.jumps, ...jumps], command: before.command };
+	const upstream = await resolveProxyChain(jumps.slice(0, 1), env, depth + 1);
+	return { jumps: [...upstream.jumps, ...jumps], command: upstream.command };
 };
 const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 	const { target, hostKeyAlias, alias } = hop;
@@ -1870,4 +1874,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -431,4 +431,4 @@ function wrapAnsi(string, columns, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -556,15 +556,15 @@ const observeCluster = (hosts) => {
 		const timedOut = !status.ok && isUnexplainedTimeout(status.reason) && { statusTimedOut: true };
 		return failed?.ok === false ? [{ member, reason: failed.reason, ...timedOut }] : [];
 	});
-	const answered = replies.flatMap(({ member, answer }) => (answer.ok ? [{ member, ...answer.value }] : []));
-	const ids = answered.map(({ clusterId }) => clusterId);
+	const lists = replies.flatMap(({ member, answer }) => (answer.ok ? [{ member, ...answer.value }] : []));
+	const ids = lists.map(({ clusterId }) => clusterId);
 	const votes = (id) => ids.filter((other) => other === id).length;
 	// The first in the order of `hosts` wins a tie.
 	const clusterId = ids.reduce((best, id) => (best === undefined || votes(id) > votes(best) ? id : best), undefined);
-	const reply = (0,raft_members/* mostCompleteList */.ds)(answered.filter((candidate) => candidate.clusterId === clusterId));
+	const reply = (0,raft_members/* mostCompleteList */.ds)(lists.filter((candidate) => candidate.clusterId === clusterId));
 	if (!reply)
 		return { cluster: undefined, silent, serving: [] };
-	const elsewhere = answered
+	const elsewhere = lists
 		.filter((candidate) => candidate.clusterId !== clusterId)
 		.map(({ member, clusterId: other }) => ({ member, clusterId: other }));
 	const withStatus = replies.flatMap(({ seen, answer, status }) => status.ok ? [{ seen, answer, status: status.value }] : []);
@@ -574,8 +574,7 @@ const observeCluster = (hosts) => {
 		clusterId: reply.clusterId,
 		members: reply.members,
 		...(elsewhere.length > 0 ? { elsewhere } : {}),
-		// An empty list would suggest that all members are down, but authentication may just have refused the
-		// call.
+		// Omitted if empty: that would suggest that all members are down, but etcd may only have denied the call.
 		...(statuses.length > 0 ? { statuses } : {}),
 		...(alarms.length > 0 ? { alarms } : {}),
 	};
@@ -589,8 +588,8 @@ const observeMembersOutsideHosts = async (hosts, { cluster, serving }) => {
 		return results.some((result) => result !== undefined && observe_query/* STATUS */.XQ.parse(result, clientUrl).ok);
 	};
 	const others = (cluster?.members ?? []).filter((row) => row.clientUrls.length > 0 && !hosts.some((seen) => (0,observe_links/* isHostOf */.UC)(seen, row)));
-	const found = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])));
-	return found.flat();
+	const respondingIds = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])));
+	return respondingIds.flat();
 };
 const observeData = async (members) => {
 	const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]));
@@ -665,7 +664,7 @@ const observeClusterVersion = async (hosts, cluster, metrics) => {
 	const fromDatabase = ({ site }) => (0,host_data/* readMemberRows */.eb)(site, 'quick').then((pages) => `${(0,snapshot_file/* minorOfDatabase */.u$)(pages)}.0`, () => '');
 	const withData = hosts.filter(({ host, site }) => host.hasMemberData && (0,discovered/* hasLayout */.Dn)(site));
 	const reported = newestAgreed(metrics.map((one) => one?.clusterVersion ?? ''));
-	const doAllHaveData = cluster?.members.every((row) => row.name === '' || withData.some((seen) => (0,observe_links/* isHostOf */.UC)(seen, row)));
+	const doAllHaveData = cluster?.members.every((row) => row.name === '' || withData.some((observed) => (0,observe_links/* isHostOf */.UC)(observed, row)));
 	return reported ?? (doAllHaveData ? undefined : newestAgreed(await Promise.all(withData.map(fromDatabase))));
 };
 const newestAgreed = (versions) => versions.filter(version/* isAgreedVersion */.tJ).sort(version/* compareMinors */.I2).at(-1);
@@ -722,10 +721,10 @@ const observeUnresolvedNames = async (desired, hosts, cluster) => {
 	// `hosts` has the URLs at which members answer now, instead of the requested ones.
 	const staying = desired.members.flatMap((member) => hosts.filter((seen) => seen.member.name === member.name).map((seen) => ({ ...seen, member })));
 	const changing = staying.filter((seen) => isNewOrMoving(seen, cluster));
-	const peers = changing.map(({ member }) => (0,cluster_addresses/* peerAddressOf */.uN)(member));
+	const peerAddresses = changing.map(({ member }) => (0,cluster_addresses/* peerAddressOf */.uN)(member));
 	const lookups = staying.map((seen) => {
-		const own = changing.includes(seen) ? [(0,cluster_addresses/* applyDetours */.LA)(seen.site.detours, seen.member.address)] : [];
-		return findUnresolvedNames(seen.site, [...new Set([...peers, ...own])].filter((name) => !(0,cluster_member/* isIpAddress */.oX)(name)));
+		const ownAddress = changing.includes(seen) ? [(0,cluster_addresses/* applyDetours */.LA)(seen.site.detours, seen.member.address)] : [];
+		return findUnresolvedNames(seen.site, [...new Set([...peerAddresses, ...ownAddress])].filter((name) => !(0,cluster_member/* isIpAddress */.oX)(name)));
 	});
 	return (await Promise.all(lookups)).flat();
 };
@@ -761,7 +760,7 @@ var offline_data = __webpack_require__(21356);
 // EXTERNAL MODULE: ./src/observe/raft-members.ts
 var observe_raft_members = __webpack_require__(87503);
 // EXTERNAL MODULE: ./src/observe/users.ts
-var observe_users = __webpack_require__(88512);
+var users = __webpack_require__(88512);
 // EXTERNAL MODULE: ./src/cluster/keys/v2-keys.ts
 var keys_v2_keys = __webpack_require__(14652);
 // EXTERNAL MODULE: ./src/text.ts
@@ -836,18 +835,18 @@ const observeV2Keys = async (desired, hosts, cluster) => {
 	const answer = target && (await listV2Keys(target.site, target.member.clientUrl));
 	const isServed = answer !== undefined && (answer.ok || !answer.reason.includes(NOT_SERVED));
 	const enabled = members.filter(({ isEnabled, isUncertain }) => isEnabled || (isUncertain && isServed));
-	const known = {
+	const apiFacts = {
 		enabledOn: enabled.map(({ member }) => member.name),
 		...(enabled.some(({ usesDatabase }) => usesDatabase) && { areInDatabase: true }),
 	};
 	if (answer?.ok)
-		return { ...known, listed: answer.value };
+		return { ...apiFacts, listed: answer.value };
 	const stored = members
 		.flatMap(({ raftSnapshot }) => (raftSnapshot ? (0,v2_keys/* tallyStoredV2Keys */.Y6)(raftSnapshot) : []))
 		.find(({ keys }) => keys > 0);
 	if (enabled.length === 0)
-		return stored && { ...known, stored };
-	return { ...known, ...(answer && { error: answer.reason }), ...(stored && { stored }) };
+		return stored && { ...apiFacts, stored };
+	return { ...apiFacts, ...(answer && { error: answer.reason }), ...(stored && { stored }) };
 };
 
 ;// CONCATENATED MODULE: ./src/observe/observe.ts
@@ -880,7 +879,7 @@ const observeV2Keys = async (desired, hosts, cluster) => {
 
 
 const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
-	// Without `version`, a partial downgrade is undone, to the version of the members that it has not reached.
+	// Without `version`, a deploy undoes a partial downgrade: the target is what the remaining members run.
 	const versionsWithMarker = hosts
 		.filter(({ host }) => host.downgradeNote)
 		.map((seen) => memberVersion(seen, cluster));
@@ -894,7 +893,7 @@ const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
 	const isDown = ({ member }) => cluster?.statuses?.some((status) => status.member === member.name) === false;
 	// A member that failed to start on 3.6 has the new binary, but still the database of 3.5.
 	const withDatabaseOf35 = hosts.filter((seen) => seen.host.hasMemberData && on35.length > 0 && (on35.includes(seen) || isDown(seen)));
-	const [authentications, keys, v2Checks, rows] = await Promise.all([
+	const [authentications, keys, v2Checks, memberLists] = await Promise.all([
 		Promise.all(on34.map((seen) => isAuthenticationOn(seen))),
 		v2Keys,
 		Promise.all(on35.map((seen) => runV2Check(seen))),
@@ -910,7 +909,7 @@ const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
 	return {
 		...(authentication === undefined ? {} : { authentication }),
 		...(v2.length === 0 ? {} : { v2 }),
-		...(rows.length === 0 ? {} : { rows }),
+		...(memberLists.length === 0 ? {} : { rows: memberLists }),
 	};
 };
 const memberVersion = ({ member, host }, cluster) => cluster?.statuses?.find((status) => status.member === member.name)?.version ??
@@ -984,8 +983,8 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 	const pendingV2Keys = observeV2Keys(desired, hosts, reported);
 	const metrics = Promise.all(hosts.map((seen) => (isActive(seen) ? seen.metrics : undefined)));
 	const pendingVersion = metrics.then((read) => observeClusterVersion(hosts, reported, read));
-	const users = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) => (0,observe_users/* observeUnmanagedUsers */.JF)(desired, { hosts, serving, metrics: read, cluster: reported, clusterVersion }));
-	const [networks, unresolvedNames, { data }, answering, refused, upgrade, links, handshake, exitReasons, reportedPeers, raftMembers,] = await Promise.all([
+	const pendingUsers = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) => (0,users/* observeUnmanagedUsers */.JF)(desired, { hosts, serving, metrics: read, cluster: reported, clusterVersion }));
+	const [networks, unresolvedNames, { data }, answering, accessRefusals, upgrade, links, handshakes, exitReasons, reportedPeers, raftMembers,] = await Promise.all([
 		observeNetworks(desired, hosts, reported),
 		observeUnresolvedNames(desired, hosts, reported),
 		pendingData,
@@ -1014,7 +1013,7 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 	return {
 		hosts: hosts.map(({ host }, index) => ({
 			...host,
-			...(handshake[index] ? { handshake: handshake[index] } : {}),
+			...(handshakes[index] ? { handshake: handshakes[index] } : {}),
 			...exitReasons[index],
 			...(peers[index] ? { peers: peers[index] } : {}),
 			...(raftMembers[index] ? { raftMembers: raftMembers[index] } : {}),
@@ -1024,9 +1023,9 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 		cluster,
 		...(clusterVersion && { clusterVersion }),
 		...(silent.length > 0 ? { silent } : {}),
-		...(refused.length > 0 ? { refused } : {}),
+		...(accessRefusals.length > 0 ? { refused: accessRefusals } : {}),
 		...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true }),
-		...(await users),
+		...(await pendingUsers),
 		...(networks && { networks }),
 		...(unresolvedNames.length > 0 && { unresolvedNames }),
 		...(upgrade === undefined ? {} : { upgrade }),
@@ -1124,10 +1123,11 @@ const readOfflineData = async (seen, hosts) => {
 	if (identity === undefined)
 		return [];
 	const lastEntry = (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .lastWalEntry */ .R0)(excerpts.end);
-	const last = lastEntry ?? host.raftSnapshot;
+	const lastPosition = lastEntry ?? host.raftSnapshot;
 	const applied = (0,_etcd_storage_commit_mark_js__WEBPACK_IMPORTED_MODULE_0__/* .appliedIndex */ ._b)(excerpts.database);
 	// A snapshot from the leader advances the log without adding an entry.
-	const isAhead = lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0);
+	const isAppliedBeyondLog = lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0);
+	// `perhaps` lists the members whose membership the database leaves uncertain.
 	const { members, perhaps } = (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .knownMembers */ .ZR)(excerpts.database, identity.memberId, newerPeerUrls(seen, excerpts));
 	// The ID identifies a member on one of our hosts even if its address or port is about to change.
 	const outsideHosts = [...members, ...perhaps].filter(({ id, peerUrls }) => !hosts.some(({ host, member }) => host.dataOf?.memberId === id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)({ peerUrls }, member.peerUrl)));
@@ -1139,8 +1139,8 @@ const readOfflineData = async (seen, hosts) => {
 			members,
 			...(excerpts.published.length === 0 ? {} : { published: excerpts.published }),
 			...(perhaps.length === 0 ? {} : { perhaps }),
-			...(last === undefined ? {} : { last }),
-			...(isAhead && { appliedBeyondLog: String(applied) }),
+			...(lastPosition === undefined ? {} : { last: lastPosition }),
+			...(isAppliedBeyondLog && { appliedBeyondLog: String(applied) }),
 			...(revision === undefined ? {} : { revision }),
 			...(answering.length === 0 ? {} : { answering }),
 		},
@@ -1260,10 +1260,10 @@ const sharesKeyWithOthers = ({ leaf }, others) => others.flatMap(keyPairsOf).som
 const requestedChanges = (desired, pair, others) => {
 	const request = renewalRequestFor(desired, pair);
 	const key = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-key') ? pair.leaf.key : request.key;
-	const wantsOwn = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'per-member';
+	const wantsUniqueKey = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'per-member';
 	return [
 		...(0,_pki_review_js__WEBPACK_IMPORTED_MODULE_3__/* .differencesFromRequest */ .w3)({ ...pair.leaf, key }, request),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(wantsOwn && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(wantsUniqueKey && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
 	];
 };
 const whyPairNotReplaceable = ({ certificate, key, leaf }, host) => {
@@ -1321,7 +1321,7 @@ const keyWarnings = (desired, host, pair, isSharedAfter) => {
 	const { path, mode } = pair.key;
 	const wantsShared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'shared';
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(/[4-7]$/.test(mode), `${path} has mode 0${mode}, which lets every user read it; change that${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .orOwnLayout */ .o4)(host)}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(/[4-7]$/.test(mode), `${path} has mode 0${mode}, which lets every user read it; change that${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .orMigrateAdvice */ .Rc)(host)}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isSharedAfter && !wantsShared, `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
 	];
@@ -1334,29 +1334,29 @@ const decidePairRenewal = (desired, pair, { host, others, now }) => {
 	const obstacle = reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, requested.length > 0);
 	const renews = reasons.length > 0 && obstacle === undefined;
 	const warnings = keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others));
-	const kept = { pairs: [], renew: [], findings: [], warnings };
+	const noRenewal = { pairs: [], renew: [], findings: [], warnings };
 	if (renews)
-		return { ...kept, pairs: [{ ...pair, request: renewalRequestFor(desired, pair) }], renew: reasons };
+		return { ...noRenewal, pairs: [{ ...pair, request: renewalRequestFor(desired, pair) }], renew: reasons };
 	if (obstacle === undefined)
-		return kept;
+		return noRenewal;
 	const problem = `${reasons.join('; ')}, and is not renewed, because ${obstacle.why}`;
 	return requested.length === 0 || obstacle.needsOtherRun
-		? { ...kept, warnings: [`${problem}; ${obstacle.next}`, ...warnings] }
-		: { ...kept, findings: [{ kind: 'adopted-pair-not-renewable', problem, next: obstacle.next }] };
+		? { ...noRenewal, warnings: [`${problem}; ${obstacle.next}`, ...warnings] }
+		: { ...noRenewal, findings: [{ kind: 'adopted-pair-not-renewable', problem, next: obstacle.next }] };
 };
 const adoptedRenewal = (desired, host, hosts, now) => {
 	const others = hosts.filter(({ member, hasMemberData }) => member !== host.member && hasMemberData);
-	const decided = keyPairsOf(host).map((pair) => decidePairRenewal(desired, pair, { host, others, now }));
-	const pairs = decided.flatMap((one) => one.pairs);
-	const findings = new Map(decided.flatMap((one) => one.findings).map((one) => [one.problem, one]));
+	const decisions = keyPairsOf(host).map((pair) => decidePairRenewal(desired, pair, { host, others, now }));
+	const pairs = decisions.flatMap((one) => one.pairs);
+	const findings = new Map(decisions.flatMap((one) => one.findings).map((one) => [one.problem, one]));
 	const renewed = pairs.map(({ certificate }) => certificate.path);
 	const reissued = (0,_certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_5__/* .reviewReissuedCas */ .ib)(desired, host, renewed, now);
 	return {
 		pairs,
-		renew: [...new Set(decided.flatMap((one) => one.renew))],
+		renew: [...new Set(decisions.flatMap((one) => one.renew))],
 		findings: [...unrelatedCaFindings(desired, host), ...reissued.findings, ...findings.values()],
 		notes: (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(pairs.length > 0 && host.foreignEtcd.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
-		warnings: [...new Set(decided.flatMap((one) => one.warnings)), ...reissued.warnings],
+		warnings: [...new Set(decisions.flatMap((one) => one.warnings)), ...reissued.warnings],
 	};
 };
 
@@ -1418,14 +1418,14 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 const planDropIns = (desired, member, host, runningVersion) => {
 	const { layout, release, etcd } = desired;
 	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(host);
-	const present = {
+	const common = {
 		folder: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
 		runs: runningVersion,
-		orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .orOwnLayout */ .o4)(host),
+		orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .orMigrateAdvice */ .Rc)(host),
 	};
 	const metricsUrls = () => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value;
 	const requested = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, {
-		...present,
+		...common,
 		version: release.version,
 		program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
 		args: etcd.args,
@@ -1434,7 +1434,7 @@ const planDropIns = (desired, member, host, runningVersion) => {
 		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'metrics-urls') ? metricsUrls() : undefined,
 		localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
 	});
-	return { requested, baseline: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, { ...present, version: runningVersion }) };
+	return { requested, baseline: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, { ...common, version: runningVersion }) };
 };
 const dropInFingerprint = ({ changes, findings, program }) => JSON.stringify([changes, findings, program]);
 const inputsAskForNewDropIn = (desired, { requested, baseline }) => dropInFingerprint(requested) !== dropInFingerprint(baseline) ||
@@ -1486,10 +1486,10 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 	const keepsRelease = version === release.version && host.binaries.etcd?.version === version;
 	const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested;
 	const parts = restartParts(desired, host, version, dropIn);
-	const relisted = moved.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE);
-	if (relisted.length > 0)
-		parts.set('address', relisted);
-	const pending = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
+	const addressReasons = moved.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE);
+	if (addressReasons.length > 0)
+		parts.set('address', addressReasons);
+	const restartBlockers = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
 	const remarks = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .dropInRemarks */ .q0)(host, version, dropIn ? undefined : baseline);
 	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_14__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
 	const isActive = host.service.activeState === 'active';
@@ -1521,13 +1521,13 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .layoutFindings */ .BE)(desired, host),
 			...renewal.findings,
 			...(dropIn?.findings ?? []),
-			...(parts.size > 0 ? pending : []),
+			...(parts.size > 0 ? restartBlockers : []),
 		],
 		unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
 		override: { flags: requested.flags, config: dropIn?.files?.config },
 		rewritesUnit: parts.has('unit'),
 		warnings: [
-			...pending.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
+			...restartBlockers.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
 			...remarks.warnings,
 			...renewal.warnings,
 			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(desired.members.length === 1 &&
@@ -1583,11 +1583,11 @@ const flagsForPeers = ({ peerUrl, address }, host) => {
 		return undefined;
 	const listening = settings.urls('listen-peer-urls');
 	// etcd listens only at IP addresses.
-	const own = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isIpAddress */ .oX)(address) ? peerUrl : (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .originOf */ .yv)(new URL(peerUrl), '0.0.0.0');
-	const isOpen = listening.some((url) => url === own || url.includes('//0.0.0.0:') || url.includes('//[::]:'));
+	const listenUrl = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isIpAddress */ .oX)(address) ? peerUrl : (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .originOf */ .yv)(new URL(peerUrl), '0.0.0.0');
+	const isOpen = listening.some((url) => url === listenUrl || url.includes('//0.0.0.0:') || url.includes('//[::]:'));
 	return [
 		{ name: 'initial-advertise-peer-urls', value: peerUrl },
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!isOpen, { name: 'listen-peer-urls', value: own }),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!isOpen, { name: 'listen-peer-urls', value: listenUrl }),
 	];
 };
 const isClosedToPeers = (members, observed) => members.length === 1 && members.every((member) => flagsForPeers(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w4)(observed, member)));
@@ -1707,7 +1707,7 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
 			kind: 'adopted-without-unit',
 			about,
 			problem,
-			...(!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .allFitOwnLayout */ .Xg)(observed.hosts)
+			...(!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .allCanGetOurLayout */ .gW)(observed.hosts)
 				? { next: 'correct its address in hosts, or restore its unit' }
 				: {
 					next: 'correct its address in hosts, or restore its unit; to change an address, first deploy with the old one and layout set to own',
@@ -1779,11 +1779,11 @@ const newMemberFindings = (desired, observed, member, { expectsFiles } = { expec
 		...conflictingEtcdFindings(desired, member, host),
 		...(0,_other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__/* .sharedDirectoryFindings */ .LF)(desired, host, 'ours'),
 		...(expectsFiles ? [] : contentFindings(desired, host)),
-		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkHost */ .RC)({ desired, observed, host, tasks: bootstrapWork(desired, host) }),
+		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkHost */ .RC)({ desired, observed, host, tasks: bootstrapTasks(desired, host) }),
 		...(desired.layout.adopted ? [] : (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentFindings */ .c9)(desired, member, host)),
 	]);
 };
-const bootstrapWork = (desired, host) => new Set(['bootstrap', ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)((0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .releaseDifferences */ .mR)(desired, host).length > 0, 'install')]);
+const bootstrapTasks = (desired, host) => new Set(['bootstrap', ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)((0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .releaseDifferences */ .mR)(desired, host).length > 0, 'install')]);
 const conflictingEtcdFindings = (desired, member, host) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .runningOtherEtcds */ .T1)(desired, member, host)
 	.filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .conflictsWithMember */ ._r)
 	.map(({ clause, next }) => ({ kind: 'other-etcd', problem: clause, next }));
@@ -1881,7 +1881,7 @@ const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 			desired,
 			observed,
 			firstStarts: hosts,
-			skipsVerdict: false,
+			skipsVerify: false,
 		}),
 		summary: `${verb} ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__/* .describeCluster */ .K$)(desired)}`,
 		units: hosts.map(({ member, host }) => ({
@@ -1994,15 +1994,15 @@ const classifyHost = (desired, observed, member) => {
 	}
 	// Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
 	const { cluster } = observed;
-	const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .findListedMember */ .TB)(cluster, member.peerUrl);
-	const lostLog = hasLeft ? undefined : describeLostLog(desired, member, host);
+	const wasRemoved = hasRetiredUnit(host) && cluster !== undefined && !(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	const lostLog = wasRemoved ? undefined : describeLostLog(desired, member, host);
 	if (lostLog !== undefined)
 		return evidence('lost', lostLog);
-	const etcd = (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .runningOtherEtcds */ .T1)(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r) ??
-		(hasLeft ? undefined : serviceWithDataElsewhere(desired, member, host, hasOurMarker)) ??
+	const otherEtcd = (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .runningOtherEtcds */ .T1)(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r) ??
+		(wasRemoved ? undefined : serviceWithDataElsewhere(desired, member, host, hasOurMarker)) ??
 		unexplainedListener(desired, observed, member, host, hasOurMarker);
-	if (etcd !== undefined)
-		return { ...evidence('foreign', etcd.clause, etcd.next), advice: etcd.advice };
+	if (otherEtcd !== undefined)
+		return { ...evidence('foreign', otherEtcd.clause, otherEtcd.next), advice: otherEtcd.advice };
 	if (hasOurMarker)
 		return evidence('marked', 'was prepared for this bootstrap and holds no data');
 	return evidence('bare', `holds no data in ${dataDir}`);
@@ -2052,10 +2052,10 @@ const stoppedEtcdEvidence = (desired, observed, member, findOthers = _other_etcd
 };
 const unexplainedListener = ({ etcd }, { links }, { name, peerUrl }, host, hasOurMarker) => {
 	const link = links.find(({ to, outcome }) => to === name && outcome === 'reached');
-	const explained = host.process !== undefined || host.listeners.some(({ port }) => port === etcd.peerPort);
+	const hasListener = host.process !== undefined || host.listeners.some(({ port }) => port === etcd.peerPort);
 	// Between two attempts of a member that keeps failing, the port opens and closes during the observation.
 	const restarting = hasOurMarker && host.service.activeState === 'activating';
-	if (link === undefined || explained || restarting)
+	if (link === undefined || hasListener || restarting)
 		return undefined;
 	return {
 		clause: `runs no etcd, but ${peerUrl} answers (asked from ${link.from})`,
@@ -2164,17 +2164,17 @@ const nextNameStep = (request, { hosts, cluster }) => {
 	const subject = admittedSubject(request, members, isAdmitted);
 	if (subject === undefined)
 		return undefined;
-	const waiting = { ...request, certificates: { ...request.certificates, subject } };
-	return { kind: 'admit', desired: withAllowedNames(waiting, allowedMeanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))) };
+	const withOldSubject = { ...request, certificates: { ...request.certificates, subject } };
+	return { kind: 'admit', desired: withAllowedNames(withOldSubject, allowedMeanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))) };
 };
 const admittedSubject = ({ certificates }, members, isAdmitted) => {
-	const present = members
+	const subjects = members
 		.flatMap(({ files }) => files.peerCertificate ?? [])
 		.filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(text, ca.text)))
 		.map((file) => (0,_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(file) ?? [])
 		.filter((subject) => isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .checkSubject */ .jj)(subject).length === 0);
-	if (present[0])
-		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .mostCommon */ .fA)(present, present[0]);
+	if (subjects[0])
+		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .mostCommon */ .fA)(subjects, subjects[0]);
 	const areAllLimited = members.length > 1 && members.every((host) => allowedNamesOn(host).length > 0);
 	const name = areAllLimited ? allowedNamesOn(members[0])[0]?.split(',').find(isAdmitted) : undefined;
 	const others = certificates.subject.filter(([attribute]) => attribute !== 'CN');
@@ -2184,7 +2184,7 @@ const explainNameStep = (plan, { kind }, request) => {
 	if (plan.kind === 'blocked')
 		return plan;
 	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(request.certificates.subject));
-	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_11__/* .hasNoOwnWork */ .ts)(plan)) {
+	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_11__/* .onlyCleansUp */ ._E)(plan)) {
 		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz} that is not in their units`;
 		const next = 'remove that setting (see systemctl cat of the service), or keep the present common name';
 		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(NAMES_REFUSED, {
@@ -2216,7 +2216,7 @@ const peerNameFindings = (desired, { hosts }) => {
 	if (desired.layouts)
 		return adoptedPeerNameFindings(desired, hostsOfMembers(hosts));
 	const [allowed, name] = [requestedAllowedNames(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject)];
-	const isLeftToUs = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
+	const isFlagUnset = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
 	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .canBeAllowed */ .SU)(name) && !/\s/.test(name);
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name), {
@@ -2225,7 +2225,7 @@ const peerNameFindings = (desired, { hosts }) => {
 			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
 			...(canBeWritten ? adviceToAllow(desired, name) : adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT)),
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(desired.etcd.membersOnly === true && isFlagUnset && allowed === '', {
 			kind: 'peer-name-missing',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
 			problem: `has ${name === '' ? 'no common name' : 'a comma in its common name'}, so the peer port could no longer tell members from clients`,
@@ -2365,39 +2365,39 @@ const requestedNames = ({ members, certificates }, member) => {
 
 
 
-const checkTrust = (desired, all, now) => {
+const checkTrust = (desired, allHosts, now) => {
 	const { certificates, layout } = desired;
-	const wanted = certificates.caPem;
-	const hosts = all.filter((host) => !isDownWithForeignCa(host, all));
-	const present = hosts.map(({ files }) => files.ca?.text ?? '');
-	const ours = hosts.filter(({ member: name }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name }).adopted === undefined);
-	const isCaChanging = wanted !== '' && !ours.every(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', wanted));
-	const issuer = certificates.issuerPem ?? wanted;
+	const wantedCas = certificates.caPem;
+	const hosts = allHosts.filter((host) => !isDownWithForeignCa(host, allHosts));
+	const presentCas = hosts.map(({ files }) => files.ca?.text ?? '');
+	const inOurLayout = hosts.filter(({ member: name }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name }).adopted === undefined);
+	const isCaChanging = wantedCas !== '' && !inOurLayout.every(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', wantedCas));
+	const issuer = certificates.issuerPem ?? wantedCas;
 	const mayRenew = hosts.every(({ files, process }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .bundleContains */ ._g)(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true);
-	const refused = hosts.filter(({ files }) => {
+	const rejectedHosts = hosts.filter(({ files }) => {
 		const leaf = files.peerCertificate?.text ?? '';
 		// A certificate that no member trusts now is no worse off afterwards.
-		return isCaChanging && present.some((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, ca)) && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, wanted);
+		return isCaChanging && presentCas.some((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, ca)) && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, wantedCas);
 	});
-	const accepted = removedButAccepted(desired, ours, now);
-	const dropped = isCaChanging ? present.flatMap((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(ca, wanted)) : [];
-	const lockedOut = dropped.filter((one) => !accepted.some(({ ca }) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .isSameCa */ .Rj)(ca, one)));
+	const acceptedCas = removedButAccepted(desired, inOurLayout, now);
+	const droppedCas = isCaChanging ? presentCas.flatMap((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(ca, wantedCas)) : [];
+	const lockedOut = droppedCas.filter((one) => !acceptedCas.some(({ ca }) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .isSameCa */ .Rj)(ca, one)));
 	return {
 		mayRenew,
 		// Members that reject each other cannot be restarted one at a time with another CA file.
 		remedy: haveAllIssuersExpired(hosts, now)
 			? `the members' CA has expired: ${(0,_outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__/* .expiredCaAdvice */ .AQ)(layout.serviceName, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca)}`
 			: 'set ca-cert and ca-key to a CA that all members trust',
-		findings: refused.map(({ member }) => ({
+		findings: rejectedHosts.map(({ member }) => ({
 			kind: 'ca-still-in-use',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(member),
 			problem: 'its certificate comes from a CA that is not in ca-cert: members that have read the new CA would reject it, and the others reject certificates from the new CA',
 			next: 'put both the old and the new CA in ca-cert and deploy once; then take the old one out again, so that the change pauses until you have prepared the clients and set ca-rotation to finish',
 		})),
-		notes: refused.length > 0
+		notes: rejectedHosts.length > 0
 			? []
 			: (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .caNames */ .Rn)((0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)(lockedOut)).map((name) => `clients with a certificate from ${name} are rejected once their member is restarted`),
-		stillAccepted: [...new Set(accepted.map(describeStillAccepted))],
+		stillAccepted: [...new Set(acceptedCas.map(describeStillAccepted))],
 	};
 };
 const removedButAccepted = ({ certificates: { caPem, caChange } }, hosts, now) => {
@@ -2723,9 +2723,9 @@ const planChange = (desired, observed, options, laterTargets = []) => {
 const assessChange = (desired, observed, { now, moved = [] }, laterTargets) => {
 	const releases = (0,release_upgrade/* laterReleases */.$A)(desired, laterTargets);
 	const trust = (0,certificates_trust/* checkTrust */.R)(desired, observed.hosts, now);
-	const wanted = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now, moved }));
-	const { changes: staged, ...limit } = (0,rollout/* limitRollout */.xU)(desired, observed, wanted, releases);
-	const { changes, ...raftSnapshots } = (0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(desired, observed, staged);
+	const allChanges = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now, moved }));
+	const { changes: withinLimit, ...limit } = (0,rollout/* limitRollout */.xU)(desired, observed, allChanges, releases);
+	const { changes, ...raftSnapshots } = (0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(desired, observed, withinLimit);
 	const restarting = changes.filter(({ parts }) => parts.size > 0);
 	const voters = (0,quorum/* checkQuorum */.eh)(desired, observed, changes, restarting);
 	const repairsQuorum = !voters.held && mayRestoreQuorum(changes);
@@ -2734,7 +2734,7 @@ const assessChange = (desired, observed, { now, moved = [] }, laterTargets) => {
 	const staysMixed = !versionChanges &&
 		changes.some(({ keepsVersion, version }) => keepsVersion && version !== desired.release.version);
 	const snapshotOn = hasRestarts ? (0,change/* snapshotMember */.Bj)(desired, changes, versionChanges) : undefined;
-	const possible = repairsQuorum ? changes.map(limitWithoutQuorum) : changes;
+	const possibleChanges = repairsQuorum ? changes.map(limitWithoutQuorum) : changes;
 	return {
 		desired,
 		observed,
@@ -2748,20 +2748,21 @@ const assessChange = (desired, observed, { now, moved = [] }, laterTargets) => {
 		voters,
 		repairsQuorum,
 		snapshotOn,
-		readiness: (0,quorum/* checkReadiness */.Ll)(desired, observed, possible, { snapshotOn, rolls: 1 + releases.length }),
+		readiness: (0,quorum/* checkReadiness */.Ll)(desired, observed, possibleChanges, { snapshotOn, rolls: 1 + releases.length }),
 		release: hasRestarts && !staysMixed ? (0,release_upgrade/* checkRelease */.me)(desired, observed, changes, releases) : undefined,
 		staleAdvice: (0,release_upgrade/* staleVersionAdvice */.Gd)(desired.release.version, changes.map(({ version }) => version)),
 		deadLinks: deadLinkFindings(desired, observed, changes),
 	};
 };
 const deadLinkFindings = (desired, observed, changes) => {
-	const restored = changes.flatMap(({ member, repairedLinks, cutOff, down, parts, renew }) => {
+	const repairs = changes.flatMap(({ member, repairedLinks, cutOff, down, parts, renew }) => {
 		const comesBack = cutOff || (down && parts.size + renew.length > 0);
+		// `own`: the member's outgoing connections are restored.
 		const links = repairedLinks ?? (comesBack ? 'own' : undefined);
 		return links === undefined ? [] : [[member.name, links]];
 	});
 	const rejected = changes.flatMap(({ member, cutOff }) => (cutOff ? [member.name] : []));
-	return (0,links/* linkFindings */.To)(desired, observed, new Map(restored), rejected);
+	return (0,links/* linkFindings */.To)(desired, observed, new Map(repairs), rejected);
 };
 const refusalOfImpossibleChange = ({ desired, observed, changes, trust, }) => (0,blocked/* blockedIfAny */.mV)('the cluster differs from the inputs in ways that restarting its members cannot change', [
 	...membershipFindings(desired, observed),
@@ -2775,7 +2776,7 @@ const planQuorumRepair = (assessment) => {
 	const changes = assessment.changes.map(limitWithoutQuorum);
 	return {
 		kind: 'ready',
-		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, later: releases, changes, skipsVerdict: true }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, later: releases, changes, skipsVerify: true }),
 		...(0,summary/* summariseChange */.N)({
 			clusterId: observed.cluster?.clusterId,
 			changes,
@@ -2828,7 +2829,7 @@ const planAllowedChange = (assessment) => {
 		upgrade,
 		rollout,
 		enablesDowngrade: enablesDowngrade(assessment),
-		skipsVerdict: false,
+		skipsVerify: false,
 	});
 	const units = plannedUnits(changes);
 	const common = {
@@ -2867,12 +2868,12 @@ const notesAndWarnings = (assessment, stages, upgrade) => {
 	const { desired, observed, laterTargets, changes, release, raftSnapshots, staleAdvice } = assessment;
 	const inOurLayout = changes.flatMap(({ member, override }) => (override ? [] : member));
 	const environment = (0,checks_environment/* environmentNotesAndWarnings */.Xv)({ ...desired, members: inOurLayout }, observed);
-	const { clientEffects, ...known } = knownChangesFor(desired, observed, assessment.restarting);
+	const { clientEffects, ...knownChanges } = knownChangesFor(desired, observed, assessment.restarting);
 	const oldLog = (0,raft_snapshots/* oldLogPrecaution */.EM)(desired, observed, upgrade);
 	const notes = [
 		...(release?.ok === true ? release.notes : []),
 		...(typeof oldLog === 'object' ? [oldLog.note] : []),
-		...known.notes,
+		...knownChanges.notes,
 		...(0,release_upgrade/* snapshotCountNotes */.LL)(desired, assessment.releases, observed),
 		...(0,ca_summary/* caNotes */.Wd)(desired, laterTargets, assessment.trust),
 		...assessment.trust.notes,
@@ -2882,11 +2883,11 @@ const notesAndWarnings = (assessment, stages, upgrade) => {
 		...environment.notes,
 		...(0,risks/* otherEtcdNotes */.Ge)(desired, observed),
 	];
-	const mixed = desired.release.kept && (0,cluster_version/* describeMixedVersions */.GJ)(observed.cluster?.statuses ?? []);
+	const mixedVersions = desired.release.kept && (0,cluster_version/* describeMixedVersions */.GJ)(observed.cluster?.statuses ?? []);
 	const warnings = [
-		...(mixed ? [`${mixed}: to continue or undo it, set version`] : []),
+		...(mixedVersions ? [`${mixedVersions}: to continue or undo it, set version`] : []),
 		...assessment.limit.warnings,
-		...known.warnings,
+		...knownChanges.warnings,
 		...(staleAdvice === undefined || enablesDowngrade(assessment)
 			? []
 			: [
@@ -2983,7 +2984,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
 	const moves = moved.filter((entry) => entry.member.name === member.name);
 	const status = observed.cluster?.statuses?.find((candidate) => candidate.member === member.name);
-	const active = host.service.activeState === 'active';
+	const isActive = host.service.activeState === 'active';
 	const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
 	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_10__/* .differencesOf */ .g6)(desired, member, host, {
 		phase: 'cluster',
@@ -2993,21 +2994,21 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 	});
 	const restartReasons = (...aspects) => matchingDetails(differences, 'restart', aspects);
 	const liveReasons = (...aspects) => matchingDetails(differences, 'nothing', aspects);
-	const reasons = liveReasons('certificate');
-	const isRejected = reasons.length > 0 &&
+	const certificateReasons = liveReasons('certificate');
+	const isRejected = certificateReasons.length > 0 &&
 		((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
-	const renewal = decideRenewal(desired, host, reasons, { trust, isRefused: isRejected });
+	const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRefused: isRejected });
 	const cutOff = renewal.renew.length > 0 && isRejected;
 	// A process that waits for its peers needs no restart once they accept its certificate.
 	const waitsForPeers = cutOff && host.process !== undefined;
 	// Without a quorum, a member that has exited is started with its new certificate, because nothing else can
 	// be done first. A member that moves gets the certificate together with its new address.
 	const hasExited = cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0;
-	const current = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .atCurrentAddress */ .D2)(member, host);
+	const atOldAddress = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .atCurrentAddress */ .D2)(member, host);
 	// A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
 	// certificate change in one restart.
-	const canSwapWhileRunning = (active && current === member) || waitsForPeers || hasExited;
-	const links = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .proxyReasons */ .qs)(desired, observed, member);
+	const canSwapWhileRunning = (isActive && atOldAddress === member) || waitsForPeers || hasExited;
+	const linkReasons = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .proxyReasons */ .qs)(desired, observed, member);
 	const parts = new Map([
 		['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE)],
 		['release', restartReasons('release')],
@@ -3015,17 +3016,20 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 		['ca', restartReasons('ca')],
 		// Without a process there is no connection to verify the certificate on, so the start does that.
 		['certificate', canSwapWhileRunning ? [] : renewal.renew],
-		['process', !active && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...links]],
+		[
+			'process',
+			!isActive && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...linkReasons],
+		],
 	].filter(([, reasons]) => reasons.length > 0));
-	const inherited = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .environmentFindings */ .c9)(desired, member, host);
-	const restarts = parts.size > 0;
+	const envFindings = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .environmentFindings */ .c9)(desired, member, host);
+	const needsRestart = parts.size > 0;
 	return {
 		member,
 		host,
 		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .isMemberDown */ .Rd)(observed, member),
 		cutOff: cutOff && canSwapWhileRunning,
 		isLeader: status?.isLeader ?? false,
-		repairedLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksRepairedByRestart */ .Uu)(desired, observed, member) : undefined,
+		repairedLinks: needsRestart ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksRepairedByRestart */ .Uu)(desired, observed, member) : undefined,
 		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .servedVersion */ .aw)(host, observed.cluster),
 		parts,
 		correct: liveReasons('modes', 'directories', 'boot', 'unit'),
@@ -3035,12 +3039,14 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
 			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
 			...renewal.findings,
-			...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
+			...(needsRestart && envFindings.length > 0
+				? envFindings
+				: dropInFindings(host, restartReasons('flags'))),
 		],
 		unit,
 		rewritesUnit: differences.some(({ aspect }) => aspect === 'unit'),
 		warnings: [
-			...(restarts ? [] : inherited).map(({ problem, next, setsFlags }) => ({
+			...(needsRestart ? [] : envFindings).map(({ problem, next, setsFlags }) => ({
 				text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,
 				setsFlags,
 			})),
@@ -3185,7 +3191,7 @@ const checkQuorum = (desired, observed, changes, restarting) => {
 	const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(voters);
 	const down = changes.filter((change) => change.down);
 	const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff);
-	const running = restarting.filter(({ host }) => host.service.activeState === 'active');
+	const activeToRestart = restarting.filter(({ host }) => host.service.activeState === 'active');
 	const held = voters - down.length >= quorum;
 	const downClause = ({ member, host: { service } }) => {
 		if (service.activeState !== 'active')
@@ -3200,7 +3206,7 @@ const checkQuorum = (desired, observed, changes, restarting) => {
 			voters,
 			quorum,
 			tolerance,
-			note: describeDowntime({ voters, quorum, tolerance }, running.length, health),
+			note: describeDowntime({ voters, quorum, tolerance }, activeToRestart.length, health),
 		},
 		findings: [
 			...(!held
@@ -3215,7 +3221,7 @@ const checkQuorum = (desired, observed, changes, restarting) => {
 					...peerSchemeCause(observed, change, changes),
 				}))
 				: []),
-			...(tolerance > 0 && held && running.some((change) => !change.down)
+			...(tolerance > 0 && held && activeToRestart.some((change) => !change.down)
 				? stayingDown.map((change) => ({
 					kind: 'restart-while-member-down',
 					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
@@ -3236,7 +3242,7 @@ const checkQuorum = (desired, observed, changes, restarting) => {
 				}))
 				: []),
 			...(0,_downtime_js__WEBPACK_IMPORTED_MODULE_11__/* .downtimeFindings */ .C)(roll, {
-				members: running.map(({ member }) => member.name),
+				members: activeToRestart.map(({ member }) => member.name),
 				voters,
 				cause: 'must be restarted',
 			}),
@@ -3274,7 +3280,7 @@ const checkReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
 	};
 };
 const plannedWork = (desired, observed, { member, host, parts, tools, renew, correct }, isSnapshotTaken) => {
-	const works = [
+	const tasks = [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(parts.size > 0, 'restart'),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(renew.length > 0, 'renew'),
@@ -3285,7 +3291,7 @@ const plannedWork = (desired, observed, { member, host, parts, tools, renew, cor
 		desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member),
 		observed,
 		host,
-		tasks: new Set(works),
+		tasks: new Set(tasks),
 		snapshotOf: isSnapshotTaken ? dbSize : undefined,
 	};
 };
@@ -3312,8 +3318,9 @@ const plannedWork = (desired, observed, { member, host, parts, tools, renew, cor
 /* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
 /* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80572);
 /*
- * Staged rollouts. `stop-after` limits how many members have the requested version and settings. Hosts store
- * nothing about stages: each run counts the members that need no restart, so repeating a run changes nothing.
+ * A staged rollout changes some members now, and the others in later runs. `stop-after` limits how many get
+ * the requested version and settings. Hosts store no progress: each run counts the members that need no
+ * restart, so repeating a run changes nothing.
  */
 
 
@@ -3335,12 +3342,12 @@ const limitRollout = (desired, observed, wanted, later) => {
 	const pending = inRolloutOrder(desired, wanted.filter(needsChange));
 	const updated = wanted.filter((change) => !pending.includes(change));
 	// Members that join later in the run count toward `stop-after`, so it can exceed the current members.
-	const total = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1);
-	const held = pending.slice(Math.max(0, total - updated.length));
-	const remaining = wanted.filter((change) => held.includes(change));
+	const limit = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1);
+	const heldBack = pending.slice(Math.max(0, limit - updated.length));
+	const remaining = wanted.filter((change) => heldBack.includes(change));
 	return {
-		changes: wanted.map((change) => (held.includes(change) ? holdBack(change) : change)),
-		rollout: held.length === 0 ? undefined : { updated: namesOf(updated), remaining: namesOf(remaining) },
+		changes: wanted.map((change) => (heldBack.includes(change) ? holdBack(change) : change)),
+		rollout: heldBack.length === 0 ? undefined : { updated: namesOf(updated), remaining: namesOf(remaining) },
 		findings: [...cannotPauseFindings(desired, observed, wanted), ...remaining.flatMap(cannotStartFindings)],
 		warnings: heldOnNewerVersionWarnings(desired, remaining),
 	};
@@ -3759,8 +3766,8 @@ const unsetCheck = {
 		const version = offers?.systemd ?? UNSET_SINCE;
 		if (!layout.adopted || environment === undefined || version >= UNSET_SINCE)
 			return [];
-		const set = (0,settings_environment/* nextStartVariables */.fZ)(environment);
-		return etcd.args.flatMap(({ name }) => (0,findings/* when */.z)(set.some((variable) => variable.name === (0,settings_environment/* variableForFlag */.oC)(name)), {
+		const variables = (0,settings_environment/* nextStartVariables */.fZ)(environment);
+		return etcd.args.flatMap(({ name }) => (0,findings/* when */.z)(variables.some((variable) => variable.name === (0,settings_environment/* variableForFlag */.oC)(name)), {
 			kind: 'systemd-too-old',
 			problem: `its systemd ${version} cannot unset ${(0,settings_environment/* variableForFlag */.oC)(name)} for --${name}, which needs ${UNSET_SINCE}`,
 			next: `take --${name} out of etcd-args, and change that variable where the other tool sets it`,
@@ -4006,11 +4013,11 @@ const privatePathsCheck = {
 	find: ({ desired, host: { exposed = [] }, tasks, snapshotOf }) => {
 		// Root follows no link in the data directories of an adopted member (sh/lib/user-owned-paths.sh).
 		const skipsDataDirectories = (0,paths/* hasForeignDirectories */.Kw)(desired.layout);
-		const relevant = exposed
+		const exposedPaths = exposed
 			.filter(({ of }) => !(skipsDataDirectories && (of === 'data' || of === 'wal')))
 			.filter(({ of }) => tasks.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined);
 		// One directory may be a parent of several.
-		return [...new Map(relevant.map((fact) => [fact.path, fact])).values()].map((fact) => unsafeDirectoryFinding(desired, fact));
+		return [...new Map(exposedPaths.map((fact) => [fact.path, fact])).values()].map((fact) => unsafeDirectoryFinding(desired, fact));
 	},
 };
 const BACKUP_DIRECTORIES = new Set(['bin', 'snapshot']);
@@ -4190,14 +4197,16 @@ const lostDataFindings = (desired, member, host) => {
 	// The same goes for a member that runs in another unit.
 	if (conflictingEtcds(desired, member, host).some(({ relation }) => relation === 'member'))
 		return [];
-	const lost = 'bring its disk back (is it mounted?): a member that has lost its data must not start with its old ID';
+	const restoreDiskAdvice = 'bring its disk back (is it mounted?): a member that has lost its data must not start with its old ID';
 	if (!host.hasMemberData || !host.dataDir.exists) {
-		return [{ kind: 'data-missing', problem: `holds no member data in ${layout.dataDir}`, next: lost }];
+		return [
+			{ kind: 'data-missing', problem: `holds no member data in ${layout.dataDir}`, next: restoreDiskAdvice },
+		];
 	}
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(layout.walDir !== '' && (host.walDir === undefined || !host.walDir.exists || host.walDir.empty), {
 		kind: 'log-missing',
 		problem: `holds data in ${layout.dataDir}, but no log in ${layout.walDir}`,
-		next: lost,
+		next: restoreDiskAdvice,
 	});
 };
 const identityFlagFindings = (desired, member, host, isListKnown) => {
@@ -4270,7 +4279,7 @@ const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
 	if (cluster === undefined || !host.hasMemberData)
 		return [];
 	const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .findListedMember */ .TB)(cluster, member.peerUrl);
-	const stopped = host.service.activeState !== 'active';
+	const isStopped = host.service.activeState !== 'active';
 	const report = (kind, why, next) => [
 		{
 			kind,
@@ -4279,7 +4288,7 @@ const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
 		},
 	];
 	if (listed === undefined) {
-		if (!stopped)
+		if (!isStopped)
 			return [];
 		return report('data-of-unlisted-member', `no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__/* .clusterNamed */ .Q)(cluster.clusterId)} is at ${member.peerUrl}: it is the data of another cluster, or of a member that was removed`, 'leave the host out of hosts until it is clear whose data that is');
 	}
@@ -4297,7 +4306,7 @@ const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
 		}
 		return report('data-of-unstarted-member', `${entry} has never started: the ${members.length === 2 ? 'other member' : 'members that answer'} bootstrapped that cluster again, without this data`, replaceAdvice);
 	}
-	if (!stopped)
+	if (!isStopped)
 		return [];
 	const { dataOf } = host;
 	if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
@@ -4311,10 +4320,10 @@ const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
 const isServingAs = ({ member, dataOf }, { statuses = [] }, id) => (dataOf === undefined || dataOf.memberId === id) &&
 	statuses.some((status) => status.member === member && status.raft !== undefined);
 const newerMinorVersions = ({ binaries }, { statuses = [] }) => {
-	const own = binaries.etcd?.version ?? '';
-	return own === ''
+	const installed = binaries.etcd?.version ?? '';
+	return installed === ''
 		? []
-		: statuses.flatMap(({ version }) => (version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .compareMinors */ .I2)(version, own) > 0 ? [version] : []));
+		: statuses.flatMap(({ version }) => version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .compareMinors */ .I2)(version, installed) > 0 ? [version] : []);
 };
 const keepDataAdvice = (dataDir) => `keep ${dataDir} as it is: it may be the only copy of what was written, and this action will not start etcd on it`;
 const isAheadOfCluster = ({ raftSnapshot }, cluster) => {
@@ -4324,13 +4333,13 @@ const isAheadOfCluster = ({ raftSnapshot }, cluster) => {
 		(BigInt(raftSnapshot.term) > raft.term || BigInt(raftSnapshot.index) > raft.index));
 };
 const highestRaftPosition = ({ statuses = [] }) => {
-	const seen = statuses.flatMap(({ raft }) => (raft === undefined ? [] : [raft]));
+	const positions = statuses.flatMap(({ raft }) => (raft === undefined ? [] : [raft]));
 	const highest = (values) => values.reduce((max, value) => (value > max ? value : max));
-	return seen.length === 0
+	return positions.length === 0
 		? undefined
 		: {
-			term: highest(seen.map(({ term }) => BigInt(term))),
-			index: highest(seen.map(({ index }) => BigInt(index))),
+			term: highest(positions.map(({ term }) => BigInt(term))),
+			index: highest(positions.map(({ index }) => BigInt(index))),
 		};
 };
 const describeRaftPosition = (cluster) => {
@@ -4386,21 +4395,21 @@ const isCutOff = (host, hosts, now) => {
 	if (handshake?.kind === 'broken' || pairRefused !== undefined)
 		return true;
 	const clocks = [now, ...hosts.map((other) => hostTime(other, now))];
-	const [leaf, served] = [certificate, host.files.serverCertificate].map((file) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(file?.text ?? ''));
+	const [peerCert, serverCert] = [certificate, host.files.serverCertificate].map((file) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(file?.text ?? ''));
 	const isUnused = (port) => (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .listensOnlyPlain */ .tD)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .nextStartFlags */ .VP)(host), port);
 	// An expired server certificate also takes the member out of service.
-	const inUse = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('peer'), leaf), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('client'), served)];
+	const inUse = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('peer'), peerCert), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('client'), serverCert)];
 	if (inUse.some((one) => one && clocks.every((clock) => one.notAfter <= clock)))
 		return true;
 	// Adopted members that use plain HTTP or auto-TLS for peers need no key pair.
 	if (host.adopted?.layout.adopted?.files.peerCertificate.path === '')
 		return false;
 	// etcd does not start if a configured key pair is missing, even if no port uses it.
-	if (leaf === undefined || key === undefined)
+	if (peerCert === undefined || key === undefined)
 		return true;
 	if (isUnused('peer'))
 		return false;
-	if ((0,_certificates_common_name_js__WEBPACK_IMPORTED_MODULE_6__/* .isNameRejected */ .yA)(host, hosts) || clocks.every((clock) => leaf.notBefore > clock))
+	if ((0,_certificates_common_name_js__WEBPACK_IMPORTED_MODULE_6__/* .isNameRejected */ .yA)(host, hosts) || clocks.every((clock) => peerCert.notBefore > clock))
 		return true;
 	// The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start.
 	const areCasKnown = hosts.every(({ files, process, adopted }) => files.ca !== undefined && adopted?.peerCaPem !== '' && process?.caChangedSince !== true);
@@ -4460,7 +4469,7 @@ const proxyWarnings = (desired, observed, member) => {
 	];
 };
 const linkFindings = (desired, observed, repaired, rejected = []) => {
-	const uncovered = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, { name })).length > 0, name));
+	const withRejectedSource = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, { name })).length > 0, name));
 	const unreached = new Map(desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]));
 	const isUnreached = (from, to) => unreached.get(from)?.some(({ name }) => name === to) ?? false;
 	return desired.members.flatMap(({ name }) => {
@@ -4468,7 +4477,9 @@ const linkFindings = (desired, observed, repaired, rejected = []) => {
 			if (rejected.includes(name) || rejected.includes(other.name))
 				return false;
 			// The peer whose address is rejected gets the finding.
-			if (uncovered.includes(other.name) && !uncovered.includes(name) && unreached.get(other.name)?.length)
+			if (withRejectedSource.includes(other.name) &&
+				!withRejectedSource.includes(name) &&
+				unreached.get(other.name)?.length)
 				return false;
 			const [isRepaired, isOtherRepaired] = [repaired.has(name), repaired.has(other.name)];
 			if (isRepaired && isOtherRepaired)
@@ -4553,7 +4564,7 @@ const LOG_AT_START = 128 * MIB;
 const DATA_AT_START = 64 * MIB;
 const SMALL_FILES_BYTES = MIB;
 const KEY_PAIR_BYTES = 64 * 1024;
-const FEW_FILES = 16;
+const MIN_FREE_INODES = 16;
 const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves';
 const spaceNeeds = (planned) => {
 	const { desired, host, tasks, snapshotOf, rolls = 1 } = planned;
@@ -4564,11 +4575,11 @@ const spaceNeeds = (planned) => {
 		: hasTask('renew', 'install')
 			? KEY_PAIR_BYTES
 			: 0;
-	const files = hasTask('bootstrap', 'restart', 'renew', 'install') ? FEW_FILES : 0;
+	const smallInodes = hasTask('bootstrap', 'restart', 'renew', 'install') ? MIN_FREE_INODES : 0;
 	// Every start creates a WAL segment.
-	const dataFiles = hasTask('start', 'rework') ? FEW_FILES : files;
+	const dataInodes = hasTask('start', 'rework') ? MIN_FREE_INODES : smallInodes;
 	const usesData = hasTask('bootstrap', 'restart', 'start', 'correct', 'rework');
-	const need = (path, fact, isUsed, bytes, inodes = files, why = '') => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }]);
+	const need = (path, fact, isUsed, bytes, inodes = smallInodes, why = '') => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }]);
 	const { data, log } = dataAndLogBytes(planned);
 	const why = hasTask('restart', 'start') ? START_REASON : '';
 	const logIsInDataDir = host.walDir === undefined;
@@ -4578,8 +4589,8 @@ const spaceNeeds = (planned) => {
 		...need('the directory of systemd units', host.unitDir, hasTask('bootstrap', 'restart', 'start', 'correct'), smallBytes),
 		...need('the directory for temporary files', host.tempDir, hasTask('bootstrap', 'restart', 'renew', 'install'), smallBytes),
 		...need("the action's state directory", host.stateDir, hasTask('bootstrap', 'restart'), smallBytes),
-		...need(layout.dataDir, host.dataDir, usesData, logIsInDataDir ? data + log : data, dataFiles, logIsInDataDir ? why : ''),
-		...need(layout.walDir, host.walDir, usesData, log, dataFiles, why),
+		...need(layout.dataDir, host.dataDir, usesData, logIsInDataDir ? data + log : data, dataInodes, logIsInDataDir ? why : ''),
+		...need(layout.walDir, host.walDir, usesData, log, dataInodes, why),
 		...need(snapshot.dir, host.snapshotDir, snapshotOf !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .spaceForSnapshot */ .QR)(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1), 2, whySnapshotNeedsSpace(planned)),
 	];
 };
@@ -4642,9 +4653,9 @@ const byFileSystem = (needs) => {
 const shortageFindings = (needs) => {
 	const all = totalNeed(needs);
 	// Directories are reported together only if each would fit by itself.
-	const alone = needs.filter((need) => isShort(totalNeed([need])));
-	return alone.length > 0
-		? alone.flatMap((need) => bytesOrInodesFindings(totalNeed([need])))
+	const tooLarge = needs.filter((need) => isShort(totalNeed([need])));
+	return tooLarge.length > 0
+		? tooLarge.flatMap((need) => bytesOrInodesFindings(totalNeed([need])))
 		: isShort(all)
 			? bytesOrInodesFindings(all)
 			: [];
@@ -4873,23 +4884,25 @@ const planBackup = (desired, observed) => {
 				? 'all others use an outdated member list'
 				: 'no other member is healthy',
 	};
-	const { removals, ...kept } = (0,_old_data_js__WEBPACK_IMPORTED_MODULE_17__/* .planOldDataRemoval */ .P)(desired, observed);
+	const { removals, ...oldDataPlan } = (0,_old_data_js__WEBPACK_IMPORTED_MODULE_17__/* .planOldDataRemoval */ .P)(desired, observed);
 	const warnings = [
-		...kept.warnings,
+		...oldDataPlan.warnings,
 		...backupWarnings(observed, cluster),
 		...divergenceWarnings(cluster, agreeing ?? []),
 		...restoreReleaseWarnings(source.status.version),
 		...outdated.map(({ member, says }) => `${member} ${says}; ${_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__/* .OUTDATED_LIST_ADVICE */ .Pi}`),
 	];
-	const compared = observed.source;
+	const comparison = observed.source;
 	const notes = [
-		...(compared?.kind === 'same' ? [`${compared.members.join(', ')} hold the same data`] : []),
-		...(compared?.kind === 'unknown' ? [`the data of ${name} cannot be compared: ${compared.reason}`] : []),
+		...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
+		...(comparison?.kind === 'unknown'
+			? [`the data of ${name} cannot be compared: ${comparison.reason}`]
+			: []),
 		...(0,_stages_retention_js__WEBPACK_IMPORTED_MODULE_18__/* .otherClustersNotes */ .x)(observed),
 	];
 	return {
 		kind: 'ready',
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, snapshotOn, removals, skipsVerdict: false }),
+		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, snapshotOn, removals, skipsVerify: false }),
 		summary: `take a snapshot of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(cluster.clusterId)} on ${name}, without a restart`,
 		units: [],
 		clusterId: cluster.clusterId,
@@ -4904,11 +4917,11 @@ const agreeingMajority = (cluster) => {
 		return undefined;
 	if (divergence?.shownBy === 'hashes' && !divergence.historiesDiffer)
 		return majority;
-	const newest = (isInside) => {
-		const side = statuses.filter(({ member }) => majority.includes(member) === isInside);
+	const topRevision = (inMajority) => {
+		const side = statuses.filter(({ member }) => majority.includes(member) === inMajority);
 		return BigInt((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .highestRevision */ .se)(side.map(({ revision = '0' }) => revision)));
 	};
-	return newest(true) > newest(false) ? majority : undefined;
+	return topRevision(true) > topRevision(false) ? majority : undefined;
 };
 const divergenceWarnings = ({ divergence }, agreeing) => {
 	if (divergence === undefined)
@@ -4924,9 +4937,9 @@ const restoreReleaseWarnings = (version) => (0,_findings_js__WEBPACK_IMPORTED_MO
 const snapshotSources = ({ members }, { hosts }, cluster) => members.flatMap((member) => {
 	const host = hosts.find((one) => one.member === member.name);
 	const status = cluster.statuses?.find((one) => one.member === member.name);
-	const isElsewhere = cluster.elsewhere?.some((one) => one.member === member.name) === true;
+	const inOtherCluster = cluster.elsewhere?.some((one) => one.member === member.name) === true;
 	const isLearner = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .findListedMember */ .TB)(cluster, member.peerUrl)?.isLearner === true;
-	return host === undefined || status?.raft === undefined || isElsewhere || isLearner
+	return host === undefined || status?.raft === undefined || inOtherCluster || isLearner
 		? []
 		: [{ member, host, status, isLeader: status.isLeader }];
 });
@@ -5042,10 +5055,12 @@ const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
 	if (reason)
 		return { removals: [], warnings: [`remove-old-data deletes nothing, because ${reason}`] };
 	const removals = Object.entries(services).flatMap(([member, serviceName]) => {
-		const own = expired.filter((one) => one.member === member && !one.isShared);
-		const size = (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .inMebibytes */ .Ko)(own.reduce((sum, one) => sum + one.size, 0));
-		const reason = `${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(own.length, 'folder')} with ${size}, renamed more than ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatAge */ .nV)(maxAgeMs)} ago`;
-		return own.length === 0 ? [] : { member, serviceName, paths: own.map(({ path }) => path).sort(), reason };
+		const deletable = expired.filter((one) => one.member === member && !one.isShared);
+		const size = (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .inMebibytes */ .Ko)(deletable.reduce((sum, one) => sum + one.size, 0));
+		const reason = `${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(deletable.length, 'folder')} with ${size}, renamed more than ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatAge */ .nV)(maxAgeMs)} ago`;
+		return deletable.length === 0
+			? []
+			: { member, serviceName, paths: deletable.map(({ path }) => path).sort(), reason };
 	});
 	const warnings = expired
 		.filter(({ isShared }) => isShared)
@@ -5191,14 +5206,14 @@ const processDifferences = (desired, host, options) => {
 	if (!isBootstrap && service.activeState !== 'active') {
 		return [differs(`${name} is ${service.activeState} (${service.subState})`)];
 	}
-	const otherBinary = process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256;
-	const otherVersion = options.served !== undefined && options.served !== release.version;
+	const runsOtherBinary = process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256;
+	const runsOtherVersion = options.served !== undefined && options.served !== release.version;
 	// If the unit is rewritten anyway, the next start brings the right flags.
 	const flags = process === undefined || unitNeedsRestart(options)
 		? []
 		: (0,_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .flagChanges */ .Ut)(process.argv, options.wanted, { isBootstrap });
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(etcd?.version === release.version && (otherBinary || otherVersion), differs(`runs a different binary than the one at ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd')}`)),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(etcd?.version === release.version && (runsOtherBinary || runsOtherVersion), differs(`runs a different binary than the one at ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd')}`)),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(flags.length > 0, differs(`its flags differ from those in its unit: ${flags.join(', ')}`, 'flags')),
 		// A bootstrap rewrites and reloads the unit once the member is active.
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(service.needsReload && options.phase !== 'formed' && !unitNeedsRestart(options), differs(`systemd has not read the latest ${name}, and it may run with an older one`)),
@@ -5589,23 +5604,23 @@ const observedClusterId = ({ force }, { cluster, hosts, offlineData = [] }) => {
 	return cluster?.clusterId ?? (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_2__/* .mostCommon */ .fA)(onDisks, undefined);
 };
 const refusalOfForeignWork = ({ health: { expectClusterId } }, { cluster, hosts }, finishes) => {
-	const own = expectClusterId || cluster?.clusterId;
+	const ourId = expectClusterId || cluster?.clusterId;
 	// During and after a restore, hosts of one cluster have different IDs.
-	if (!own || hosts.some(({ unfinishedRestore }) => unfinishedRestore))
+	if (!ourId || hosts.some(({ unfinishedRestore }) => unfinishedRestore))
 		return undefined;
 	const findings = hosts.flatMap(({ member, dataOf, moving, unconfirmed, unprovenSwitch }) => {
-		const other = dataOf?.clusterId;
-		if (!other || other === own || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_4__/* .isRestoredFrom */ .$)(hosts, own, other))
+		const idOnHost = dataOf?.clusterId;
+		if (!idOnHost || idOnHost === ourId || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_4__/* .isRestoredFrom */ .$)(hosts, ourId, idOnHost))
 			return [];
 		const wouldChange = (moving && finishes('data-move')) ||
 			(unconfirmed && finishes('member-change')) ||
-			(unprovenSwitch === other && finishes('authentication-switch'));
+			(unprovenSwitch === idOnHost && finishes('authentication-switch'));
 		if (!wouldChange)
 			return [];
 		return {
 			kind: 'unexpected-cluster',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(member),
-			problem: `has the data and an unfinished change of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_5__/* .clusterNamed */ .Q)(other)}, not of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_5__/* .clusterNamed */ .Q)(own)}`,
+			problem: `has the data and an unfinished change of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_5__/* .clusterNamed */ .Q)(idOnHost)}, not of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_5__/* .clusterNamed */ .Q)(ourId)}`,
 			next: 'remove it from hosts, and finish that change with a deploy of its own cluster',
 		};
 	});
@@ -5770,7 +5785,7 @@ const withRecordedArgs = (plan, request, { hosts }) => {
 	const recorded = hosts
 		.filter(state_adopted/* isAdopted */.YP)
 		.flatMap((host) => (0,drop_in_text/* readDropIn */.zO)((0,state_adopted/* startConfigOf */.uk)(host).units.find(foreign_start/* isOurOverrideFile */.bA)?.text ?? '').args ?? []);
-	const complete = (advice, setsFlags) => {
+	const withOtherFlags = (advice, setsFlags) => {
 		const others = recorded
 			.filter(({ name }) => setsFlags?.includes(name) === false)
 			.map(({ name, value }) => `--${name}=${(0,redact/* redactValue */.FI)(`--${name}`, value)}`);
@@ -5784,10 +5799,12 @@ const withRecordedArgs = (plan, request, { hosts }) => {
 			...plan,
 			findings: plan.findings.map((finding) => ({
 				...finding,
-				next: complete(finding.next, finding.setsFlags),
+				next: withOtherFlags(finding.next, finding.setsFlags),
 			})),
 		};
-	const inWarning = (warning) => typeof warning === 'string' ? warning : { ...warning, text: complete(warning.text, warning.setsFlags) };
+	const inWarning = (warning) => typeof warning === 'string'
+		? warning
+		: { ...warning, text: withOtherFlags(warning.text, warning.setsFlags) };
 	const inWarnings = (step) => step.warnings === undefined ? step : { ...step, warnings: step.warnings.map(inWarning) };
 	return { ...inWarnings(plan), ...(plan.steps && { steps: plan.steps.map(inWarnings) }) };
 };
@@ -5948,21 +5965,21 @@ const refusalWithoutMoveData = (desired, observed) => {
 	if (cluster === undefined)
 		return undefined;
 	const { members, leaving = [], prune, layout } = desired;
-	const elsewhere = findDataMoves({ ...desired, moveData: true }, observed).filter(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member).process !== undefined);
-	if (elsewhere.length === 0 || (0,membership_change/* membershipChange */.pA)(desired, observed))
+	const neededMoves = findDataMoves({ ...desired, moveData: true }, observed).filter(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member).process !== undefined);
+	if (neededMoves.length === 0 || (0,membership_change/* membershipChange */.pA)(desired, observed))
 		return undefined;
 	const changesMembers = prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !(0,member_list/* findListedMember */.TB)(cluster, peerUrl));
 	const dataDirs = members
 		.filter(({ peerUrl }) => (0,member_list/* findListedMember */.TB)(cluster, peerUrl))
 		.flatMap((member) => currentDirectories((0,state_hosts/* hostOf */.w4)(observed, member))?.data ?? []);
-	const isSplit = new Set(dataDirs).size > 1 && elsewhere.some(({ member }) => !(0,state_hosts/* hostOf */.w4)(observed, member).hasMemberData);
-	if (!changesMembers && !isSplit)
+	const hasMixedDirs = new Set(dataDirs).size > 1 && neededMoves.some(({ member }) => !(0,state_hosts/* hostOf */.w4)(observed, member).hasMemberData);
+	if (!changesMembers && !hasMixedDirs)
 		return undefined;
 	const next = `the members have different directories: set move-data to true, which brings the data of all to ${layout.dataDir}`;
-	const findings = elsewhere.flatMap(({ member }) => (0,identity/* memberIdentityFindings */.Bp)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member), true).map((finding) => ({
+	const findings = neededMoves.flatMap(({ member }) => (0,identity/* memberIdentityFindings */.Bp)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member), true).map((finding) => ({
 		about: (0,plan_plan/* aboutMembers */.zp)(member.name),
 		...finding,
-		...(isSplit && finding.advice?.set?.['move-data'] !== undefined && { next }),
+		...(hasMixedDirs && finding.advice?.set?.['move-data'] !== undefined && { next }),
 	})));
 	return (0,blocked/* blockedIfAny */.mV)('members keep their data in directories that differ from the inputs', findings);
 };
@@ -5978,8 +5995,8 @@ const currentDirectories = (host) => {
 	return { data: settings.value('data-dir'), log: settings.value('wal-dir') };
 };
 const movesBetween = (from, to) => {
-	const inside = `${to.data}/member/wal`;
-	const [oldWal, newWal] = [from.log || inside, to.log || inside];
+	const defaultWal = `${to.data}/member/wal`;
+	const [oldWal, newWal] = [from.log || defaultWal, to.log || defaultWal];
 	return [
 		...(from.data === to.data ? [] : [[`${from.data}/member`, `${to.data}/member`]]),
 		...(oldWal === newWal ? [] : [[oldWal, newWal]]),
@@ -5987,7 +6004,7 @@ const movesBetween = (from, to) => {
 };
 const planDataMoves = (desired, observed, relocated) => {
 	const names = relocated.map(({ member }) => member.name);
-	const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
+	const movingNames = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
 	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !names.includes(name) && (0,member_list/* findListedMember */.TB)(observed.cluster, peerUrl) !== undefined);
 	const hosts = relocated.map(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	const runningVersion = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
@@ -6034,10 +6051,10 @@ const planDataMoves = (desired, observed, relocated) => {
 			...planned_work/* NO_WORK */.I,
 			desired,
 			observed,
-			skipsVerdict: true,
+			skipsVerify: true,
 			relocated,
 		}),
-		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`),
+		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `move the data of ${movingNames.join(' and ')}${movingNames.length > 1 ? ', one at a time' : ''}`),
 		notes: [
 			'each member is stopped while its data is moved; if it then fails to start, its host moves the data back',
 		],
@@ -6120,7 +6137,7 @@ const planAddressCorrection = (desired, observed, moved) => {
 		kind: 'ready',
 		clusterId,
 		units: [],
-		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, unlisted, skipsVerdict: true }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, misaddressed: unlisted, skipsVerify: true }),
 		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`),
 		notes: ['no member is restarted for that'],
 	};
@@ -6144,7 +6161,7 @@ const planUnfinishedMoves = (desired, observed) => {
 	return {
 		kind: 'ready',
 		units: [],
-		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerify: false }),
 		summary: `finish or roll back the move of the data of ${names.join(' and ')}, which an earlier run began`,
 		notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
 	};
@@ -6169,17 +6186,17 @@ const planLearnersAndLostMembers = (requested, actual, now) => {
 		return undefined;
 	const removeLater = change.leaving.filter(({ up, votes }) => up && votes);
 	const removeNow = change.leaving.filter((entry) => entry.listed && !removeLater.includes(entry));
-	if (change.joining.length + removeNow.length === 0 || removeLater.some(({ reached }) => !reached))
+	if (change.joining.length + removeNow.length === 0 || removeLater.some(({ isInHosts }) => !isInHosts))
 		return undefined;
-	const waiting = removeLater.map(({ member }) => member);
+	const leavingLater = removeLater.map(({ member }) => member);
 	const target = {
 		...desired,
-		members: [...desired.members, ...waiting],
-		leaving: removeNow.flatMap(({ member, reached }) => (reached ? [member] : [])),
+		members: [...desired.members, ...leavingLater],
+		leaving: removeNow.flatMap(({ member, isInHosts }) => (isInHosts ? [member] : [])),
 	};
-	const step = { ...change, staying: [...change.staying, ...waiting], leaving: removeNow };
-	const planned = (0,plan_members/* planMembers */.v)(target, observed, step, now);
-	return ((learner && hasUntrustedCa(planned) && planWithCasOfLearner(learner, target, observed, step, now)) ||
+	const changeNow = { ...change, staying: [...change.staying, ...leavingLater], leaving: removeNow };
+	const planned = (0,plan_members/* planMembers */.v)(target, observed, changeNow, now);
+	return ((learner && hasUntrustedCa(planned) && planWithCasOfLearner(learner, target, observed, changeNow, now)) ||
 		planned);
 };
 const learnerOf = ({ members }, { cluster }) => members.find(({ peerUrl }) => cluster && (0,member_list/* findListedMember */.TB)(cluster, peerUrl)?.isLearner);
@@ -6285,13 +6302,13 @@ const REFUSED = 'the layout of the members cannot be changed now';
 const planUnconfirmedChanges = (desired, observed) => ({
 	kind: 'ready',
 	units: [],
-	stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }),
+	stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerify: false }),
 	summary: 'confirm or roll back what an earlier run left unconfirmed',
 });
 const planLayoutRestarts = (target, observed, now) => {
 	const layoutChanges = target.members.flatMap((member) => planLayoutChange(target, observed, member, now) ?? []);
 	const changes = layoutChanges.map(({ change }) => change);
-	const voters = (0,change_quorum/* checkQuorum */.eh)(target, observed, changes, changes);
+	const quorumCheck = (0,change_quorum/* checkQuorum */.eh)(target, observed, changes, changes);
 	const evidence = target.members.map((member) => (0,bootstrap_evidence/* classifyHost */.R)(target, observed, member));
 	const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
 		(0,blocked/* blockedIfAny */.mV)(REFUSED, [
@@ -6300,7 +6317,7 @@ const planLayoutRestarts = (target, observed, now) => {
 			...(0,checks/* restartFindings */.Es)(target, observed),
 			...(0,links/* linkFindings */.To)(target, observed, new Map(), []),
 			...(0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(target, observed, changes).findings,
-			...voters.findings,
+			...quorumCheck.findings,
 		]);
 	if (refusal)
 		return refusal;
@@ -6315,12 +6332,12 @@ const planLayoutRestarts = (target, observed, now) => {
 			desired: target,
 			observed,
 			changes,
-			destinations,
+			newLayoutHosts: destinations,
 			snapshotOn,
-			skipsVerdict: true,
+			skipsVerify: true,
 		}),
 		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `restart ${(0,src_text/* count */.U9)(changes.length, 'member')} in a new layout, one at a time`),
-		quorum: voters.quorum,
+		quorum: quorumCheck.quorum,
 		units: changes.map(({ member, unit }) => ({ member: member.name, settled: unit })),
 		files: changes.map(({ host, unit }) => (0,text_diff/* unitChange */.ZX)(target, host, unit)),
 		notes: [...new Set(changes.flatMap(({ notes }) => notes))],
@@ -6347,7 +6364,7 @@ const planLayoutChange = (target, observed, member, now) => {
 		...((0,obstacles/* keepsTlsFiles */.xA)(target, host) ? [] : ['ca', 'certificate', 'modes']),
 	];
 	const differences = (0,differences_differences/* differencesOf */.g6)(target, member, destination, { phase: 'starting', unit, now }).filter(({ aspect }) => aspects.includes(aspect));
-	const works = new Set(['restart', 'install']);
+	const hostTasks = new Set(['restart', 'install']);
 	const change = {
 		member,
 		host,
@@ -6362,7 +6379,7 @@ const planLayoutChange = (target, observed, member, now) => {
 		renew: [],
 		findings: [
 			...(0,obstacles/* memberObstacles */.HK)(target, observed, host, destination),
-			...(0,checks/* checkHost */.RC)({ desired: target, observed, host: withServiceUser(destination), tasks: works }),
+			...(0,checks/* checkHost */.RC)({ desired: target, observed, host: withServiceUser(destination), tasks: hostTasks }),
 			...(0,environment/* environmentFindings */.c9)(target, member, (0,old_unit/* withoutOldUnit */.oO)(host, target.layout)),
 		],
 		unit,
@@ -6489,10 +6506,11 @@ const CURRENT_VALUES = {
 		};
 	},
 	directories: (request, { hosts }) => {
-		const kept = (leftOut) => (0,kept_inputs/* keptDirectories */.WG)({ ...request, leftOut }, (0,present_members/* presentMembers */.P6)(request, hosts));
-		const found = kept(cluster_desired/* KEPT_INPUTS */.fe);
-		// An inherited unit does not show whether the WAL's parent directory is etcd's. A set `wal-dir` does.
-		const directories = (0,paths/* walDirFlag */.iE)(found) === (0,paths/* walDirFlag */.iE)(request.layout) ? kept(['data-dir']) : found;
+		const directoriesIfUnset = (leftOut) => (0,kept_inputs/* keptDirectories */.WG)({ ...request, leftOut }, (0,present_members/* presentMembers */.P6)(request, hosts));
+		const current = directoriesIfUnset(cluster_desired/* KEPT_INPUTS */.fe);
+		// If the WAL stays in place, a set `wal-dir` is kept. Unlike an inherited unit, it shows whether the
+		// WAL's parent directory is etcd's.
+		const directories = (0,paths/* walDirFlag */.iE)(current) === (0,paths/* walDirFlag */.iE)(request.layout) ? directoriesIfUnset(['data-dir']) : current;
 		return { layout: { ...request.layout, ...directories } };
 	},
 	// An empty version keeps whatever each member runs.
@@ -6615,11 +6633,11 @@ const settleLearnersAndLostMembers = (input) => {
 };
 const moveData = (input) => {
 	const { observed } = input;
-	const relocated = findDataMoves(input.target, observed);
-	if (relocated.length === 0)
+	const dataMoves = findDataMoves(input.target, observed);
+	if (dataMoves.length === 0)
 		return undefined;
 	const target = withFlagsKept(input.target, input);
-	return stepIfPlanned(planDataMoves(target, observed, relocated), target);
+	return stepIfPlanned(planDataMoves(target, observed, dataMoves), target);
 };
 const changeMembers = (input) => {
 	const { observed, now } = input;
@@ -6633,10 +6651,10 @@ const changeMembers = (input) => {
 		return (0,plan_step/* finalStep */.xu)(refusal, target);
 	const planned = (0,plan_members/* planMembers */.v)(target, observed, change, now);
 	// A learner has its certificate already, and no member can be restarted with a new CA until it votes.
-	const learnerFirst = hasUntrustedCa(planned) &&
+	const learnerPlan = hasUntrustedCa(planned) &&
 		learnerOf(target, observed) &&
 		planLearnersAndLostMembers(target, observed, now);
-	return stepWithOwnTarget(learnerFirst || planned);
+	return stepWithOwnTarget(learnerPlan || planned);
 };
 
 // EXTERNAL MODULE: ./src/plan/adopted/unmanaged.ts
@@ -6667,7 +6685,7 @@ var state_survivors = __webpack_require__(19018);
 
 
 
-const OWN_LAYOUT_ADVICE = 'deploy with the old address and ports and with layout set to own, then change them';
+const MIGRATE_FIRST_ADVICE = 'deploy with the old address and ports and with layout set to own, then change them';
 const ADOPTED_LAYOUT_SUMMARY = 'this cannot be done in the layout of an adopted cluster';
 const fitsPort = (urls, port) => port === undefined || (0,cluster_member/* hasUrlWithPort */.Ly)(urls, port);
 const describePortMismatch = ({ givenLayout = {} }, member, current) => fitsPort([member.peerUrl, ...current.peerUrls], givenLayout.peerPort) &&
@@ -6702,7 +6720,7 @@ const otherUrlFindings = (desired, observed, member) => {
 		: describeAddressMismatch(desired, observed, member);
 	// Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
 	const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => (0,cluster_member/* isPlainUrl */.Aj)(url));
-	const canGetOurUnit = isPlain ? desired.tls === 'only' : !(0,state_adopted/* isAdopted */.YP)(host) || (0,state_adopted/* fitsOwnLayout */.N)(host);
+	const canGetOurUnit = isPlain ? desired.tls === 'only' : !(0,state_adopted/* isAdopted */.YP)(host) || (0,state_adopted/* canGetOurLayout */.LN)(host);
 	return (0,plan_findings/* when */.z)(mismatch !== undefined, {
 		kind: 'adopted-at-other-urls',
 		about: (0,plan_plan/* aboutMembers */.zp)(member.name),
@@ -6713,12 +6731,12 @@ const otherUrlFindings = (desired, observed, member) => {
 };
 const refusalOfAdoptedChange = (desired, observed) => {
 	const isAdoptedCluster = observed.hosts.some(state_adopted/* isAdopted */.YP);
-	const elsewhere = desired.members
+	const urlFindings = desired.members
 		.filter((member) => !isAdoptedCluster || (0,state_adopted/* isAdopted */.YP)((0,state_hosts/* hostOf */.w4)(observed, member)))
 		.flatMap((member) => otherUrlFindings(desired, observed, member));
 	// If no cluster was adopted and only some hosts have another etcd, other checks report it.
-	if (elsewhere.length >= (isAdoptedCluster ? 1 : desired.members.length))
-		return (0,blocked/* blocked */.Z5)(ADOPTED_LAYOUT_SUMMARY, { findings: elsewhere });
+	if (urlFindings.length >= (isAdoptedCluster ? 1 : desired.members.length))
+		return (0,blocked/* blocked */.Z5)(ADOPTED_LAYOUT_SUMMARY, { findings: urlFindings });
 	if (!isAdoptedCluster)
 		return undefined;
 	// A single member on loopback is exempt: a drop-in is enough to open it to peers.
@@ -6726,24 +6744,24 @@ const refusalOfAdoptedChange = (desired, observed) => {
 		!(0,moved_members/* changesOnlyScheme */.NV)({ member, row }) &&
 		!(row.peerUrls.every(choose_cluster/* isLocalUrl */.Lr) && !(0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl)));
 	const survivor = observed.offlineData && observed.hosts.find(({ member }) => member === desired.force?.member);
-	const why = survivor && (0,state_survivors/* whyNotForceable */.ZA)(survivor);
+	const forceBlocker = survivor && (0,state_survivors/* whyNotForceable */.ZA)(survivor);
 	const findings = [
 		...moved.map(({ member, row }) => ({
 			kind: 'adopted-member-moves',
 			about: (0,plan_plan/* aboutMembers */.zp)(member.name),
 			problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
-			...((0,state_adopted/* allFitOwnLayout */.Xg)(observed.hosts)
-				? { next: OWN_LAYOUT_ADVICE, advice: plan_plan/* OWN_LAYOUT_FIRST */.lZ }
+			...((0,state_adopted/* allCanGetOurLayout */.gW)(observed.hosts)
+				? { next: MIGRATE_FIRST_ADVICE, advice: plan_plan/* OWN_LAYOUT_FIRST */.lZ }
 				: {
 					next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${(0,advised_command/* shell */.vf) `etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`}`,
 				}),
 		})),
-		...(survivor && why
+		...(survivor && forceBlocker
 			? [
 				{
 					kind: 'adopted-not-forceable',
 					about: (0,plan_plan/* aboutMembers */.zp)(survivor.member),
-					problem: `cannot be started with force-new-cluster under its adopted unit, because ${why}`,
+					problem: `cannot be started with force-new-cluster under its adopted unit, because ${forceBlocker}`,
 					next: 'rebuild it by hand (docs/existing-clusters.md#rebuild-from-one-member), or restore a snapshot',
 				},
 			]
@@ -6804,17 +6822,17 @@ const unwritableDataFindings = ({ dataDir, walDir }, { member, locked }) => {
 };
 const addressFindings = (host) => {
 	const missing = missingAddresses(host);
-	const asSource = host.adopted && !host.files.peerCertificate
+	const sourceAdvice = host.adopted && !host.files.peerCertificate
 		? ''
 		: `, make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]})`;
-	const move = host.adopted && !(0,state_adopted/* fitsOwnLayout */.N)(host)
+	const moveAdvice = host.adopted && !(0,state_adopted/* canGetOurLayout */.LN)(host)
 		? 'give one member at a time its new URLs, in its settings and with etcdctl member update'
 		: `${host.adopted ? 'deploy with layout set to own, and ' : ''}run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`;
 	return (0,plan_findings/* when */.z)(missing.length > 0, {
 		kind: 'address-lost',
 		about: (0,plan_plan/* aboutMembers */.zp)(host.member),
 		problem: `its member listens on ${missing.join(' and ')}, which its host does not have any more (it has ${(0,checks_addresses/* routableAddresses */.B_)(host).join(', ')}), and without a quorum no member can be given another address`,
-		next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE)${asSource}, and start etcd; then ${move}`,
+		next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE)${sourceAdvice}, and start etcd; then ${moveAdvice}`,
 	});
 };
 const missingAddresses = (host) => host.hasMemberData && host.service.activeState !== 'active'
@@ -7052,13 +7070,13 @@ const defragHostFindings = (desired, observed, { name }, members) => {
 	// The size after a compaction is unknown, so a recovery is refused only if even an empty database cannot
 	// fit.
 	const compacts = (0,state_database/* recoversFromNoSpace */.zy)(desired, observed);
-	const [free, least] = [host.dataDir.availableBytes, (0,sizes/* spaceForDefragment */.Zn)(0)];
-	const most = spaceNeededBy(observed, name);
-	if (free >= (compacts ? least : most))
+	const [free, minBytes] = [host.dataDir.availableBytes, (0,sizes/* spaceForDefragment */.Zn)(0)];
+	const maxBytes = spaceNeededBy(observed, name);
+	if (free >= (compacts ? minBytes : maxBytes))
 		return [];
 	const needed = compacts
-		? `at least ${(0,sizes/* inMebibytes */.Ko)(least)}, and up to ${(0,sizes/* inMebibytes */.Ko)(most)},`
-		: (0,sizes/* inMebibytes */.Ko)(most);
+		? `at least ${(0,sizes/* inMebibytes */.Ko)(minBytes)}, and up to ${(0,sizes/* inMebibytes */.Ko)(maxBytes)},`
+		: (0,sizes/* inMebibytes */.Ko)(maxBytes);
 	const problem = `${layout.dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and ${needed} are needed: etcd writes the new database beside the old one`;
 	return [
 		{
@@ -7072,22 +7090,22 @@ const defragHostFindings = (desired, observed, { name }, members) => {
 const spaceNeededBy = ({ cluster }, name) => (0,sizes/* spaceForDefragment */.Zn)(cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0);
 const tightDiskWarnings = (desired, observed) => observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) => (0,plan_findings/* when */.z)(free < spaceNeededBy(observed, member), (0,message/* ofMember */.mB)(member, `${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and up to ${(0,sizes/* inMebibytes */.Ko)(spaceNeededBy(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`)));
 const stillFullWarnings = ({ defrag }, observed, members) => {
-	const full = (0,risks/* membersNearQuota */.oq)(observed);
-	const near = (observed.cluster?.statuses ?? []).filter(({ member }) => full.includes(member));
+	const nearNames = (0,risks/* membersNearQuota */.oq)(observed);
+	const nearStatuses = (observed.cluster?.statuses ?? []).filter(({ member }) => nearNames.includes(member));
 	const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }) => !(0,sizes/* isNearQuota */.Bw)(dbSizeInUse, (0,risks/* quotaOfMember */.i)(observed, member));
-	const stillFull = near.filter((status) => !members.includes(status.member) || !wouldShrink(status));
-	const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }) => dbSizeInUse <= (1 - sizes/* MIN_UNUSED_SHARE */.WZ) * dbSize;
-	const { next, setsFlags } = stillFull.every((status) => wouldShrink(status) && reachesAnyGain(status))
+	const stillFull = nearStatuses.filter((status) => !members.includes(status.member) || !wouldShrink(status));
+	const meetsMinThreshold = ({ dbSize = 0, dbSizeInUse = dbSize }) => dbSizeInUse <= (1 - sizes/* MIN_UNUSED_SHARE */.WZ) * dbSize;
+	const { next, setsFlags } = stillFull.every((status) => wouldShrink(status) && meetsMinThreshold(status))
 		? {
 			next: `run the defrag operation with defrag-threshold: ${sizes/* MIN_DEFRAG_THRESHOLD */.Py}`,
 			setsFlags: undefined,
 		}
 		: sizes/* NEAR_QUOTA_ADVICE */.zx;
-	const unused = defrag.recoverSpace
+	const recoverSpaceHint = defrag.recoverSpace
 		? '; recover-space deletes history only once the alarm NOSPACE is raised'
 		: '';
 	return (0,plan_findings/* when */.z)(stillFull.length > 0, {
-		text: `${stillFull.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
+		text: `${stillFull.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${recoverSpaceHint}; ${next}`,
 		setsFlags,
 	});
 };
@@ -7096,7 +7114,7 @@ const planDefrag = (desired, observed) => {
 	const refusal = (0,blocked/* refusalOfDivergence */.SM)(observed);
 	if (refusal)
 		return refusal;
-	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false });
+	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerify: false });
 	const members = (0,stage/* membersIn */.Jp)(stages, 'defragment');
 	const findings = defragFindings(desired, observed, members);
 	if (findings.length > 0)
@@ -7124,8 +7142,8 @@ const planDefrag = (desired, observed) => {
 };
 const defragQuorumPlan = (voters) => {
 	const [quorum, tolerance] = [(0,cluster_member/* quorumOf */.NI)(voters), (0,cluster_member/* faultTolerance */.c8)(voters)];
-	const held = `1 at a time does not respond while it is defragmented, quorum ${quorum} held`;
-	const note = tolerance > 0 ? held : `quorum ${quorum}: reads and writes may stop for as long as each takes`;
+	const heldNote = `1 at a time does not respond while it is defragmented, quorum ${quorum} held`;
+	const note = tolerance > 0 ? heldNote : `quorum ${quorum}: reads and writes may stop for as long as each takes`;
 	return { voters, quorum, tolerance, note: `${(0,src_text/* count */.U9)(voters, 'voter')}, ${note}` };
 };
 
@@ -7142,7 +7160,7 @@ var dependents = __webpack_require__(13817);
 // EXTERNAL MODULE: ./src/plan/restart/start-obstacles.ts
 var start_obstacles = __webpack_require__(35000);
 // EXTERNAL MODULE: ./src/plan/restart/neighbours.ts
-var restart_neighbours = __webpack_require__(50295);
+var neighbours = __webpack_require__(50295);
 ;// CONCATENATED MODULE: ./src/plan/restart/restart.ts
 
 
@@ -7176,18 +7194,18 @@ const planRestart = (desired, observed, now) => {
 	if (refusal)
 		return refusal;
 	const turns = (0,restart_turns/* restartTurns */.Ab)(desired, observed);
-	const names = turns.map(({ member }) => member);
-	const stages = plannedRestartStages(desired, observed, names);
+	const toRestart = turns.map(({ member }) => member);
+	const stages = plannedRestartStages(desired, observed, toRestart);
 	if ((0,stage/* membersIn */.Jp)(stages, 'thaw').length > 0)
 		return planThaw(observed, stages);
 	// Frozen members can be restarted only if no stage precedes the restart: such stages need all members.
-	const revived = stages[0]?.kind === 'restart' ? (0,restart_turns/* frozenMembersIn */.X3)(turns) : [];
-	const canBeChecked = observed.cluster !== undefined || revived.length > 0;
+	const frozenToRestart = stages[0]?.kind === 'restart' ? (0,restart_turns/* frozenMembersIn */.X3)(turns) : [];
+	const canBeChecked = observed.cluster !== undefined || frozenToRestart.length > 0;
 	const findings = [
 		...clusterStateFindings(desired, observed),
-		...(names.length > 0 && canBeChecked ? turnFindings(desired, observed, names, now) : []),
+		...(toRestart.length > 0 && canBeChecked ? restartBlockers(desired, observed, toRestart, now) : []),
 	];
-	if (!findings.every((finding) => isFixedByReviving(revived, finding)))
+	if (!findings.every((finding) => isFixedByRestart(frozenToRestart, finding)))
 		return (0,blocked/* blocked */.Z5)(`no ${desired.reboot ? 'host can be rebooted' : 'member can be restarted'} now`, {
 			findings,
 		});
@@ -7198,13 +7216,13 @@ const planRestart = (desired, observed, now) => {
 		summary: summariseRestart(desired, observed, turns, stages),
 		units: [],
 		clusterId: observed.cluster?.clusterId,
-		quorum: names.length > 0 ? restartQuorumPlan(desired) : undefined,
+		quorum: toRestart.length > 0 ? restartQuorumPlan(desired) : undefined,
 		...Object.fromEntries(remarks.filter(([, lines]) => lines.length > 0)),
 	};
 };
-const isFixedByReviving = (revived, { kind, about }) => kind === 'no-member-answers'
-	? revived.length > 0
-	: kind === 'member-down' && revived.includes((0,plan_plan/* subjectName */.wn)(about));
+const isFixedByRestart = (frozenNames, { kind, about }) => kind === 'no-member-answers'
+	? frozenNames.length > 0
+	: kind === 'member-down' && frozenNames.includes((0,plan_plan/* subjectName */.wn)(about));
 const planThaw = ({ cluster }, stages) => ({
 	kind: 'ready',
 	stages: stages.filter(({ kind }) => kind === 'thaw' || kind === 'verify'),
@@ -7223,14 +7241,14 @@ const absentServiceFindings = (desired, { hosts }) => hosts
 	problem: `it has no service ${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).serviceName}`,
 	next: 'if its member is not set up yet, run deploy; otherwise check hosts and service-name',
 }));
-const plannedRestartStages = (desired, observed, names) => {
-	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }).filter(({ kind }) => kind !== 'save-snapshots' || names.length > 0);
+const plannedRestartStages = (desired, observed, toRestart) => {
+	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerify: false }).filter(({ kind }) => kind !== 'save-snapshots' || toRestart.length > 0);
 	return stages.every(({ kind }) => kind === 'verify') ? [] : stages;
 };
 const clusterStateFindings = (desired, observed) => [
 	...wholeClusterFindings(desired, observed, { work: 'restart members one at a time', done: 'restarted' }),
 	...(0,alarms/* alarmFindings */.u)(observed.cluster),
-	...(0,restart_neighbours/* downServiceFindings */.AC)(desired, observed),
+	...(0,neighbours/* downServiceFindings */.AC)(desired, observed),
 	...observed.hosts.flatMap(({ member }) => (0,plan_findings/* when */.z)((0,restart_turns/* bootFactsOf */.Js)(observed, member).isShuttingDown, {
 		kind: 'host-shutting-down',
 		about: (0,plan_plan/* aboutMembers */.zp)(member),
@@ -7238,18 +7256,18 @@ const clusterStateFindings = (desired, observed) => [
 		next: 'wait until it is back',
 	})),
 ];
-const turnFindings = (desired, observed, names, now) => {
+const restartBlockers = (desired, observed, toRestart, now) => {
 	const { members, roll, reboot, operation } = desired;
 	const neededSnapshots = (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
-	const obstacle = neededSnapshots?.atRisk.some((name) => names.includes(name)) && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
+	const obstacle = neededSnapshots?.atRisk.some((name) => toRestart.includes(name)) && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
 	// A member that is down is reported elsewhere, and has no process to compare its files with.
-	const running = observed.hosts.flatMap(({ member, process }) => process && names.includes(member) ? member : []);
+	const runningNames = observed.hosts.flatMap(({ member, process }) => process && toRestart.includes(member) ? member : []);
 	return [
-		...running.flatMap((name) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), (0,start_obstacles/* startAgainFindings */.t)(desired, observed, name, now))),
-		...(reboot ? (0,restart_neighbours/* neighbourFindings */.so)(observed, names) : []),
+		...runningNames.flatMap((name) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), (0,start_obstacles/* startAgainFindings */.t)(desired, observed, name, now))),
+		...(reboot ? (0,neighbours/* neighbourFindings */.so)(observed, toRestart) : []),
 		...observed.hosts
-			.filter(({ member }) => names.includes(member) && roll.beforeMember === '')
-			.flatMap((host) => (0,restart_neighbours/* disabledServiceFindings */.c4)(desired, host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member))),
+			.filter(({ member }) => toRestart.includes(member) && roll.beforeMember === '')
+			.flatMap((host) => (0,neighbours/* disabledServiceFindings */.c4)(desired, host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member))),
 		...(0,links/* linkFindings */.To)(desired, observed, new Map(), (0,checks_frozen/* frozenHosts */.c6)(observed).map(({ member }) => member)),
 		...(0,risks/* membersNearQuota */.oq)(observed).map((name) => ({
 			kind: 'near-quota',
@@ -7267,7 +7285,7 @@ const turnFindings = (desired, observed, names, now) => {
 			]
 			: []),
 		...(0,downtime/* downtimeFindings */.C)(roll, {
-			members: names,
+			members: toRestart,
 			voters: members.length,
 			cause: `is down during its ${operation}`,
 		}),
@@ -7276,16 +7294,16 @@ const turnFindings = (desired, observed, names, now) => {
 const restartRemarks = (desired, observed, turns) => {
 	const { reboot, operation } = desired;
 	const hasTurn = (name) => turns.some(({ member }) => member === name);
-	const inTurn = observed.hosts.filter(({ member }) => hasTurn(member));
+	const hostsToRestart = observed.hosts.filter(({ member }) => hasTurn(member));
 	const skipped = observed.hosts.flatMap(({ member }) => hasTurn(member) ? [] : (0,restart_turns/* bootFactsOf */.Js)(observed, member));
-	const neighbours = reboot
-		? inTurn.map((host) => (0,restart_neighbours/* neighbourRemarks */.HT)(host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member)))
+	const serviceRemarks = reboot
+		? hostsToRestart.map((host) => (0,neighbours/* neighbourRemarks */.HT)(host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member)))
 		: [];
 	const neededSnapshots = turns.length > 0 ? (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed) : undefined;
 	const obstacle = neededSnapshots && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
-	const edited = turns.flatMap(({ member, edits }) => (edits ? (0,restart_turns/* describeEdits */.XP)(member, edits) : []));
+	const editRemarks = turns.flatMap(({ member, edits }) => (edits ? (0,restart_turns/* describeEdits */.XP)(member, edits) : []));
 	return {
-		clientEffects: neighbours.flatMap(({ clientEffects }) => clientEffects),
+		clientEffects: serviceRemarks.flatMap(({ clientEffects }) => clientEffects),
 		notes: [
 			...skipped.flatMap((facts) => {
 				const [marker, { member, need }] = [(0,restart_turns/* recentRestartMarker */.FV)(facts), facts];
@@ -7293,34 +7311,34 @@ const restartRemarks = (desired, observed, turns) => {
 					return (0,message/* ofMember */.mB)(member, `had its ${operation} ${(0,format/* formatAge */.nV)(Math.max(0, marker.ageMs))} ago, in a run that did not finish`);
 				return need?.answer === 'no' ? (0,message/* ofMember */.mB)(member, `needs no reboot: ${need.reason}`) : [];
 			}),
-			...inTurn.flatMap((host) => {
+			...hostsToRestart.flatMap((host) => {
 				const change = (0,restart_turns/* pendingRelease */.J4)(observed, host);
 				return change ? (0,message/* ofMember */.mB)(host.member, `runs etcd ${change.from}, and will start as ${change.to}`) : [];
 			}),
-			...(reboot ? [] : edited),
+			...(reboot ? [] : editRemarks),
 		],
 		warnings: [
 			// A restart is meant to apply edited files, but the user of a reboot may not know of the edits.
-			...(reboot ? edited : []),
-			...hostsWithUnknownNeed(desired, observed, turns).map(restart_turns/* unknownRebootNeedWarning */.QF),
+			...(reboot ? editRemarks : []),
+			...undecidedHosts(desired, observed, turns).map(restart_turns/* unknownRebootNeedWarning */.QF),
 			...observed.hosts
 				.map(({ member }) => (0,restart_turns/* bootFactsOf */.Js)(observed, member))
 				.flatMap(({ member, stillDown }) => stillDown
 				? (0,message/* ofMember */.mB)(member, `these services have been down since its reboot, and must be running before the run continues: ${(0,dependents/* listUnits */.EN)(stillDown.map(({ unit }) => unit))}`)
 				: []),
-			...neighbours.flatMap(({ warnings }) => warnings),
+			...serviceRemarks.flatMap(({ warnings }) => warnings),
 			...(obstacle ? [(0,raft_snapshots/* describeSnapshotObstacle */.to)(neededSnapshots, obstacle)] : []),
 		],
 	};
 };
-const hostsWithUnknownNeed = ({ reboot, members }, observed, turns) => members
+const undecidedHosts = ({ reboot, members }, observed, turns) => members
 	.filter(({ name }) => reboot?.when === 'needed' && !turns.some(({ member }) => member === name))
 	.map(({ name }) => (0,restart_turns/* bootFactsOf */.Js)(observed, name))
 	.filter((facts) => facts.need?.answer !== 'no' && !(0,restart_turns/* recentRestartMarker */.FV)(facts)?.hadEffect);
 const summariseRestart = (desired, observed, turns, stages) => {
 	const { operation, members, reboot } = desired;
 	const clusterName = (0,cluster_observed/* clusterNamed */.Q)(observed.cluster?.clusterId);
-	const unknown = hostsWithUnknownNeed(desired, observed, turns).map(({ member }) => member);
+	const unknown = undecidedHosts(desired, observed, turns).map(({ member }) => member);
 	const unknownClause = unknown.length > 0 ? `; ${unknown.join(', ')} cannot tell whether a reboot is needed` : '';
 	if (turns.length > 0) {
 		const share = `${turns.length} of ${(0,src_text/* count */.U9)(members.length, reboot ? 'host' : 'member')}`;
@@ -7376,9 +7394,9 @@ var release_upgrade = __webpack_require__(77449);
 var change_member = __webpack_require__(74080);
 ;// CONCATENATED MODULE: ./src/plan/change/first-rollback.ts
 /*
- * The way back from a paused minor upgrade whose last old members are lost or leave. etcd adds no member
- * while a voter is down (server/etcdserver/server.go, mayAddMember), and removing them first would complete
- * the upgrade. So one upgraded member returns to the old version first, and keeps the cluster version there.
+ * Starts the rollback of a paused minor upgrade whose last old members are lost or leave. Removing them would
+ * complete the upgrade, and etcd adds no member while a voter is down (server/etcdserver/server.go,
+ * mayAddMember). So one upgraded member returns to the old version first, which holds the cluster version.
  */
 
 
@@ -7408,15 +7426,15 @@ const restartStopsWrites = (observed) => {
 };
 const planFirstRollback = (desired, observed, now) => {
 	const trust = (0,certificates_trust/* checkTrust */.R)(desired, observed.hosts, now);
-	const all = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now }));
-	const [first, ...others] = all;
+	const changes = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now }));
+	const [first, ...others] = changes;
 	// Everything else waits until all members are up.
 	const parts = new Map([...first.parts].filter(([part]) => part === 'release' || part === 'unit'));
 	const change = { ...first, parts, renew: [], correct: [], tools: [] };
 	const { name } = change.member;
 	const to = desired.release.version;
-	const from = all.map(({ member, version }) => ({ member: member.name, version }));
-	// The member that is about to be removed still counts for etcd.
+	const from = changes.map(({ member, version }) => ({ member: member.name, version }));
+	// The nameless entry stands for the old member that is about to be removed, which etcd still counts.
 	const release = (0,upgrade/* checkUpgrade */.l2)({ from: [...from, { member: '', version: to }], to, flags: [] });
 	const snapshotOn = (0,stages_change/* snapshotMember */.Bj)(desired, [change], true);
 	const readiness = (0,change_quorum/* checkReadiness */.Ll)(desired, observed, [change], { snapshotOn, rolls: 1 });
@@ -7449,7 +7467,7 @@ const planFirstRollback = (desired, observed, now) => {
 			observed,
 			changes: [change],
 			snapshotOn: (0,stages_change/* snapshotBeforeRestarts */.cu)(snapshotOn),
-			skipsVerdict: true,
+			skipsVerify: true,
 		}),
 		units: [{ member: name, settled: change.unit, ...change.override }],
 		quorum: {
@@ -7478,16 +7496,16 @@ const withPointOfNoReturn = (step, request, observed, now) => {
 	const upgrade = plan.kind === 'ready' && (0,point_of_no_return/* upgradeCompletedBy */.np)({ ...plan, target }, observed);
 	if (!upgrade)
 		return step;
-	const marked = { ...step, plan: { ...plan, completesUpgrade: upgrade } };
+	const markedStep = { ...step, plan: { ...plan, completesUpgrade: upgrade } };
 	const { version } = request.release;
 	if (request.operation !== 'deploy' || mayBeRolledBackFirst(observed))
-		return marked;
+		return markedStep;
 	if (version === '')
 		return canRollBack(upgrade, observed)
 			? (0,plan_step/* finalStep */.xu)(refusalWithoutVersion(upgrade, observed), request)
-			: marked;
+			: markedStep;
 	if ((0,cluster_version/* compareMinors */.I2)(version, upgrade.to) >= 0)
-		return marked;
+		return markedStep;
 	const rollback = canRollBack(upgrade, observed) &&
 		(0,cluster_version/* minorOf */.Hs)(version) === upgrade.from &&
 		planPhase({ plan: rollBackFirst, owns: ['release'] }, runState(request, observed, { now }));
@@ -7587,7 +7605,9 @@ const planCertificatesBeforeJoins = (requested, observed, now) => {
 		return undefined;
 	const { leaving, prune, ...inputs } = requested;
 	const withLeaving = { ...inputs, members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(requested) };
-	const joining = requested.members.filter((one) => typeof (0,membership_change/* hostRole */.$A)(requested, observed, cluster, one) === 'object');
+	const joining = requested.members.filter(
+	// An object is a `JoiningMember`; the other roles are strings.
+	(one) => typeof (0,membership_change/* hostRole */.$A)(requested, observed, cluster, one) === 'object');
 	const voters = (0,new_address/* withOldAddresses */.iT)(withLeaving, (0,moved_members/* findMovedMembers */.Qh)(withLeaving, observed)).members.filter((member) => isVoterWithData(observed, member));
 	const members = voters.filter((member) => (0,state_hosts/* hostOf */.w4)(observed, member).process !== undefined);
 	const hosts = members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
@@ -7618,7 +7638,7 @@ const planOnlyRenewals = (desired, observed, now, isUrgent) => {
 	const clusterId = observed.cluster?.clusterId;
 	return {
 		kind: 'ready',
-		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, changes, skipsVerdict: true }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, changes, skipsVerify: true }),
 		...(0,summary/* summariseChange */.N)({ clusterId, changes, restarting: [], upgrade: undefined }),
 		clusterId,
 		notes,
@@ -7631,6 +7651,10 @@ var database_ahead = __webpack_require__(65656);
 // EXTERNAL MODULE: ./src/plan/recovery/lost-quorum.ts
 var lost_quorum = __webpack_require__(39679);
 ;// CONCATENATED MODULE: ./src/plan/recovery/force.ts
+/*
+ * Plans `force-new-cluster`, which rebuilds a cluster from one member, the "survivor". `holders` are voters
+ * that still have their data, the most recent first.
+ */
 
 
 
@@ -7675,12 +7699,12 @@ const survivorFindings = (desired, { member, clusterId, gone }, survivors, { hos
 	const isAlone = quorum === 1 && survivor !== undefined;
 	const otherMajority = majorities.find(({ members }) => members.some((name) => name !== member));
 	if (otherMajority !== undefined || ((0,state_survivors/* hasDataForQuorum */.dd)(survivors) && !isAlone)) {
-		const enough = otherMajority ?? { members: holders.map((entry) => entry.member), quorum };
+		const majority = otherMajority ?? { members: holders.map((entry) => entry.member), quorum };
 		return [
 			{
 				kind: 'force-not-needed',
-				about: (0,plan_plan/* aboutMembers */.zp)(...enough.members),
-				problem: `still hold their data, and ${enough.quorum} of them are a quorum: the cluster can recover without losing data`,
+				about: (0,plan_plan/* aboutMembers */.zp)(...majority.members),
+				problem: `still hold their data, and ${majority.quorum} of them are a quorum: the cluster can recover without losing data`,
 				next: 'remove force-new-cluster and run again; if a member has damaged data, move it aside on that host first',
 				advice: { set: { 'force-new-cluster': '', confirm: '', 'gone-members': '' } },
 			},
@@ -7721,9 +7745,9 @@ const survivorFindings = (desired, { member, clusterId, gone }, survivors, { hos
 			},
 		];
 	}
-	const ahead = (0,database_ahead/* databaseAheadFinding */._)(desired, { survivor: newest, holders, gone });
-	if (ahead)
-		return [ahead];
+	const aheadFinding = (0,database_ahead/* databaseAheadFinding */._)(desired, { survivor: newest, holders, gone });
+	if (aheadFinding)
+		return [aheadFinding];
 	return (0,plan_findings/* when */.z)((0,state_survivors/* hasNewerLog */.yf)(newest, survivor), {
 		kind: 'survivor-not-newest',
 		about: (0,plan_plan/* aboutMembers */.zp)(member),
@@ -7808,7 +7832,7 @@ const planForceNewCluster = (requested, observed) => {
 				...planned_work/* NO_WORK */.I,
 				desired,
 				observed,
-				skipsVerdict: true,
+				skipsVerify: true,
 				force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
 			}),
 			...(0,plan_plan/* clusterSummary */.rq)(survivors.clusterId, `rebuild it from ${force.member}, and rename and keep the data of the other members`),
@@ -7871,57 +7895,57 @@ var other_etcds = __webpack_require__(70640);
 const reportLostMembers = (desired, observed, evidence) => {
 	const { cluster } = observed;
 	const survivors = cluster === undefined ? (0,state_survivors/* findSurvivors */.jD)(desired, observed) : undefined;
-	const all = evidence.flatMap((entry) => {
+	const allHosts = evidence.flatMap((entry) => {
 		const member = desired.members.find(({ name }) => name === entry.member);
 		const listed = cluster && member && (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl);
-		const empty = entry.kind === 'bare' || entry.kind === 'marked';
-		const gone = entry.kind === 'lost' || entry.kind === 'unlinked';
+		const isEmpty = entry.kind === 'bare' || entry.kind === 'marked';
+		const hadData = entry.kind === 'lost' || entry.kind === 'unlinked';
 		if (member === undefined)
 			return [];
 		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
-		const [deleted] = gone ? [] : (0,database/* deletedDataFindings */.EZ)(desired, observed, host);
+		const [deletedDb] = hadData ? [] : (0,database/* deletedDataFindings */.EZ)(desired, observed, host);
 		const unusable = whyDataIsUnusable(host, cluster?.clusterId ?? survivors?.clusterId, survivors) ??
-			(deleted && { kind: deleted.kind, clause: 'runs without its database file', next: deleted.next });
+			(deletedDb && { kind: deletedDb.kind, clause: 'runs without its database file', next: deletedDb.next });
 		return [
 			{
 				evidence: entry,
 				member,
 				listed,
 				isRunning: host.process !== undefined,
-				lost: gone || empty,
+				isLost: hadData || isEmpty,
 				unusable,
 			},
 		];
 	});
 	const holdsData = ({ evidence: { kind } }) => kind === 'member' || kind === 'started';
 	// A cluster that answers knows its members. Other hosts have no part in its quorum.
-	const hosts = all.filter(({ listed }) => cluster === undefined || listed !== undefined);
-	if (!hosts.some(({ lost }) => lost) || !all.every((host) => host.lost || holdsData(host)))
+	const quorumHosts = allHosts.filter(({ listed }) => cluster === undefined || listed !== undefined);
+	if (!quorumHosts.some(({ isLost }) => isLost) || !allHosts.every((host) => host.isLost || holdsData(host)))
 		return undefined;
-	const usableCount = hosts.filter((host) => holdsData(host) && host.unusable === undefined).length;
-	const quorum = survivors?.quorum ?? (0,cluster_member/* quorumOf */.NI)(hosts.length);
+	const usableCount = quorumHosts.filter((host) => holdsData(host) && host.unusable === undefined).length;
+	const quorum = survivors?.quorum ?? (0,cluster_member/* quorumOf */.NI)(quorumHosts.length);
 	const remaining = usableCount === 0 ? 'none' : usableCount < quorum ? 'minority' : 'quorum';
 	return {
-		summary: SUMMARY[remaining](hosts.length - usableCount, usableCount, quorum),
-		findings: all
-			.filter((host) => hosts.includes(host) || host.evidence.kind === 'unlinked' || holdsData(host))
+		summary: SUMMARY[remaining](quorumHosts.length - usableCount, usableCount, quorum),
+		findings: allHosts
+			.filter((host) => quorumHosts.includes(host) || host.evidence.kind === 'unlinked' || holdsData(host))
 			.map((host) => ({
 			kind: host.unusable?.kind ?? bootstrap_evidence/* FINDING_KINDS */.mH[host.evidence.kind],
 			about: (0,plan_plan/* aboutMembers */.zp)(host.evidence.member),
 			problem: (host.unusable?.clause ?? host.evidence.clause) + membershipClause(cluster, host),
-			next: host.lost
+			next: host.isLost
 				? adviceToHostWithoutData(remaining, desired, host)
 				: adviceToHostWithData(remaining, desired, host),
-			...(!host.lost && (0,change_quorum/* differentCaCause */.Pn)(desired, (0,state_hosts/* hostOf */.w4)(observed, host.member), observed.hosts)),
+			...(!host.isLost && (0,change_quorum/* differentCaCause */.Pn)(desired, (0,state_hosts/* hostOf */.w4)(observed, host.member), observed.hosts)),
 		})),
 	};
 };
 const SUMMARY = {
 	none: () => 'the cluster existed before, but no host has its data; no new cluster is bootstrapped in its place',
-	minority: (lost, held, quorum) => `${describeLostCount(lost, held)}, and the ${held} that ${held === 1 ? 'does is' : 'do are'} fewer than the quorum of ${quorum}; no new cluster is bootstrapped in its place`,
-	quorum: (lost, held, quorum) => `${describeLostCount(lost, held)}; the ${held} that ${held === 1 ? 'does is' : 'do are'} enough for the quorum of ${quorum}, and nothing is changed while one is missing`,
+	minority: (lost, usable, quorum) => `${describeLostCount(lost, usable)}, and the ${usable} that ${usable === 1 ? 'does is' : 'do are'} fewer than the quorum of ${quorum}; no new cluster is bootstrapped in its place`,
+	quorum: (lost, usable, quorum) => `${describeLostCount(lost, usable)}; the ${usable} that ${usable === 1 ? 'does is' : 'do are'} enough for the quorum of ${quorum}, and nothing is changed while one is missing`,
 };
-const describeLostCount = (lost, held) => `${lost} of ${lost + held} hosts ${lost === 1 ? 'holds' : 'hold'} no data of ${lost === 1 ? 'its member' : 'their members'}`;
+const describeLostCount = (lost, usable) => `${lost} of ${lost + usable} hosts ${lost === 1 ? 'holds' : 'hold'} no data of ${lost === 1 ? 'its member' : 'their members'}`;
 const membershipClause = (cluster, { listed }) => {
 	if (cluster === undefined)
 		return '';
@@ -7982,11 +8006,11 @@ const classifySituation = (desired, observed) => {
 		return mixedSituation('the hosts belong to several clusters', withMembership(desired, observed, fullEvidence), SEVERAL_CLUSTERS_ADVICE);
 	}
 	// No member can be lost if there was never a cluster, or only an unfinished bootstrap.
-	const lost = every('bare', 'marked') || every('started', 'marked')
+	const lostReport = every('bare', 'marked') || every('started', 'marked')
 		? undefined
 		: reportLostMembers(desired, observed, fullEvidence);
-	if (lost !== undefined)
-		return { kind: 'mixed', ...lost };
+	if (lostReport !== undefined)
+		return { kind: 'mixed', ...lostReport };
 	if (every('bare', 'marked')) {
 		if (observed.cluster !== undefined)
 			return { kind: 'existing', evidence };
@@ -7997,17 +8021,17 @@ const classifySituation = (desired, observed) => {
 			: mixedSituation(OTHER_ETCD_SUMMARY, withOthers, OTHER_ETCD_ADVICE);
 	}
 	if (every('started', 'marked')) {
-		const lost = lostDataDespiteMarker(desired, observed, evidence);
-		return lost ?? { kind: 'unfinished', evidence };
+		const lostData = lostDataDespiteMarker(desired, observed, evidence);
+		return lostData ?? { kind: 'unfinished', evidence };
 	}
 	if (every('member', 'started'))
 		return { kind: 'existing', evidence };
 	// The members use another data directory than the requested one. That is planned as an ordinary difference.
 	if (every('bare', 'marked', 'foreign') && observed.cluster)
 		return { kind: 'existing', evidence };
-	const unfit = checkNewHostsCanJoin(desired, observed, fullEvidence);
-	if (unfit !== undefined)
-		return unfit;
+	const joinRefusal = checkNewHostsCanJoin(desired, observed, fullEvidence);
+	if (joinRefusal !== undefined)
+		return joinRefusal;
 	if (some('other-bootstrap') && !some('member')) {
 		return mixedSituation('an unfinished bootstrap with different inputs was found', evidence, OTHER_BOOTSTRAP_ADVICE);
 	}
@@ -8020,10 +8044,10 @@ const checkNewHostsCanJoin = (desired, observed, evidence) => {
 	if (cluster === undefined)
 		return undefined;
 	const isListed = (entry) => desired.members.some(({ name, peerUrl }) => name === entry.member && (0,member_list/* findListedMember */.TB)(cluster, peerUrl));
-	const unfit = evidence.filter((entry) => !isListed(entry) && !['bare', 'lost'].includes(entry.kind));
-	if (unfit.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
+	const unfitHosts = evidence.filter((entry) => !isListed(entry) && !['bare', 'lost'].includes(entry.kind));
+	if (unfitHosts.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
 		return undefined;
-	const described = unfit.map((entry) => {
+	const described = unfitHosts.map((entry) => {
 		const host = (0,state_hosts/* hostOf */.w4)(observed, { name: entry.member });
 		const { dataOf, process } = host;
 		if (entry.kind === 'foreign' && (0,current_member/* ourMemberHoldsData */.fm)(host))
@@ -8039,7 +8063,7 @@ const checkNewHostsCanJoin = (desired, observed, evidence) => {
 			findingKind: 'data-of-other-cluster',
 		};
 	});
-	return mixedSituation(`${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)} answers, but ${(0,src_text/* count */.U9)(unfit.length, 'host')} cannot join it`, withMembership(desired, observed, described), situation_ADVICE);
+	return mixedSituation(`${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)} answers, but ${(0,src_text/* count */.U9)(unfitHosts.length, 'host')} cannot join it`, withMembership(desired, observed, described), situation_ADVICE);
 };
 const adviceOnFormerMember = (layout) => {
 	const directories = [`${layout.dataDir}/member`, (0,paths/* walDirFlag */.iE)(layout)].filter((path) => path !== '');
@@ -8059,17 +8083,17 @@ const withStoppedEtcds = (desired, observed, evidence, kinds, findOthers) => {
 	return updated.some((entry, index) => entry !== evidence[index]) ? updated : evidence;
 };
 const lostDataDespiteMarker = (desired, observed, evidence) => {
-	const empty = evidence.filter(({ kind }) => kind === 'marked').map(({ member }) => member);
-	const lost = desired.members.filter(({ name, peerUrl }) => {
+	const emptyNames = evidence.filter(({ kind }) => kind === 'marked').map(({ member }) => member);
+	const lostMembers = desired.members.filter(({ name, peerUrl }) => {
 		// A member publishes its client URLs once it is up (etcd server/etcdserver/server.go publishV3).
 		const listed = observed.cluster && (0,member_list/* findListedMember */.TB)(observed.cluster, peerUrl);
-		return empty.includes(name) && listed !== undefined && listed.clientUrls.length > 0;
+		return emptyNames.includes(name) && listed !== undefined && listed.clientUrls.length > 0;
 	});
-	const withData = desired.members.filter(({ name }) => !empty.includes(name));
+	const withData = desired.members.filter(({ name }) => !emptyNames.includes(name));
 	// Type=notify: a unit is active only once its member has had a quorum (etcd server/etcdmain/etcd.go).
 	const wasReady = withData.some((member) => (0,state_hosts/* hostOf */.w4)(observed, member).service.activeState === 'active');
-	const minority = withData.length < (0,cluster_member/* quorumOf */.NI)(desired.members.length);
-	if (lost.length === 0 && !(wasReady && minority))
+	const isMinority = withData.length < (0,cluster_member/* quorumOf */.NI)(desired.members.length);
+	if (lostMembers.length === 0 && !(wasReady && isMinority))
 		return undefined;
 	return mixedSituation('the members have been a cluster before, and some hosts have lost its data since', withMembership(desired, observed, evidence), situation_ADVICE);
 };
@@ -8183,8 +8207,8 @@ const enableTls = (input) => {
 	if (step === undefined)
 		return undefined;
 	// The previous phase had nothing to do, but only its target has the release and flags that members keep.
-	const { target: reached, logLines } = planCluster(input);
-	const { plan, desired } = (0,tls_steps/* planTlsStep */.FA)(reached, withoutLeavingHosts(target, observed), step, now);
+	const { target: currentTarget, logLines } = planCluster(input);
+	const { plan, desired } = (0,tls_steps/* planTlsStep */.FA)(currentTarget, withoutLeavingHosts(target, observed), step, now);
 	return { ...(0,plan_step/* interimStep */.HL)(plan, desired), logLines };
 };
 const planCluster = (input) => {
@@ -8197,11 +8221,11 @@ const planCluster = (input) => {
 	const refusal = refusalOfClusterState(target, observed, situation);
 	if (refusal)
 		return refuse(refusal);
-	const chosen = (0,release_and_token/* resolveRelease */.CM)(target, observed, situation.kind);
-	if (!chosen.ok)
-		return refuse((0,blocked/* blocked */.Z5)('version is not set, and the hosts do not show which release to keep', chosen));
-	const { release } = chosen;
-	const logLines = (0,plan_findings/* when */.z)(chosen.logLine !== '' && input.request.release.version === '', chosen.logLine);
+	const resolved = (0,release_and_token/* resolveRelease */.CM)(target, observed, situation.kind);
+	if (!resolved.ok)
+		return refuse((0,blocked/* blocked */.Z5)('version is not set, and the hosts do not show which release to keep', resolved));
+	const { release } = resolved;
+	const logLines = (0,plan_findings/* when */.z)(resolved.logLine !== '' && input.request.release.version === '', resolved.logLine);
 	// The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
 	const versions = release.kept ? (0,state_versions/* servedVersions */.RI)(observed) : [release.version];
 	for (const version of target.release.version === '' ? versions : []) {
@@ -8232,7 +8256,7 @@ const planNextTarget = (targets, observed, options) => {
 			return (0,plan_step/* finalStep */.xu)(plan, desired);
 		// The plan for a target that is already reached still fetches the later releases.
 		const stages = plan.stages.filter(({ kind }) => kind !== 'fetch');
-		if ((0,plan_step/* hasNoOwnWork */.ts)({ stages }) && laterTargets.length > 0)
+		if ((0,plan_step/* onlyCleansUp */._E)({ stages }) && laterTargets.length > 0)
 			continue;
 		if ((0,plan_plan/* bringsMembersBack */.U1)(plan))
 			return (0,plan_step/* interimStep */.HL)(plan, desired);
@@ -8291,6 +8315,7 @@ const PHASES = [
 	{ plan: restartBeforeMembersChange, owns: ['addresses', 'release', 'directories'] },
 	{ plan: changeMembers, owns: ['members', 'directories'] },
 	{ plan: issueCertificatesForNewAddresses, owns: ['members', 'release', 'directories'] },
+	// Upgrades, new flags and CA rotations are planned here.
 	{ plan: bootstrapOrRestart, owns: ['members', 'addresses', 'release', 'directories'] },
 	{ plan: enableTls, owns: ['members', 'addresses', 'release', 'directories'] },
 ];
@@ -8339,8 +8364,8 @@ const withStuckMembers = (plan, desired, observed) => {
 	const findings = [...frozen.map((host) => frozenMemberFinding(desired, observed, host)), ...deleted];
 	if (findings.length === 0)
 		return plan;
-	const isCertain = deleted.length > 0 || frozen.some(({ process }) => process?.suspended);
-	return plan.stages.length === 0 && isCertain
+	const willFailCheck = deleted.length > 0 || frozen.some(({ process }) => process?.suspended);
+	return plan.stages.length === 0 && willFailCheck
 		? (0,blocked/* blocked */.Z5)('the cluster matches the inputs, but has a problem that deploy does not fix', { findings })
 		: { ...plan, warnings: [...(plan.warnings ?? []), ...findings.map(blocked/* findingAsMessage */.ZC)] };
 };
@@ -8412,7 +8437,7 @@ const nameToAllow = (desired, { hosts }) => {
 	const canBeLimited = members.every((host) => {
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
 		const hasNoSuchFlags = [...RESTRICTING_FLAGS, 'peer-client-cert-file'].every((flag) => settings?.value(flag) === '');
-		return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && (0,state_adopted/* fitsOwnLayout */.N)(host);
+		return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && (0,state_adopted/* canGetOurLayout */.LN)(host);
 	});
 	const [name = '', ...others] = new Set(members.map(common_name/* peerNameOn */.t9));
 	return canBeLimited && others.length === 0 ? name : '';
@@ -8434,32 +8459,35 @@ var weak_settings = __webpack_require__(34451);
 
 
 
-const ownLayoutWarnings = (desired, observed, member) => {
+const ourUnitWarnings = (desired, observed, member) => {
 	const argv = ['etcd', ...(0,flags_flags/* memberFlags */.mR)(desired, member).map(({ name, value }) => `--${name}=${value}`)];
 	const { variables = [] } = (0,environment/* nextStartOf */.fp)(desired, (0,state_hosts/* hostOf */.w4)(observed, member)) ?? {};
-	const sandbox = !desired.etcd.hardening
+	// `true`: the unit is ours, so the advice is `hardening`.
+	const sandboxWarnings = !desired.etcd.hardening
 		? [(0,weak_settings/* sandboxWarning */.Y5)(true)]
 		: (0,unit/* sandboxLines */.RR)(desired).includes('ProtectHome=yes')
 			? []
 			: ['its sandbox does not protect home directories, because one of its directories is among them'];
-	return [...(0,weak_settings/* settingWarnings */.YI)((0,settings_settings/* resolveSettings */.Mo)({ argv, variables }).known), ...sandbox];
+	return [...(0,weak_settings/* settingWarnings */.YI)((0,settings_settings/* resolveSettings */.Mo)({ argv, variables }).known), ...sandboxWarnings];
 };
 const weaknessesOfMember = (desired, observed, member) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+	// A member that another tool installed keeps that tool's unit, unless `layout: own` gives it ours.
 	if ((0,state_adopted/* isAdopted */.YP)(host) && !desired.ownLayout)
 		return (0,weak_settings/* settingWarnings */.YI)((0,differences/* settingsAfterRun */.zG)(desired, member, host, (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
 	const running = (0,settings_settings/* runningSettings */.t)(host);
+	// Members in containers (`runBy`) are never changed. `true` omits advice on inputs.
 	if (observed.hosts.some(({ runBy }) => runBy !== undefined))
 		return running ? (0,weak_settings/* settingWarnings */.YI)(running.known, true) : [];
 	// A new member in another tool's layout copies the other members, which already get the warnings.
-	return desired.layout.adopted ? [] : ownLayoutWarnings(desired, observed, member);
+	return desired.layout.adopted ? [] : ourUnitWarnings(desired, observed, member);
 };
 const withWeaknessWarnings = (plan, desired, observed) => {
 	if (desired.operation !== 'deploy')
 		return plan;
-	const ofMembers = desired.members.flatMap((member) => weaknessesOfMember((0,cluster_desired/* desiredFor */.ER)(desired, member), observed, member).map((text) => (0,message/* ofMember */.mB)(member.name, text)));
+	const memberWarnings = desired.members.flatMap((member) => weaknessesOfMember((0,cluster_desired/* desiredFor */.ER)(desired, member), observed, member).map((text) => (0,message/* ofMember */.mB)(member.name, text)));
 	const warnings = [
-		...ofMembers,
+		...memberWarnings,
 		...openPeerPortWarnings(desired, observed),
 		...(0,authentication/* certificateNameWarnings */.AI)(desired, observed),
 	];
@@ -8468,8 +8496,9 @@ const withWeaknessWarnings = (plan, desired, observed) => {
 
 ;// CONCATENATED MODULE: ./src/plan/make-plan.ts
 /*
- * Plans a whole run: plan a step (phases.ts), forecast the observed state after it (steps/forecast.ts),
- * and plan again until nothing is left. A refusal that is only forecast never blocks a repair.
+ * Plans a whole run as a list of steps. A step is the work between two observations of the hosts. The planner
+ * plans a step (phases.ts), forecasts the state after it (steps/forecast.ts), and repeats until no work is
+ * left.
  */
 
 
@@ -8601,18 +8630,18 @@ const refusalOfLaterStep = (refusal, before) => ({
 	...refusal,
 	summary: `step ${before.length + 1} of this run would be refused: ${refusal.summary}`,
 });
-const joinSteps = ([first, ...following]) => {
+const joinSteps = ([first, ...laterSteps]) => {
 	const { brief, followedBy = [], ...plan } = first.plan;
-	// A step's summary already describes the targets that follow it, as if all members reached them.
-	const isStaged = following.some((step) => step.plan.rollout);
-	const summaries = [plan.summary, ...(isStaged ? [] : followedBy)];
-	const steps = following.map(({ plan, target }, index) => {
-		const previous = (following[index - 1] ?? first).target;
+	// A step's summary covers its later targets too, which is wrong if `stop-after` holds members back.
+	const isLimited = laterSteps.some((step) => step.plan.rollout);
+	const summaries = [plan.summary, ...(isLimited ? [] : followedBy)];
+	const steps = laterSteps.map(({ plan, target }, index) => {
+		const previous = (laterSteps[index - 1] ?? first).target;
 		const isAlreadyDescribed = previous.waypoints.some((later) => isSameTarget(later, target));
 		const summary = isAlreadyDescribed && !plan.rollout
 			? (0,release_upgrade/* describeIntermediateStep */.RJ)(previous, target)
 			: (plan.brief ?? plan.summary);
-		if (isStaged)
+		if (isLimited)
 			summaries.push(summary);
 		else if (!isAlreadyDescribed)
 			summaries.push(summary, ...(plan.followedBy ?? []));
@@ -8889,12 +8918,12 @@ const wildcardWarnings = ({ hosts }, { joining }) => joining.flatMap(({ member }
 	const isBlank = host !== undefined && host.service.unit === undefined;
 	if (!isBlank || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isIpAddress */ .oX)(member.address) || (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .reachableAddresses */ .cF)(member, host).length > 0)
 		return [];
-	const narrower = hosts.find((one) => (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .boundAddresses */ .Jk)(one).length > 0);
+	const boundHost = hosts.find((one) => (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .boundAddresses */ .Jk)(one).length > 0);
 	const why = host.addressesOfName
 		? `${member.address} is not one of the network addresses of its host there (see /etc/hosts)`
 		: 'hosts gives it by a name, and etcd listens only at IP addresses';
-	return narrower
-		? `${member.name} will listen on every interface (0.0.0.0), unlike ${narrower.member}, because ${why}: change that first, or let a firewall guard its ports`
+	return boundHost
+		? `${member.name} will listen on every interface (0.0.0.0), unlike ${boundHost.member}, because ${why}: change that first, or let a firewall guard its ports`
 		: [];
 });
 const membershipWarnings = (observed, change) => {
@@ -8983,19 +9012,23 @@ const uniqueBy = (all, keyOf) => [
 ];
 const hasCertificateAndKey = (host, { certificate, key }) => [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined);
 const certificatesToIssue = (request) => uniqueBy(tlsFilesByPort(request), ({ certificate }) => certificate.path).flatMap((port) => {
-	const wanted = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .certificateRequestForNewMember */ .mC)(request.desired, request.model, request, port.role);
-	if (wanted === undefined || hasCertificateAndKey(request.host, port))
+	const certRequest = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .certificateRequestForNewMember */ .mC)(request.desired, request.model, request, port.role);
+	if (certRequest === undefined || hasCertificateAndKey(request.host, port))
 		return [];
 	// A new key is never world-readable. If the model's is, etcd may rely on that, so etcd owns the new key.
 	const isPublic = /[4-7]$/.test(port.key.mode);
 	const key = isPublic ? { ...port.key, mode: '600', owner: request.layout.serviceUser } : port.key;
-	return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request: wanted };
+	return {
+		certificate: withPortableOwner(port.certificate),
+		key: withPortableOwner(key),
+		request: certRequest,
+	};
 });
 const rewrittenStartFiles = ({ model: { host }, flags }) => {
 	const { configs, units } = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startFiles */ .Ew)(host);
 	const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartSettings */ .rN)(host);
-	const added = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name));
-	const metrics = flags.find(({ name }) => name === 'listen-metrics-urls')?.value;
+	const addedFlags = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name));
+	const metricsUrls = flags.find(({ name }) => name === 'listen-metrics-urls')?.value;
 	const flagsFor = (path) => ((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path }) ? flags : (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .withoutAddedTls */ .iE)(host, flags));
 	const file = (path, content) => ({
 		...withPortableOwner(pathFactAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
@@ -9004,10 +9037,10 @@ const rewrittenStartFiles = ({ model: { host }, flags }) => {
 	return [
 		...configs.map(({ path, text }) => file(path, (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(text, flagsFor(path)) ?? '')),
 		...units.map(({ path, text }, index) => {
-			const changed = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withVariables */ .sO)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutDataChecks */ .M8)(text, host.adopted.layout), flagsFor(path)), index === units.length - 1 ? added : []);
+			const changed = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withVariables */ .sO)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutDataChecks */ .M8)(text, host.adopted.layout), flagsFor(path)), index === units.length - 1 ? addedFlags : []);
 			// etcd-deploy's drop-in records the metrics URLs that were requested for its member.
-			const isRecorded = metrics !== undefined && (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path });
-			return file(path, isRecorded ? changed.replace(/(?<=^# metrics-urls: ).*/m, (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteWord */ .XW)(metrics)) : changed);
+			const isRecorded = metricsUrls !== undefined && (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path });
+			return file(path, isRecorded ? changed.replace(/(?<=^# metrics-urls: ).*/m, (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteWord */ .XW)(metricsUrls)) : changed);
 		}),
 	];
 };
@@ -9021,14 +9054,14 @@ const planFilesOfBlankHost = (request, directories) => {
 		.flatMap((path) => pathFactAt(model.host, path) ?? [])
 		.map(withPortableOwner);
 	const files = rewrittenStartFiles(request);
-	const owned = [
+	const ownedFiles = [
 		...directories,
 		...pairs.flatMap(({ certificate, key }) => [certificate, key]),
 		...caFiles,
 		...environmentFiles,
 		...files,
 	];
-	const users = [...new Set([layout.serviceUser, ...owned.map(({ owner }) => owner)])].filter((user) => user !== 'root');
+	const users = [...new Set([layout.serviceUser, ...ownedFiles.map(({ owner }) => owner)])].filter((user) => user !== 'root');
 	const { clientPair: pair, files: tls } = layout.adopted;
 	return {
 		model: model.member.name,
@@ -9077,7 +9110,7 @@ const newMemberTlsFindings = (request, port) => {
 	const { host, member, now } = request;
 	const [ca, certificate] = [pathFactAt(host, port.ca.path), pathFactAt(host, port.certificate.path)];
 	const why = hasCertificateAndKey(host, port) ? undefined : whyCertificateNotIssuable(request, port);
-	const distrusts = ca && ca.content !== port.caPem && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(port.pem, ca.content);
+	const isWrongCa = ca && ca.content !== port.caPem && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(port.pem, ca.content);
 	const isInvalid = certificate &&
 		!(hasCertificateAndKey(host, port) && isCertificateValidFor(member, certificate.content, port.caPem, now));
 	return [
@@ -9086,7 +9119,7 @@ const newMemberTlsFindings = (request, port) => {
 			problem: `cannot get ${port.certificate.path}, because ${why}`,
 			next: `correct that, or put a certificate for ${member.address} there yourself, with its key in ${port.key.path}`,
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(distrusts, fileInTheWayFinding(port.ca.path, 'does not trust the members')),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isWrongCa, fileInTheWayFinding(port.ca.path, 'does not trust the members')),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isInvalid, fileInTheWayFinding(port.certificate.path, `lacks its key or is not valid for ${member.address} in this cluster`)),
 	];
 };
@@ -9098,7 +9131,7 @@ const blankHostFindings = (request) => {
 		...whyNotCopyable(request).map((why) => ({
 			kind: 'model-not-copyable',
 			problem: `cannot be set up like ${model.member.name}, because ${why}`,
-			next: `add it with the tool that set up the others${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .fitsOwnLayout */ .N)(model.host) ? ', or first deploy with layout set to own' : ''}`,
+			next: `add it with the tool that set up the others${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .canGetOurLayout */ .LN)(model.host) ? ', or first deploy with layout set to own' : ''}`,
 		})),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(host.service.loadState === 'loaded', fileInTheWayFinding((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout), `does not advertise ${member.peerUrl}`)),
 		...(binary && binary.content.trim() !== version
@@ -9209,8 +9242,8 @@ const hostRole = (desired, observed, cluster, member) => {
 	const row = listed ?? cluster.members.find((one) => !one.isLearner && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(one, member.peerUrl));
 	const memberDesired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member);
 	const { kind } = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .classifyHost */ .R)(memberDesired, observed, member);
-	const empty = kind === 'bare' || kind === 'lost';
-	if (!empty ||
+	const isEmpty = kind === 'bare' || kind === 'lost';
+	if (!isEmpty ||
 		host.process !== undefined ||
 		(0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .stoppedEtcdEvidence */ .fh)(memberDesired, observed, member) !== undefined)
 		return 'unclear';
@@ -9221,11 +9254,11 @@ const hostRole = (desired, observed, cluster, member) => {
 	if (row === undefined)
 		return { member, reason: 'it is not a member yet', ...leftover };
 	if (row.isLearner && row.name === '' && !isDamaged)
-		return { member, reason: UNFINISHED, added: row.id };
-	const was = row.name === '' ? 'was added and has never started' : 'ran there before';
+		return { member, reason: UNFINISHED_JOIN, added: row.id };
+	const history = row.name === '' ? 'was added and has never started' : 'ran there before';
 	return {
 		member,
-		reason: `it holds no data of member ${row.id}, which ${was}`,
+		reason: `it holds no data of member ${row.id}, which ${history}`,
 		replaces: replacedMember(row),
 	};
 };
@@ -9234,7 +9267,7 @@ const isUnitOfCluster = (host, { members }) => {
 	const urls = initialCluster.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1));
 	return members.some((row) => urls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(row, url)));
 };
-const UNFINISHED = 'an earlier run added it and did not finish';
+const UNFINISHED_JOIN = 'an earlier run added it and did not finish';
 const replacedMember = ({ id, isLearner }) => ({
 	id,
 	listed: true,
@@ -9258,19 +9291,19 @@ const roleOfHostWithData = (host, cluster, member, row) => {
 	const unreadableId = damaged !== undefined && isUnitOfCluster(host, cluster) ? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._ : undefined;
 	const removedId = dataOf === undefined ? unreadableId : owner ? undefined : dataOf.memberId;
 	if (row?.isLearner === true) {
-		const added = { member, reason: UNFINISHED, added: row.id };
+		const added = { member, reason: UNFINISHED_JOIN, added: row.id };
 		return removedId === undefined
 			? added
 			: { ...added, replaces: { id: removedId, listed: false, votes: false } };
 	}
-	const holds = `it holds the data of member ${removedId}, which was removed`;
+	const oldDataReason = `it holds the data of member ${removedId}, which was removed`;
 	// An entry that never started may belong to a cluster that was bootstrapped again, without this data.
-	const isGone = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0);
-	if (removedId === undefined || !isGone || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .isAheadOfCluster */ .j2)(host, cluster))
+	const isReplaceable = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0);
+	if (removedId === undefined || !isReplaceable || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .isAheadOfCluster */ .j2)(host, cluster))
 		return row === undefined ? 'unclear' : 'taken';
 	return row === undefined
-		? { member, reason: holds, replaces: { id: removedId, listed: false, votes: false } }
-		: { member, reason: `${holds}, and none of member ${row.id}`, replaces: replacedMember(row) };
+		? { member, reason: oldDataReason, replaces: { id: removedId, listed: false, votes: false } }
+		: { member, reason: `${oldDataReason}, and none of member ${row.id}`, replaces: replacedMember(row) };
 };
 const removedFirst = ({ joining, leaving, }) => [
 	...joining.flatMap(({ member, replaces }) => (replaces?.listed ? [{ member, ...replaces }] : [])),
@@ -9278,8 +9311,8 @@ const removedFirst = ({ joining, leaving, }) => [
 ];
 const membershipChange = (desired, observed) => {
 	const { cluster, hosts } = observed;
-	const unfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
-	if (cluster === undefined || cluster.elsewhere !== undefined || unfinished)
+	const isBootstrapping = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
+	if (cluster === undefined || cluster.elsewhere !== undefined || isBootstrapping)
 		return undefined;
 	const roles = desired.members.map((member) => hostRole(desired, observed, cluster, member));
 	if (roles.includes('unclear'))
@@ -9287,9 +9320,9 @@ const membershipChange = (desired, observed) => {
 	const newMembers = roles.filter((role) => typeof role === 'object');
 	// etcd has one learner at a time.
 	const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)];
-	const known = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, peerUrl)?.id);
-	const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? []);
-	const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id));
+	const knownIds = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, peerUrl)?.id);
+	const replacedIds = newMembers.flatMap(({ replaces }) => replaces?.id ?? []);
+	const surplus = cluster.members.filter(({ id }) => !knownIds.includes(id) && !replacedIds.includes(id));
 	const leaving = [
 		...(desired.leaving ?? []).flatMap((member) => removalByLeave(observed, cluster, member)),
 		...(desired.prune === true ? surplus.map((row) => removalByPrune(observed, row)) : []),
@@ -9327,7 +9360,9 @@ const wrongHostFindings = (observed, cluster, member) => {
 const removalByLeave = (observed, cluster, member) => {
 	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (row !== undefined) {
-		return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }];
+		return [
+			{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', isInHosts: true },
+		];
 	}
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
 	const { hasMemberData, dataOf, service } = host;
@@ -9336,13 +9371,13 @@ const removalByLeave = (observed, cluster, member) => {
 		return [];
 	const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`;
 	const id = dataOf?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._;
-	return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }];
+	return [{ member, reason, id, listed: false, votes: false, up: false, isInHosts: true }];
 };
 const removalByPrune = (observed, row) => ({
 	...listedState(observed, row),
 	member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .memberOfRow */ .I6)(row),
 	reason: 'it is not listed in hosts, and prune is true',
-	reached: false,
+	isInHosts: false,
 });
 const listedState = (observed, row) => ({
 	id: row.id,
@@ -9380,13 +9415,13 @@ const leavingHostFindings = (desired, observed) => (desired.leaving ?? []).flatM
 const describeMembershipChange = (listed, change) => {
 	const { joining, leaving } = change;
 	const removedLast = leaving.filter(({ listed, up }) => listed && up);
-	const steps = [
+	const voterChanges = [
 		...removedFirst(change).map(voterChangeOnRemoval),
 		...joining.map(() => 1),
 		...removedLast.map(voterChangeOnRemoval),
 	];
-	const voters = steps.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(listed)]);
-	const fewest = Math.min(...voters);
+	const voterCounts = voterChanges.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(listed)]);
+	const fewest = Math.min(...voterCounts);
 	const [replaced, added] = [
 		joining.filter(({ replaces }) => replaces?.listed),
 		joining.filter(({ replaces }) => !replaces?.listed),
@@ -9403,7 +9438,7 @@ const describeMembershipChange = (listed, change) => {
 			voters: fewest,
 			quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .quorumOf */ .NI)(fewest),
 			tolerance: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(fewest),
-			note: `${withoutRepeats(voters).join(' -> ')} ${voters.at(-1) === 1 ? 'voter' : 'voters'}, one change at a time; a new member votes once it has caught up`,
+			note: `${withoutRepeats(voterCounts).join(' -> ')} ${voterCounts.at(-1) === 1 ? 'voter' : 'voters'}, one change at a time; a new member votes once it has caught up`,
 		},
 	};
 };
@@ -9547,14 +9582,14 @@ const boundAddresses = (host) => ['listen-client-urls', 'listen-peer-urls']
 	.filter((address) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(address) && !(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .isEveryAddress */ .SW)(address));
 const addressOfSameFamily = (modelAddress, addresses) => addresses.find((address) => address.includes(':') === modelAddress.includes(':')) ?? addresses[0];
 const givenAddressesFor = (member, flag) => {
-	const standIn = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .substituteAddress */ .fm)(member);
+	const substitute = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .substituteAddress */ .fm)(member);
 	if (!flag.startsWith('listen-'))
 		return member.peer === undefined ? undefined : [member.address];
 	if (flag.startsWith('listen-client-'))
 		return member.listen;
 	if (flag === 'listen-peer-urls' && member.peer !== undefined)
 		return (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .bindAddresses */ .Yu)(member).peer.slice(0, 1);
-	return standIn === undefined ? undefined : [standIn];
+	return substitute === undefined ? undefined : [substitute];
 };
 const urlsAtAddresses = (url, addresses) => {
 	if (!url.startsWith('http') || !URL.canParse(url))
@@ -9602,25 +9637,29 @@ const flagsDifferingFromModel = (model, member, host, layout) => {
 	].filter(({ name, value }) => value !== (settings.get(name) ?? ''));
 };
 const certificateRequestForNewMember = (desired, { member: from, host, second }, { member, host: newHost }, role) => {
-	const [leaf, other] = [host, second].map((one) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .readCertificate */ .w$)(one?.files[role]?.text ?? ''));
-	if (leaf === undefined)
+	const [modelCert, secondCert] = [host, second].map((one) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .readCertificate */ .w$)(one?.files[role]?.text ?? ''));
+	if (modelCert === undefined)
 		return undefined;
 	const { sans, subject, key } = desired.certificates;
 	const [modelAddresses = [], secondAddresses = []] = [host, second].map(boundAddresses);
-	const bound = [...modelAddresses, ...secondAddresses].filter((one) => modelAddresses.includes(one) !== secondAddresses.includes(one));
+	const uniqueAddresses = [...modelAddresses, ...secondAddresses].filter((one) => modelAddresses.includes(one) !== secondAddresses.includes(one));
 	const memberSpecific = [
 		...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap(({ name, address }) => [name, address]),
-		...bound,
+		...uniqueAddresses,
 	];
-	const shared = [...(other ?? leaf).sans.dns, ...(other ?? leaf).sans.ips];
-	const dropped = [...leaf.sans.dns, ...leaf.sans.ips].filter((name) => memberSpecific.includes(name) || !shared.includes(name));
-	const hasName = leaf.sans.dns.includes(from.name) && /^[a-z][a-z\d.-]*$/i.test(member.name);
-	const addresses = leaf.sans.ips
-		.filter((ip) => dropped.includes(ip) && !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(ip))
+	const secondSans = [...(secondCert ?? modelCert).sans.dns, ...(secondCert ?? modelCert).sans.ips];
+	const droppedSans = [...modelCert.sans.dns, ...modelCert.sans.ips].filter((name) => memberSpecific.includes(name) || !secondSans.includes(name));
+	const needsNameSan = modelCert.sans.dns.includes(from.name) && /^[a-z][a-z\d.-]*$/i.test(member.name);
+	const addresses = modelCert.sans.ips
+		.filter((ip) => droppedSans.includes(ip) && !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(ip))
 		.flatMap((ip) => addressOfSameFamily(ip, reachableAddresses(member, newHost)) ?? []);
-	const add = [...new Set([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .allAddressesOf */ .dG)(member), ...addresses]), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(hasName, member.name), ...sans];
-	const request = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_9__/* .requestLike */ .f)(leaf, { replace: new Map(dropped.map((name) => [name, ''])), add });
-	const commonName = (text) => renamedForMember(text, other?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(0, 64);
+	const add = [
+		...new Set([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .allAddressesOf */ .dG)(member), ...addresses]),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(needsNameSan, member.name),
+		...sans,
+	];
+	const request = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_9__/* .requestLike */ .f)(modelCert, { replace: new Map(droppedSans.map((name) => [name, ''])), add });
+	const commonName = (text) => renamedForMember(text, secondCert?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(0, 64);
 	return {
 		...request,
 		subject: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isGiven */ .qR)(desired, 'certificate-subject')
@@ -9805,11 +9844,11 @@ const withSourceAddressesKept = (requested, observed) => {
 	};
 	return (0,cluster_desired/* withMembersReplaced */.U7)(requested, everyone.map(withSourceAddresses));
 };
-const getsOtherAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,current_member/* unitTextOf */.X7)(host), member);
+const getsNewAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,current_member/* unitTextOf */.X7)(host), member);
 const networkFindings = (desired, observed) => {
 	const staysAdopted = (member) => (0,observed_host/* keepsOtherLayout */.H)(desired, (0,hosts/* hostOf */.w4)(observed, member));
 	const managed = desired.members.filter((member) => !staysAdopted(member));
-	const changing = managed.filter((member) => getsOtherAddresses(member, (0,hosts/* hostOf */.w4)(observed, member)));
+	const changing = managed.filter((member) => getsNewAddresses(member, (0,hosts/* hostOf */.w4)(observed, member)));
 	const findingsFor = (members, find) => members.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), find(member)));
 	const hostFindings = [
 		...unresolvedNameFindings(desired, observed),
@@ -9840,14 +9879,14 @@ const firstStartFindings = (desired, member, host, staysAdopted) => {
 			? (0,checks_addresses/* unbindableFindings */.Zf)(member, host, (0,added_tls/* nextStartFlags */.VP)(host)).map((one) => ({ ...one, next }))
 			: [];
 	}
-	if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted || !(startsAnew || getsOtherAddresses(member, host)))
+	if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted || !(startsAnew || getsNewAddresses(member, host)))
 		return [];
 	return (0,checks_addresses/* unbindableFindings */.Zf)(member, host, (0,flags/* memberFlags */.mR)(desired, member));
 };
 const listenFindings = (member, host) => {
-	const { addresses: own = [] } = host;
+	const { addresses: hostAddresses = [] } = host;
 	return [
-		...(0,findings/* when */.z)((0,addresses/* localAddress */.q8)(member) !== member.address && own.includes(member.address), {
+		...(0,findings/* when */.z)((0,addresses/* localAddress */.q8)(member) !== member.address && hostAddresses.includes(member.address), {
 			kind: 'address-not-served',
 			problem: `advertises ${member.address}, which its host has, and would not listen there`,
 			next: `write listen=${[member.address, ...(member.listen ?? [])].join('+')} in its line of hosts`,
@@ -9858,10 +9897,10 @@ const localListenerFindings = (desired, member) => {
 	const { localHttpListener, clientPort } = desired.etcd;
 	if (!localHttpListener || (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
 		return [];
-	const taken = (0,in_force/* socketsOf */.mg)((0,flags/* memberFlags */.mR)(desired, member), 'listen-client-urls').find(({ address, port }) => port === clientPort && ((0,in_force/* isEveryAddress */.SW)(address) || address === 'localhost'));
-	return (0,findings/* when */.z)(taken !== undefined, {
+	const conflict = (0,in_force/* socketsOf */.mg)((0,flags/* memberFlags */.mR)(desired, member), 'listen-client-urls').find(({ address, port }) => port === clientPort && ((0,in_force/* isEveryAddress */.SW)(address) || address === 'localhost'));
+	return (0,findings/* when */.z)(conflict !== undefined, {
 		kind: 'address-takes-loopback',
-		problem: `would listen on ${taken?.address === 'localhost' ? 'localhost' : 'every address'}, so local-http-listener could not have 127.0.0.1:${clientPort}`,
+		problem: `would listen on ${conflict?.address === 'localhost' ? 'localhost' : 'every address'}, so local-http-listener could not have 127.0.0.1:${clientPort}`,
 		next: 'name its IP addresses after listen= in its line of hosts, or set local-http-listener to false',
 	});
 };
@@ -9895,17 +9934,17 @@ const sourceAddressFindings = (desired, observed, member, peers, { mayMove = fal
 };
 const describeRejection = ({ to, from }) => `its host connects to ${to} from ${from}, and the member there would reject a certificate without that address`;
 const joinSourceFindings = (desired, observed, existing, joining) => {
-	const withTls = joining.filter(({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl));
+	const tlsJoiners = joining.filter(({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl));
 	const checkExisting = (member) => {
 		const host = (0,hosts/* hostOf */.w4)(observed, member);
 		const names = (0,forecast_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate);
-		const route = rejectedRoute(observed, member, names, withTls);
-		// In another tool's layout, new members get the settings of the old ones.
+		const route = rejectedRoute(observed, member, names, tlsJoiners);
+		// `layouts` is set in an adopted cluster, where new members get the settings of the old ones.
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
-		const isChecked = desired.layouts
+		const checksSource = desired.layouts
 			? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.known ?? [])
 			: !skipsSourceCheck(desired.etcd.args);
-		if (route === undefined || names.length === 0 || !isChecked)
+		if (route === undefined || names.length === 0 || !checksSource)
 			return [];
 		const finding = { kind: 'source-address-not-in-certificate', problem: describeRejection(route) };
 		if (desired.layouts)
@@ -9942,7 +9981,7 @@ const adoptedAddressFindings = (member, host) => {
 	return (0,findings/* when */.z)(clauses.length > 0, {
 		kind: 'adopted-addresses-differ',
 		problem: `${clauses.join(', and ')}; its addresses are in the files and certificates of another tool`,
-		next: `write listen= and peer= as it runs now${host.adopted && (0,adopted/* orOwnLayout */.o4)(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
+		next: `write listen= and peer= as it runs now${host.adopted && (0,adopted/* orMigrateAdvice */.Rc)(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
 	});
 };
 
@@ -9972,6 +10011,10 @@ const adoptedAddressFindings = (member, host) => {
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98872);
 /* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65644);
+/*
+ * Checks "moved" members, which get a new address or port. In a `MovedMember`, `member` is the request,
+ * `row` is the entry in the member list, and `was` has the old addresses if `listen=` or `peer=` is involved.
+ */
 
 
 
@@ -10085,15 +10128,15 @@ const withNewAddresses = (observed, moved) => observed.cluster === undefined || 
 const refusalOfClonedData = (desired, observed) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('a member would be in two places at once', clonedDataFindings(desired, observed));
 const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member);
-	const copied = host.service.activeState === 'active' ? undefined : describeClonedData(observed, member, host);
+	const cloneClause = host.service.activeState === 'active' ? undefined : describeClonedData(observed, member, host);
 	const { dataDir, walDir } = desired.layout;
-	if (copied === undefined)
+	if (cloneClause === undefined)
 		return [];
 	return [
 		{
 			kind: 'data-copied',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
-			problem: `${copied}; if started, it would vote a second time for that member`,
+			problem: `${cloneClause}; if started, it would vote a second time for that member`,
 			next: `do not start etcd there; move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
 		},
 	];
@@ -10111,8 +10154,8 @@ const describeClonedData = ({ cluster, hosts }, member, { dataOf }) => {
 	if (owner === undefined || owner === ownRow || dataOf.clusterId !== cluster.clusterId)
 		return undefined;
 	// A member may have moved to an unlisted host, but not while it serves at its old one.
-	const isElsewhere = ownRow ?? twin ?? hosts.find(({ peers }) => peers?.includes(owner.id));
-	return (isElsewhere &&
+	const signOfOriginal = ownRow ?? twin ?? hosts.find(({ peers }) => peers?.includes(owner.id));
+	return (signOfOriginal &&
 		`holds a copy of the data of ${owner.name || owner.id}, which is at ${owner.peerUrls.join(', ')}`);
 };
 
@@ -10149,8 +10192,8 @@ const describeClonedData = ({ cluster, hosts }, member, { dataOf }) => {
 const membersWithOutdatedList = ({ cluster, hosts }) => cluster === undefined
 	? []
 	: hosts.flatMap((host) => {
-		const found = isStillListed(host, cluster) && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .findRaftMismatch */ .bb)(host.member, host.raftMembers, cluster.members);
-		return found && found.works === 'no' ? [found] : [];
+		const mismatch = isStillListed(host, cluster) && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .findRaftMismatch */ .bb)(host.member, host.raftMembers, cluster.members);
+		return mismatch && mismatch.works === 'no' ? [mismatch] : [];
 	});
 const isStillListed = ({ dataOf }, { members }) => dataOf === undefined || members.some(({ id }) => id === dataOf.memberId);
 const planOutdatedListRepair = (requested, observed, now) => {
@@ -10160,8 +10203,8 @@ const planOutdatedListRepair = (requested, observed, now) => {
 	if (cluster === undefined || outdated.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
 		return undefined;
 	const { leaving, prune, ...desired } = (0,_new_address_js__WEBPACK_IMPORTED_MODULE_6__/* .withOldAddresses */ .iT)(requested, (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)(requested, observed));
-	const everyone = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .stayingAndLeavingMembers */ .KB)({ ...desired, ...(leaving && { leaving }) });
-	const listed = everyone.filter(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, peerUrl) !== undefined);
+	const allMembers = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .stayingAndLeavingMembers */ .KB)({ ...desired, ...(leaving && { leaving }) });
+	const listed = allMembers.filter(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, peerUrl) !== undefined);
 	const isOutdated = ({ name }) => outdated.some(({ member }) => member === name);
 	const upToDate = listed.filter((member) => !isOutdated(member) && hasStatus(cluster, member));
 	if (upToDate.length === 0) {
@@ -10170,38 +10213,38 @@ const planOutdatedListRepair = (requested, observed, now) => {
 			desired: requested,
 		};
 	}
-	const interrupted = unfinishedRepair(desired, observed, everyone);
-	const known = everyone.map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, peerUrl)?.id);
-	const unlisted = everyone.filter((member) => !listed.includes(member));
-	const unknown = cluster.members
-		.filter(({ id }) => !known.includes(id))
-		.map((row) => ({ ...notInHostsFinding(row), ...(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .oldPortAdvice */ .Nu)({ members: unlisted }, row) }));
-	const affected = listed.find(isOutdated);
-	const joining = interrupted ?? (affected && replacementFor(cluster, affected, outdated));
+	const resumedJoin = unfinishedRepair(desired, observed, allMembers);
+	const knownIds = allMembers.map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, peerUrl)?.id);
+	const nonMembers = allMembers.filter((member) => !listed.includes(member));
+	const notInHosts = cluster.members
+		.filter(({ id }) => !knownIds.includes(id))
+		.map((row) => ({ ...notInHostsFinding(row), ...(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .oldPortAdvice */ .Nu)({ members: nonMembers }, row) }));
+	const nextToReplace = listed.find(isOutdated);
+	const joining = resumedJoin ?? (nextToReplace && replacementFor(cluster, nextToReplace, outdated));
 	if (joining === undefined)
 		return {
-			plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(CANNOT_REPAIR, { findings: [...unknown, ...outdated.map(waitingFinding)] }),
+			plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(CANNOT_REPAIR, { findings: [...notInHosts, ...outdated.map(waitingFinding)] }),
 			desired: requested,
 		};
 	const staying = listed
 		.filter(({ name }) => name !== joining.member.name)
 		// The snapshot is taken from the first member.
 		.sort((one, other) => Number(upToDate.includes(other)) - Number(upToDate.includes(one)));
-	const members = everyone.filter((member) => staying.includes(member) || member.name === joining.member.name);
-	const change = { staying, joining: [joining], leaving: [], findings: unknown };
+	const members = allMembers.filter((member) => staying.includes(member) || member.name === joining.member.name);
+	const change = { staying, joining: [joining], leaving: [], findings: notInHosts };
 	const planned = (0,_plan_members_js__WEBPACK_IMPORTED_MODULE_7__/* .planMembers */ .v)({ ...desired, members }, observed, change, now);
 	if (planned.plan.kind === 'blocked') {
 		const findings = [...(planned.plan.findings ?? []), ...outdated.map(waitingFinding)];
 		return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: requested };
 	}
-	const rest = outdated.length > 1 || interrupted ? '; other affected members are repaired next' : '';
+	const othersClause = outdated.length > 1 || resumedJoin ? '; other affected members are repaired next' : '';
 	return {
 		...planned,
 		plan: {
 			...planned.plan,
-			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .clusterSummary */ .rq)(cluster.clusterId, `replace ${joining.member.name}, which ${interrupted ? 'an earlier run began to repair' : 'uses an outdated member list'}`),
+			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .clusterSummary */ .rq)(cluster.clusterId, `replace ${joining.member.name}, which ${resumedJoin ? 'an earlier run began to repair' : 'uses an outdated member list'}`),
 			notes: [
-				`a restart would not repair it; nothing else is changed until all members use the current member list${rest}`,
+				`a restart would not repair it; nothing else is changed until all members use the current member list${othersClause}`,
 			],
 		},
 	};
@@ -10215,8 +10258,8 @@ const waitingFinding = ({ member, says }) => ({
 	next: 'deploy repairs it once the other problems are fixed; until then do not restart, add or remove any member',
 });
 const hasStatus = ({ statuses = [] }, { name }) => statuses.some(({ member }) => member === name);
-const unfinishedRepair = (desired, observed, everyone) => {
-	const roles = everyone.map((member) => (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_8__/* .hostRole */ .$A)(desired, observed, observed.cluster, member));
+const unfinishedRepair = (desired, observed, allMembers) => {
+	const roles = allMembers.map((member) => (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_8__/* .hostRole */ .$A)(desired, observed, observed.cluster, member));
 	return roles.find((role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false));
 };
 const replacementFor = (cluster, member, outdated) => {
@@ -10352,11 +10395,11 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
 const quorumFindings = ({ cluster }, change) => {
 	const down = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .removedFirst */ .n)(change).flatMap(({ member, votes, serves }) => votes && serves !== true ? [member.name] : []);
 	const voters = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(cluster?.members ?? []);
-	const [left, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_29__/* .quorumOf */ .NI)(voters)];
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(down.length > 0 && left < quorum, {
+	const [votersLeft, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_29__/* .quorumOf */ .NI)(voters)];
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(down.length > 0 && votersLeft < quorum, {
 		kind: 'too-few-voters-to-replace',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(...down),
-		problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${left} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
+		problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${votersLeft} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
 		next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
 	});
 };
@@ -10446,14 +10489,14 @@ const joinReleaseFindings = (desired, requestedVersion) => {
 const planMembers = (requested, observed, change, now) => {
 	const { staying, joining, leaving } = change;
 	const refuse = (plan) => ({ plan, desired: requested });
-	// Every old member may be removed, once new ones have taken their places.
-	const serving = leaving.flatMap(({ member, up, reached }) => (up && reached ? [member] : []));
-	const old = [...staying, ...serving].map(({ name }) => name);
-	const oldHosts = observed.hosts.filter(({ member }) => old.includes(member));
-	const running = runningRelease(requested, { ...observed, hosts: oldHosts });
-	if (!running.ok)
-		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('version is not set, and the members run different releases', running));
-	const target = targetForNewMembers(requested, versionForNewMembers(requested, observed, change, running.release.version), oldHosts, now);
+	// Leaving members serve until the new ones have joined. `reached` means that the member is in `hosts`.
+	const serving = leaving.flatMap(({ member, up, isInHosts }) => (up && isInHosts ? [member] : []));
+	const oldNames = [...staying, ...serving].map(({ name }) => name);
+	const oldHosts = observed.hosts.filter(({ member }) => oldNames.includes(member));
+	const oldRelease = runningRelease(requested, { ...observed, hosts: oldHosts });
+	if (!oldRelease.ok)
+		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('version is not set, and the members run different releases', oldRelease));
+	const target = targetForNewMembers(requested, versionForNewMembers(requested, observed, change, oldRelease.release.version), oldHosts, now);
 	const joiners = planJoiners(target, observed, change, now);
 	const layouts = joiners.flatMap(({ member, setup }) => setup ? [[member.name, setup.layout]] : []);
 	const desired = layouts.length === 0
@@ -10499,7 +10542,7 @@ const planMembers = (requested, observed, change, now) => {
 				..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__/* .NO_WORK */ .I,
 				desired,
 				observed,
-				skipsVerdict: true,
+				skipsVerify: true,
 				snapshotOn: snapshotSource && {
 					member: snapshotSource.member,
 					reason: 'before the first member is added or removed',
@@ -10510,17 +10553,17 @@ const planMembers = (requested, observed, change, now) => {
 			quorum: description.quorum,
 			notes: [
 				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_13__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member))),
-				...leaving.flatMap(({ member, up, reached }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(up && !reached, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
+				...leaving.flatMap(({ member, up, isInHosts }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(up && !isInHosts, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
 			],
 		},
 	};
 };
 const planJoiners = (desired, observed, { joining, leaving }, now) => {
-	const absent = [
+	const absentIds = [
 		...joining.flatMap(({ replaces, added }) => [replaces?.id, added]),
 		...leaving.flatMap(({ id, up }) => (up ? [] : id)),
 	];
-	const present = observed.cluster.members.filter(({ id }) => !absent.includes(id));
+	const present = observed.cluster.members.filter(({ id }) => !absentIds.includes(id));
 	return (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, index) => {
 		const joiner = { ...joining[index], joinFlags };
 		return { ...joiner, ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .planSetup */ .dx)(desired, observed, { ...joiner, now }) };
@@ -10730,9 +10773,9 @@ const clusterObstacles = (desired, observed) => {
 		...subset.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), membershipObstacles(desired, member, observed, fixes))),
 		...(0,findings/* withSubject */.t)(plan/* ABOUT_CLUSTER */.Dw, clusterFindings),
 	];
-	// Once the other obstacles are gone, `tls` gives these members their requested URLs before the layout.
-	const others = findingsAbout(members.filter((member) => !lacksOnlyTls(desired, observed, member)));
-	return others.length > 0 ? others : findingsAbout(members);
+	// Members that lack only TLS are reported last, because `tls` fixes them once no other obstacle remains.
+	const otherFindings = findingsAbout(members.filter((member) => !lacksOnlyTls(desired, observed, member)));
+	return otherFindings.length > 0 ? otherFindings : findingsAbout(members);
 };
 const lacksOnlyTls = ({ tls }, { cluster }, { name, peerUrl, clientUrl }) => tls === 'only' &&
 	cluster?.statuses?.some(({ member }) => member === name) === true &&
@@ -10808,20 +10851,20 @@ const gatewayObstacles = ({ etcdUser, etcd }, host) => (0,findings/* when */.z)(
 	advice: { set: { layout: '' } },
 });
 const dependentObstacles = ({ layout }, { adopted, service }) => {
-	const { serviceName: former } = adopted.layout;
-	return (0,findings/* when */.z)(former !== layout.serviceName && service.dependents !== undefined, {
+	const { serviceName: oldName } = adopted.layout;
+	return (0,findings/* when */.z)(oldName !== layout.serviceName && service.dependents !== undefined, {
 		kind: 'dependent-of-former-service',
-		problem: `${(0,dependents/* listUnits */.EN)(service.dependents ?? [])} would stop with ${former}.service, and could not start without it`,
-		next: `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run ${(0,advised_command/* shell */.vf) `systemctl daemon-reload`}`,
+		problem: `${(0,dependents/* listUnits */.EN)(service.dependents ?? [])} would stop with ${oldName}.service, and could not start without it`,
+		next: `set service-name: ${oldName}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run ${(0,advised_command/* shell */.vf) `systemctl daemon-reload`}`,
 	});
 };
 const trustObstacles = (target, observed, host, destination) => {
 	const { layout, certificates } = target;
 	const { caDir } = host.adopted.layout;
 	const { serverCertificate, serverKey } = (0,paths/* tlsFilePaths */.kT)(layout);
-	const overwrites = Object.values(host.files).some((file) => file?.path === serverCertificate || file?.path === serverKey);
-	const trusted = [host.files.ca?.text ?? '', host.adopted.peerCaPem];
-	const trustsCaCert = trusted.every((pem) => (0,trust/* sameCaBundle */.L6)(pem, certificates.caPem));
+	const wouldOverwrite = Object.values(host.files).some((file) => file?.path === serverCertificate || file?.path === serverKey);
+	const trustedCas = [host.files.ca?.text ?? '', host.adopted.peerCaPem];
+	const trustsCaCert = trustedCas.every((pem) => (0,trust/* sameCaBundle */.L6)(pem, certificates.caPem));
 	const isOurs = (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy';
 	return [
 		...(0,findings/* when */.z)(!trustsCaCert && !lacksCaFile(host), {
@@ -10831,10 +10874,10 @@ const trustObstacles = (target, observed, host, destination) => {
 				? adviseLayoutLast(target, observed)
 				: {
 					next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
-					...((0,adopted/* fitsOwnLayout */.N)(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
+					...((0,adopted/* canGetOurLayout */.LN)(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
 				}),
 		}),
-		...(0,findings/* when */.z)(!keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)), {
+		...(0,findings/* when */.z)(!keepsTlsFiles(target, host) && (wouldOverwrite || hasOtherCa(target, destination)), {
 			kind: 'ca-dir-in-use',
 			problem: `${layout.caDir} holds TLS files that would be overwritten`,
 			...(isOurs
@@ -10928,7 +10971,7 @@ const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0
 /* harmony export */   qF: function() { return /* binding */ freePathsAndPorts; },
 /* harmony export */   vD: function() { return /* binding */ etcdsOn; }
 /* harmony export */ });
-/* unused harmony export neighboursOn */
+/* unused harmony export otherClustersOn */
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -10947,7 +10990,7 @@ const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0
 
 
 
-const asNeighbour = (start, unit, isOurs) => {
+const readEtcd = (start, unit, isOurs) => {
 	const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(start);
 	if (settings === undefined)
 		return [];
@@ -10967,70 +11010,70 @@ const asNeighbour = (start, unit, isOurs) => {
 	];
 };
 const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }) => [
-	...foreignEtcd.flatMap((etcd) => asNeighbour(etcd, etcd.unit, etcd.hasOurUnit === true)),
+	...foreignEtcd.flatMap((etcd) => readEtcd(etcd, etcd.unit, etcd.hasOurUnit === true)),
 	...dormantEtcd
 		.filter(({ enabled, dataIn }) => enabled || dataIn.length > 0)
-		.flatMap((etcd) => asNeighbour(etcd, etcd.name, (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(etcd.unitText ?? ''))),
+		.flatMap((etcd) => readEtcd(etcd, etcd.name, (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(etcd.unitText ?? ''))),
 ];
-const neighboursOn = ({ layout, etcd }, host) => etcdsOn(host).filter(({ service, peerPorts }) => service !== layout.serviceName && peerPorts.length > 0 && !peerPorts.includes(etcd.peerPort));
-const etcdsMatchingInputs = (request, hosts, listEtcds = etcdsOn) => hosts
+const otherClustersOn = ({ layout, etcd }, host) => etcdsOn(host).filter(({ service, peerPorts }) => service !== layout.serviceName && peerPorts.length > 0 && !peerPorts.includes(etcd.peerPort));
+const etcdsMatchingInputs = (desired, hosts, listEtcds = etcdsOn) => hosts
 	.flatMap(listEtcds)
-	.filter(({ addresses }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(request).some(({ address }) => addresses.includes(address)))
-	.filter(({ clientPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(request, 'client-port') || clientPorts.includes(request.etcd.clientPort))
-	.filter(({ peerPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(request, 'peer-port') || peerPorts.includes(request.etcd.peerPort));
+	.filter(({ addresses }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ address }) => addresses.includes(address)))
+	.filter(({ clientPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'client-port') || clientPorts.includes(desired.etcd.clientPort))
+	.filter(({ peerPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'peer-port') || peerPorts.includes(desired.etcd.peerPort));
 const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }) => [destroyed ?? [], destroyedOthers]
 	.flat()
-	.flatMap(({ serviceName, unitText }) => asNeighbour({ argv: [], unitText }, `${serviceName}.service`, true));
-const findMatchingService = (request, hosts) => {
-	const isPortGiven = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(request, 'client-port') || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(request, 'peer-port');
+	.flatMap(({ serviceName, unitText }) => readEtcd({ argv: [], unitText }, `${serviceName}.service`, true));
+const findMatchingService = (desired, hosts) => {
+	const isPortGiven = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'client-port') || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'peer-port');
 	const isInUse = hosts.some(({ process, service, hasMemberData }) => process !== undefined ||
 		service.unitFileState === 'enabled' ||
 		(service.unit !== undefined && (hasMemberData || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(service.unit.text))));
-	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(request, 'service-name') || (isInUse && !isPortGiven))
+	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'service-name') || (isInUse && !isPortGiven))
 		return undefined;
 	// Kubernetes keeps events in a second cluster, which is chosen only if an input selects it.
-	const matchingIn = (on) => etcdsMatchingInputs(request, hosts, on).filter(({ service }) => isPortGiven || !/events/i.test(service));
+	const matchingIn = (listEtcds) => etcdsMatchingInputs(desired, hosts, listEtcds).filter(({ service }) => isPortGiven || !/events/i.test(service));
 	const existing = matchingIn(etcdsOn);
-	const mayBeDestroyed = existing.length === 0 && !isInUse && request.operation === 'restore';
-	const all = mayBeDestroyed ? matchingIn(destroyedEtcdsOn) : existing;
-	const atDefaultPort = all.filter(({ peerPorts }) => peerPorts.includes(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll));
-	const chosen = atDefaultPort.length > 0 ? atDefaultPort : all;
+	const triesDestroyed = existing.length === 0 && !isInUse && desired.operation === 'restore';
+	const matches = triesDestroyed ? matchingIn(destroyedEtcdsOn) : existing;
+	const atDefaultPort = matches.filter(({ peerPorts }) => peerPorts.includes(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll));
+	const chosen = atDefaultPort.length > 0 ? atDefaultPort : matches;
 	const [service, ...others] = new Set(chosen.map((etcd) => etcd.service));
-	const isOther = others.length === 0 && (!mayBeDestroyed || service !== request.layout.serviceName);
-	return isOther && chosen.some(({ isOurs }) => isOurs) ? service : undefined;
+	const isUnique = others.length === 0 && (!triesDestroyed || service !== desired.layout.serviceName);
+	return isUnique && chosen.some(({ isOurs }) => isOurs) ? service : undefined;
 };
 const peerPortOfServiceToRename = (desired, hosts) => {
 	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'service-name'))
 		return undefined;
-	const running = hosts
+	const notRenamed = hosts
 		.filter(({ service }) => service.loadState === 'not-found')
 		.map((host) => ({ ...host, dormantEtcd: [] }));
 	// Members that are already renamed show the port, even if the inputs request other ports.
-	const [renamed] = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_5__/* .presentMembers */ .P6)(desired, hosts).filter(({ host }) => host.process);
-	const hasRenamedPort = ({ isOurs, peerPorts }) => isOurs && peerPorts.some((port) => port === renamed?.peerPort);
-	if (running.flatMap(etcdsOn).some(hasRenamedPort))
-		return renamed?.peerPort;
+	const [renamedMember] = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_5__/* .presentMembers */ .P6)(desired, hosts).filter(({ host }) => host.process);
+	const hasRenamedPort = ({ isOurs, peerPorts }) => isOurs && peerPorts.some((port) => port === renamedMember?.peerPort);
+	if (notRenamed.flatMap(etcdsOn).some(hasRenamedPort))
+		return renamedMember?.peerPort;
 	const isToRename = ({ isOurs, service, peerPorts }) => (isOurs || (desired.ownLayout === true && service !== '')) &&
 		((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort));
-	return etcdsMatchingInputs(desired, running).find(isToRename)?.peerPorts[0];
+	return etcdsMatchingInputs(desired, notRenamed).find(isToRename)?.peerPorts[0];
 };
 const separateCaDir = (serviceName) => `/etc/etcd-deploy/${serviceName}`;
-const freePathsAndPorts = (defaults, hosts, avoidsAllDefaults) => {
-	const { layout, etcd } = defaults;
+const freePathsAndPorts = (desired, hosts, avoidsAllDefaults) => {
+	const { layout, etcd } = desired;
 	// A workflow that does not ask for a second cluster gets the defaults, or is refused.
 	const isNew = hosts.every(({ service }) => service.loadState === 'not-found');
 	const considersOtherTools = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd');
-	const neighbours = hosts
-		.flatMap((host) => neighboursOn(defaults, host))
+	const otherClusters = hosts
+		.flatMap((host) => otherClustersOn(desired, host))
 		.filter(({ isOurs }) => isOurs || considersOtherTools);
-	const isSecond = avoidsAllDefaults && neighbours.length > 0;
-	const freePath = (key, instead) => isSecond || neighbours.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
+	const areDefaultsTaken = avoidsAllDefaults && otherClusters.length > 0;
+	const freePath = (key, instead) => areDefaultsTaken || otherClusters.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
 		? instead
 		: layout[key];
 	const taken = [
 		etcd.clientPort,
 		etcd.peerPort,
-		...neighbours.flatMap(({ clientPorts, peerPorts, metricsPorts }) => [
+		...otherClusters.flatMap(({ clientPorts, peerPorts, metricsPorts }) => [
 			...clientPorts,
 			...peerPorts,
 			...metricsPorts,
@@ -11038,7 +11081,7 @@ const freePathsAndPorts = (defaults, hosts, avoidsAllDefaults) => {
 		// The observation does not include the variable or the config file with which another etcd serves
 		// metrics.
 		...hosts.flatMap(({ listeners, foreignEtcd }) => listeners.filter(({ pid }) => foreignEtcd.some((other) => other.pid === pid)).map(({ port }) => port)),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isSecond, _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(areDefaultsTaken, _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
 	];
 	const candidatePorts = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index);
 	const name = layout.serviceName;
@@ -11046,12 +11089,12 @@ const freePathsAndPorts = (defaults, hosts, avoidsAllDefaults) => {
 		binDir: freePath('binDir', `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(name)}/bin`),
 		caDir: freePath('caDir', separateCaDir(name)),
 		dataDir: freePath('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
-		metricsPort: neighbours.length === 0
+		metricsPort: otherClusters.length === 0
 			? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip
 			: ([_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip, ...candidatePorts].find((port) => !taken.includes(port)) ?? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
 	};
 };
-const sharedDirectoryFindings = (desired, host, whose) => neighboursOn(desired, host)
+const sharedDirectoryFindings = (desired, host, whose) => otherClustersOn(desired, host)
 	.filter(({ isOurs }) => isOurs || whose === 'any')
 	.flatMap((other) => [
 	['bin-dir', 'binDir'],
@@ -11090,11 +11133,12 @@ const hasRequestedPorts = ({ etcd }, host) => {
 };
 const otherServiceFindings = (desired, member, host) => {
 	const { layout } = desired;
-	const hasPorts = hasRequestedPorts(desired, host);
-	const hasData = (other) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .locationsOf */ .Ue)(other)?.dataDir === layout.dataDir;
+	const keepsPorts = hasRequestedPorts(desired, host);
+	const sharesData = (other) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .locationsOf */ .Ue)(other)?.dataDir === layout.dataDir;
 	// A path inside a container is not that of the host.
-	const foreignEtcd = host.foreignEtcd.filter((other) => !hasPorts || (!other.container && hasData(other)));
-	const dormantEtcd = (host.dormantEtcd ?? []).filter((other) => other.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!hasPorts || (other.enabled && hasData(other))));
+	// `foreignEtcd` lists the etcds that run, and `dormantEtcd` the stopped ones.
+	const foreignEtcd = host.foreignEtcd.filter((other) => !keepsPorts || (!other.container && sharesData(other)));
+	const dormantEtcd = (host.dormantEtcd ?? []).filter((other) => other.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!keepsPorts || (other.enabled && sharesData(other))));
 	return [
 		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .runningOtherEtcds */ .T1)(desired, member, { ...host, foreignEtcd }),
 		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantOtherEtcds */ .VB)(desired, member, { ...host, dormantEtcd, foundData: [] }),
@@ -11103,7 +11147,7 @@ const otherServiceFindings = (desired, member, host) => {
 		.map(({ clause }) => ({
 		kind: 'other-etcd',
 		problem: `${clause}, whose directory or ports ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} would take`,
-		next: hasPorts
+		next: keepsPorts
 			? 'find out which of the two is meant to run there, and disable the other'
 			: 'if that is the cluster you mean, set service-name to the name of its service; for a cluster beside it, set a data-dir, client-port and peer-port of its own',
 	}));
@@ -11292,7 +11336,7 @@ const planStartAtNewAddress = (requested, observed, now) => {
 	const { clusterId } = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(requested, observed);
 	return {
 		kind: 'ready',
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_6__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_WORK */ .I, desired, observed, changes: [change], skipsVerdict: true }),
+		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_6__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_WORK */ .I, desired, observed, changes: [change], skipsVerify: true }),
 		summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__/* .clusterNamed */ .Q)(clusterId)} has its quorum again`,
 		notes: [...notes, ...change.notes],
 		units: [{ member: member.name, settled: change.unit }],
@@ -11363,8 +11407,8 @@ const planStartAtNewAddress = (requested, observed, now) => {
 
 const unsafeStartFindings = (survivors, { offlineData = [] }) => {
 	const { otherClusters, answering, clusterId } = survivors;
-	const rivals = membersOfRivalQuorum(survivors, offlineData);
-	const unknown = membersUnknownToOthers(survivors);
+	const rivalNames = membersOfRivalQuorum(survivors, offlineData);
+	const unknownNames = membersUnknownToOthers(survivors);
 	return [
 		...otherClusters.map(({ member, of }) => ({
 			kind: 'data-of-other-cluster',
@@ -11378,15 +11422,15 @@ const unsafeStartFindings = (survivors, { offlineData = [] }) => {
 			problem: 'is a member of this cluster, is not in hosts, and its peer address answers: it may serve with others that have replaced the members in hosts',
 			next: 'add its host to hosts, so that it can be queried; if something else answers there, stop that',
 		})),
-		...unknown.map((name) => ({
+		...unknownNames.map((name) => ({
 			kind: 'data-of-unstarted-member',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(name),
 			problem: 'has data, but according to most other members it has never started: they bootstrapped the cluster again without this data, and starting it would mix the data of both clusters',
 			next: 'decide which data to keep, move the other data elsewhere on its hosts, and run again',
 		})),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(rivals.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(rivalNames.length > 0, {
 			kind: 'split-cluster',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(...rivals),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(...rivalNames),
 			problem: `could serve without ${survivors.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
 			next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
 		}),
@@ -11395,16 +11439,16 @@ const unsafeStartFindings = (survivors, { offlineData = [] }) => {
 const recordsStartOf = ({ members, published = [] }, memberId) => published.includes(memberId) ||
 	members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0);
 const membersUnknownToOthers = ({ holders }) => holders
-	.filter((own) => {
-	const { memberId } = own.of;
+	.filter((candidate) => {
+	const { memberId } = candidate.of;
 	// A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
 	// peers are counted.
-	const recordsAs = (data, isUp) => data.members.some(({ id }) => id === memberId) && recordsStartOf(data, memberId) === isUp;
-	const count = (isUp) => holders.filter((entry) => recordsAs(entry, isUp)).length;
-	// Members that bootstrapped it again know each other.
-	const others = holders.filter((entry) => recordsAs(entry, false));
-	const knowEachOther = others.every((one) => others.every(({ of }) => recordsStartOf(one, of.memberId)));
-	return recordsAs(own, true) && knowEachOther && count(false) >= count(true);
+	const recordsAs = (data, hasStarted) => data.members.some(({ id }) => id === memberId) && recordsStartOf(data, memberId) === hasStarted;
+	const count = (hasStarted) => holders.filter((entry) => recordsAs(entry, hasStarted)).length;
+	// Members of the second bootstrap have recorded each other's start.
+	const unawarePeers = holders.filter((entry) => recordsAs(entry, false));
+	const knowEachOther = unawarePeers.every((one) => unawarePeers.every(({ of }) => recordsStartOf(one, of.memberId)));
+	return recordsAs(candidate, true) && knowEachOther && count(false) >= count(true);
 })
 	.map(({ member }) => member);
 const membersOfRivalQuorum = ({ holders, clusterId }, offlineData) => {
@@ -11416,18 +11460,18 @@ const membersOfRivalQuorum = ({ holders, clusterId }, offlineData) => {
 	return unlisted
 		.filter((entry) => {
 		const voters = voterIds(entry).split(',');
-		const same = unlisted.filter((other) => voterIds(other) === voterIds(entry) && voters.includes(other.of.memberId));
-		return voters.includes(entry.of.memberId) && same.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .quorumOf */ .NI)(voters.length);
+		const agreeing = unlisted.filter((other) => voterIds(other) === voterIds(entry) && voters.includes(other.of.memberId));
+		return voters.includes(entry.of.memberId) && agreeing.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .quorumOf */ .NI)(voters.length);
 	})
 		.map(({ member }) => member);
 };
 const startFindings = (requested, observed, member, host) => {
 	const desired = withPresentLayout(requested, host);
 	// Without a unit, the data that was found may be that of another service.
-	const taken = host.service.loadState === 'not-found' ? (0,_other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_12__/* .otherServiceFindings */ .Q)(desired, member, host) : [];
-	const missing = taken.length > 0 ? taken : missingUnitOrBinaryFindings(desired, host);
-	return missing.length > 0
-		? missing
+	const conflicts = host.service.loadState === 'not-found' ? (0,_other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_12__/* .otherServiceFindings */ .Q)(desired, member, host) : [];
+	const blockers = conflicts.length > 0 ? conflicts : missingUnitOrBinaryFindings(desired, host);
+	return blockers.length > 0
+		? blockers
 		: [
 			...(host.adopted
 				? incompleteDataFindings(desired, host)
@@ -11470,7 +11514,7 @@ const planStart = (desired, observed, now) => {
 		kind: 'ready',
 		clusterId,
 		units: [],
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, stopped, skipsVerdict: true }),
+		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, stopped, skipsVerify: true }),
 		summary: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(clusterId)}`,
 		brief: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')}`,
 		...(warnings.length > 0 && { warnings }),
@@ -11480,10 +11524,10 @@ const withAdviceToDeploy = (plan, desired, observed, now) => {
 	if (plan.kind !== 'blocked')
 		return plan;
 	const names = startedByDeploy(desired, observed, now);
-	const isStarted = ({ about, down }) => down === true && about.kind === 'members' && about.names.every((name) => names.includes(name));
+	const wouldBeStarted = ({ about, down }) => down === true && about.kind === 'members' && about.names.every((name) => names.includes(name));
 	return {
 		...plan,
-		findings: plan.findings.map((finding) => isStarted(finding)
+		findings: plan.findings.map((finding) => wouldBeStarted(finding)
 			? { ...finding, next: 'the deploy operation starts it with its data', advice: _plan_js__WEBPACK_IMPORTED_MODULE_13__/* .DEPLOY_FIRST */ .X2 }
 			: finding),
 	};
@@ -11508,26 +11552,26 @@ const decideStart = (desired, observed, now) => {
 		: decideStartWithoutQuorum(desired, observed, survivors, now);
 };
 const hasConflictingEtcd = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .runningOtherEtcds */ .T1)(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member)).some(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .conflictsWithMember */ ._r));
-const hasNoProcess = ({ process }) => process === undefined;
+const isStopped = ({ process }) => process === undefined;
 const quorumShortfall = (desired, observed, now) => {
 	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed);
 	if (survivors === undefined)
 		return undefined;
-	const waiting = usableVoters(desired, observed, survivors, now).filter(({ host }) => !hasNoProcess(host));
+	const waiting = usableVoters(desired, observed, survivors, now).filter(({ host }) => !isStopped(host));
 	return { quorum: survivors.quorum, waiting: waiting.length };
 };
 const usableVoters = (desired, observed, { holders }, now) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired)
 	.map((member) => ({ member, host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member) }))
 	.filter(({ member, host }) => {
 	const offlineData = holders.find((entry) => entry.member === member.name);
-	// The newest data is always among the holders, even if it records that its member was removed.
+	// `holders` always includes the host with the newest data, even if its member was removed.
 	const votes = offlineData !== undefined &&
 		(offlineData.members.length === 0 ||
 			offlineData.members.some(({ id }) => id === offlineData.of.memberId));
 	return votes && !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, observed.hosts, now);
 });
 const decideStartWithoutQuorum = (desired, observed, survivors, now) => {
-	const isAnyStopped = survivors.holders.some(({ member }) => observed.hosts.some((host) => host.member === member && hasNoProcess(host)));
+	const isAnyStopped = survivors.holders.some(({ member }) => observed.hosts.some((host) => host.member === member && isStopped(host)));
 	if (!(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .hasDataForQuorum */ .dd)(survivors) || !isAnyStopped)
 		return undefined;
 	const { clusterId, quorum } = survivors;
@@ -11537,10 +11581,10 @@ const decideStartWithoutQuorum = (desired, observed, survivors, now) => {
 	];
 	if (unsafe.length > 0)
 		return { kind: 'blocked', plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(NOT_STARTED, { findings: unsafe }) };
-	const holders = usableVoters(desired, observed, survivors, now);
-	const waiting = holders.filter(({ host }) => !hasNoProcess(host));
-	const stopped = holders
-		.filter(({ host }) => hasNoProcess(host))
+	const voters = usableVoters(desired, observed, survivors, now);
+	const waiting = voters.filter(({ host }) => !isStopped(host));
+	const stopped = voters
+		.filter(({ host }) => isStopped(host))
 		.map(({ member, host }) => ({ member, findings: startFindings(desired, observed, member, host) }));
 	const members = stopped.flatMap(({ member, findings }) => (findings.length === 0 ? [member] : []));
 	if (waiting.length + members.length >= quorum) {
@@ -11560,14 +11604,14 @@ const decideStartBeforeReplacement = (desired, observed, now) => {
 	if (change === undefined || change.findings.length > 0)
 		return undefined;
 	// A starting member could not connect to members whose certificates are rejected. Those are renewed first.
-	if (hosts.some((host) => !hasNoProcess(host) && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, hosts, now)))
+	if (hosts.some((host) => !isStopped(host) && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, hosts, now)))
 		return undefined;
 	const { staying, joining, leaving } = change;
-	const isReplaced = joining.some(({ replaces, added }) => replaces?.listed === true || added !== undefined) ||
+	const hasLostMember = joining.some(({ replaces, added }) => replaces?.listed === true || added !== undefined) ||
 		leaving.some(({ listed, up }) => listed && !up);
 	const members = startableMembers(desired, observed, staying, now);
 	const reason = 'stopped, with its data; others are replaced or removed only while it serves';
-	return isReplaced && members.length > 0
+	return hasLostMember && members.length > 0
 		? { kind: 'start', clusterId: cluster.clusterId, members, reason }
 		: undefined;
 };
@@ -11582,7 +11626,7 @@ const decideStartWithoutRestart = (desired, observed, now) => {
 		const isVoter = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .findListedMember */ .TB)(cluster, member.peerUrl)?.isLearner === false;
 		return ((isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
 			isVoter &&
-			hasNoProcess(host) &&
+			isStopped(host) &&
 			(0,_members_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .unverifiedMemberFindings */ .uP)(observed, [member]).length === 0);
 	});
 	if (stopped.length === 0)
@@ -11593,12 +11637,12 @@ const decideStartWithoutRestart = (desired, observed, now) => {
 	return members.length > 0 ? { kind: 'start', clusterId: cluster.clusterId, members, reason } : undefined;
 };
 const startableMembers = (desired, observed, members, now) => {
-	const isSuspect = observed.cluster?.alarms?.some(({ alarm }) => alarm !== 'NOSPACE');
-	if (observed.cluster === undefined || isSuspect || (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_4__/* .authenticationFindings */ .NJ)(observed).length > 0)
+	const mayBeCorrupt = observed.cluster?.alarms?.some(({ alarm }) => alarm !== 'NOSPACE');
+	if (observed.cluster === undefined || mayBeCorrupt || (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_4__/* .authenticationFindings */ .NJ)(observed).length > 0)
 		return [];
 	return members.filter((member) => {
 		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member);
-		return (hasNoProcess(host) &&
+		return (isStopped(host) &&
 			!(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, observed.hosts, now) &&
 			(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster).length === 0 &&
 			startFindings(desired, observed, member, host).length === 0);
@@ -11631,7 +11675,7 @@ const withCrashesChecked = (step, request, observed) => {
 	const { plan } = step;
 	if (plan.kind === 'blocked' || (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .stagesBeforeReplan */ .tX)(plan.stages).length < plan.stages.length)
 		return step;
-	// A rollback is never refused. A member that is down and leaves is ignored: its crash cannot be accepted.
+	// A rollback is never refused. A leaving member that is down is ignored, because it cannot be restarted.
 	const isRelevant = ({ member, version }) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngrade */ .qk)([version], request.release.version) &&
 		(request.members.some(({ name }) => name === member) ||
 			observed.cluster?.statuses?.some((status) => status.member === member) === true);
@@ -11644,9 +11688,9 @@ const withCrashesChecked = (step, request, observed) => {
 		(0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the rollout cannot continue', findingsOf(reconfigured));
 	if (refusal)
 		return { ...step, plan: refusal };
-	const unknown = [...upgraded, ...reconfigured].flatMap(({ history }) => history.isPartial ? `${history.member}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}` : []);
-	const warnings = [...(plan.warnings ?? []), ...new Set(unknown)];
-	return unknown.length === 0 ? step : { ...step, plan: { ...plan, warnings } };
+	const partialHistories = [...upgraded, ...reconfigured].flatMap(({ history }) => history.isPartial ? `${history.member}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}` : []);
+	const warnings = [...(plan.warnings ?? []), ...new Set(partialHistories)];
+	return partialHistories.length === 0 ? step : { ...step, plan: { ...plan, warnings } };
 };
 const asUpgradedMember = (history, plan, observed) => {
 	const { upgrade, rollout, stages, completesUpgrade } = plan;
@@ -11658,13 +11702,13 @@ const asUpgradedMember = (history, plan, observed) => {
 	});
 	const previous = upgrade && versionBeforeUpgrade(upgrade);
 	if (upgrade && previous !== undefined) {
-		// After its replacement, a member may get the version again within its stage. Its crashes still count.
+		// A staged rollout may give a replaced member the version again. Its crashes still block other members.
 		if (rollout && (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersRestartedFor */ .vz)(stages, 'release').every((name) => name === member))
 			return undefined;
 		if (version === upgrade.to)
 			return changedMember(previous);
 		// In a cluster with mixed versions, a later release for the crashed member may be the fix.
-		return upgrade.from.every((now) => now.version === version) ? changedMember() : undefined;
+		return upgrade.from.every((other) => other.version === version) ? changedMember() : undefined;
 	}
 	const { statuses = [] } = observed.cluster ?? {};
 	const oldest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestVersion */ .fN)(statuses.map((status) => status.version));
@@ -11746,9 +11790,10 @@ const versionBeforeUpgrade = ({ from, to }) => {
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90672);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
 /*
- * Finds the members whose settings belong to an unfinished staged rollout. Units cannot show that, because
- * one member also differs from the others before a rollback, and after a manual edit. So a restart records in
- * the journal that its settings are staged, and the run that ends the rollout records the end on every host.
+ * Settings are "staged" while `stop-after` has given them to only some members. Units cannot show that,
+ * because a member also differs from the others before a rollback, and after a manual edit. So a restart
+ * records in the journal that its settings are staged, and the run that ends the rollout records the end on
+ * every host.
  */
 
 
@@ -11758,14 +11803,14 @@ const membersRestartedFor = (stages, part) => stages.flatMap((stage) => stage.ki
 const membersRestartedForSettings = (stages) => membersRestartedFor(stages, 'unit').filter((member) => !membersRestartedFor(stages, 'release').includes(member));
 const isStaged = ({ state }) => state === 'staged';
 const membersAhead = ({ hosts, settingsHistories: histories = [] }, next, later = []) => {
-	const getsSettings = histories.filter(({ member }) => next.includes(member));
-	const behind = getsSettings.filter((history) => !isStaged(history));
+	const nextHistories = histories.filter(({ member }) => next.includes(member));
+	const behind = nextHistories.filter((history) => !isStaged(history));
 	return histories.filter((history) => {
 		const { member, state, upgradedAgoMs = 0 } = history;
 		const isUpdated = !next.includes(member) && !later.includes(member);
 		// If all members are staged, a run was interrupted before it recorded the end of an earlier rollout.
 		if (state === 'staged')
-			return (isUpdated && histories.every(isStaged) ? getsSettings : behind).length > 0;
+			return (isUpdated && histories.every(isStaged) ? nextHistories : behind).length > 0;
 		// Without our drop-in, an adopted member has only the settings that it came with.
 		const isUntouched = hosts.some((host) => host.member === member && host.adopted && !host.adopted.override.unitText);
 		const isEarlier = (other) => (other.upgradedAgoMs ?? Infinity) > upgradedAgoMs;
@@ -11837,19 +11882,19 @@ const otherEtcdUnits = ({ foreignEtcd }) => [
 	...new Set(foreignEtcd.flatMap(({ unit, container, byHand }) => unit.endsWith('.service') && container === undefined && !byHand ? unit : [])),
 ];
 const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
-	const shared = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
-		.map((alike) => hosts.flatMap(({ member }) => (alike.some((one) => one.member === member) ? member : [])))
+	const sharedHosts = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
+		.map((sameBoot) => hosts.flatMap(({ member }) => (sameBoot.some((one) => one.member === member) ? member : [])))
 		.filter((names) => names.length > 1 && names.some((name) => rebooted.includes(name)));
-	const affected = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits);
+	const stoppedUnits = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits);
 	return [
-		...shared.sort().map((names) => ({
+		...sharedHosts.sort().map((names) => ({
 			kind: 'members-share-host',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(...names),
 			problem: 'have the same boot ID, so one reboot would stop them together',
 			next: 'give each member a machine of its own, or use the restart operation',
 		})),
 		...hosts.flatMap(({ member, dormantEtcd = [] }) => dormantEtcd
-			.filter(({ name, enabled }) => enabled && affected.includes(name))
+			.filter(({ name, enabled }) => enabled && stoppedUnits.includes(name))
 			.map(({ name }) => ({
 			kind: 'other-cluster-member-down',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
@@ -11956,10 +12001,10 @@ const startAgainFindings = (requested, observed, name, now) => {
 		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member),
 		(0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .bootFactsOf */ .Js)(observed, name),
 	];
-	const planned = { desired, observed, host, tasks: new Set(['start']) };
+	const work = { desired, observed, host, tasks: new Set(['start']) };
 	return [
-		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .checkHost */ .RC)(planned),
-		...stateDirectoryFindings(planned),
+		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .checkHost */ .RC)(work),
+		...stateDirectoryFindings(work),
 		...missingPathFindings(desired, host, facts),
 		...(0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_4__/* .refusedEditFindings */ .B)(requested, observed, member, facts),
 		...binaryFindings(observed, host),
@@ -12066,12 +12111,12 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 		const problem = 'is the machine that runs etcd-deploy, so nothing would see it come back';
 		return [{ kind: 'runs-the-action', problem, next: 'run this from another machine' }];
 	}
-	const isNamed = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port);
-	// A host that connects to its own address uses that as the source. Loopback without a jump host is the
-	// agent of a cloud provider's tunnel, which reconnects by itself.
+	const isListedJump = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port);
+	// Detects a jump host listed under another name: the SSH connection then comes from the host itself.
+	// Loopback without a jump host is the agent of a cloud provider's tunnel, which reconnects by itself.
 	const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_14__/* .isLoopbackAddress */ .Ow)(route.from);
 	const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to;
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isNamed || isFromItself, {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isListedJump || isFromItself, {
 		kind: 'is-jump-host',
 		problem: 'is the jump host of this run, whose connections and locks would all end with its reboot',
 		next: 'reach the hosts through a machine that is not a member, or directly',
@@ -12121,7 +12166,7 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 
 
 const planUnfinishedRestore = (desired, observed) => {
-	const items = _stages_restore_js__WEBPACK_IMPORTED_MODULE_9__/* .cancel */ .ZT.plan({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_8__/* .NO_WORK */ .I, desired, observed, skipsVerdict: true });
+	const items = _stages_restore_js__WEBPACK_IMPORTED_MODULE_9__/* .cancel */ .ZT.plan({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_8__/* .NO_WORK */ .I, desired, observed, skipsVerify: true });
 	if (items.length === 0)
 		return (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__/* .refusalOfUnfinishedRestore */ .xf)(observed.hosts);
 	const findings = [
@@ -12219,8 +12264,8 @@ const cancelPreflightFindings = (desired, observed, name) => {
 	// sh/lib/restore.sh does not switch to a user that a blank host does not have yet.
 	if (!host.userExists && !host.service.unit)
 		return [];
-	const works = new Set(['cancel-restore']);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired: { ...desired, layout }, observed, host, tasks: works }));
+	const hostTasks = new Set(['cancel-restore']);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired: { ...desired, layout }, observed, host, tasks: hostTasks }));
 };
 
 
@@ -12273,10 +12318,10 @@ const isRepeatOf = (situation, record) => {
 	const { asked, traces } = situation;
 	// Earlier releases did not record `confirm`, but required it to replace a cluster.
 	const hadConfirm = (record.confirm ?? record.oldClusterId) !== '';
-	const own = traces.filter((trace) => trace.record?.token === record.token);
-	const hasLaterBackup = own.some((trace) => trace.record?.phase === 'done' && trace.since?.hasBackup);
+	const participants = traces.filter((trace) => trace.record?.token === record.token);
+	const hasLaterBackup = participants.some((trace) => trace.record?.phase === 'done' && trace.since?.hasBackup);
 	return (asksForSameRestore(situation, record) &&
-		own.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
+		participants.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
 		(asked.confirm !== '' || !(hadConfirm || (asked.from.kind === 'latest' && hasLaterBackup))));
 };
 const repeatedRestore = (situation) => uncommittedRestore(situation)
@@ -12302,18 +12347,18 @@ const oldRevision = (situation, snapshot) => {
 };
 const identityFindings = (situation) => {
 	const { desired, asked } = situation;
-	const [id, holding] = [oldClusterId(situation), hostsWithMember(situation)];
-	const inOtherCluster = holding.filter((holder) => holder.id !== '' && holder.id !== id);
+	const [id, memberHosts] = [oldClusterId(situation), hostsWithMember(situation)];
+	const inOtherCluster = memberHosts.filter((host) => host.id !== '' && host.id !== id);
 	if (inOtherCluster.length > 0) {
-		return inOtherCluster.map((holder) => ({
+		return inOtherCluster.map((host) => ({
 			kind: 'several-clusters',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(holder.member),
-			problem: `holds data of cluster ${holder.id}, and other hosts of cluster ${id}`,
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(host.member),
+			problem: `holds data of cluster ${host.id}, and other hosts of cluster ${id}`,
 			next: 'list only the hosts of one cluster in hosts',
 		}));
 	}
 	// A plan needs no confirmation, because it is how people learn the ID.
-	if (holding.length > 0 && asked.confirm === '' && desired.mode === 'do') {
+	if (memberHosts.length > 0 && asked.confirm === '' && desired.mode === 'do') {
 		return [
 			{
 				kind: 'confirm-missing',
@@ -12355,7 +12400,7 @@ const recordedMembersWithHosts = ({ desired, observed }, recorded) => Object.ent
 	const found = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .stayingAndLeavingMembers */ .KB)(desired).find((member) => {
 		const isOtherMember = member.name !== name && Object.hasOwn(recorded, member.name);
 		const isListedThere = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member), ...(isOtherMember ? [] : [member.address])].some(isRecordedAddress);
-		// The name alone is no match, because a leaving host may have had it. Such a host has no new data.
+		// A matching name needs confirmation, because a leaving host may have had it. That has no new data.
 		const { addresses = [], restoring, hasNewData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member);
 		const confirmsName = restoring ? hasNewData === true : addresses.some(isRecordedAddress);
 		return isListedThere || (member.name === name && confirmsName);
@@ -12537,8 +12582,8 @@ const rowOfHost = ({ layout }, host, { clusterId, members }) => {
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host) ?? (unitHolds?.length ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host) : undefined);
 	if (settings === undefined)
 		return undefined;
-	const isInPlace = settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout);
-	return isInPlace
+	const usesRequestedDirs = settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout);
+	return usesRequestedDirs
 		? undefined
 		: members.find(({ name, peerUrls }) => name === host.member && peerUrls.some((url) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensAt */ .Ag)(settings, url)));
 };
@@ -12617,10 +12662,10 @@ const oldUnitWarnings = (host, to, unit) => {
 	const files = adopted.units.filter(({ path }, index) => index === 0 || obsoleteFiles(host, to).includes(path));
 	const keysIn = (text) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(text).map(({ key }) => key);
 	const variablesOf = ({ environment = { given: [] } }) => (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .nextStartVariables */ .fZ)(environment).map(({ name }) => name);
-	const kept = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))];
-	const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter((name) => !kept.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'));
+	const keptNames = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))];
+	const lostNames = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter((name) => !keptNames.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'));
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(lost.length > 0, `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(lostNames.length > 0, `its new unit does not set ${[...new Set(lostNames)].join(', ')}: put what you still need into a drop-in`),
 		adopted.units[0]?.path === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)
 			? `do not run the tool that set it up again, which would overwrite ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)}; the old unit is kept in ${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${to.serviceName}/replaced`
 			: `keep the package of ${adopted.units[0]?.path} installed and on hold: upgrading it restarts the member, removing it stops the member, and purging it may delete the data`,
@@ -12650,15 +12695,15 @@ const oldUnitWarnings = (host, to, unit) => {
 
 const findSurvivors = (desired, { offlineData = [], hosts }) => {
 	const clusterId = chooseClusterId(offlineData, desired.force?.clusterId);
-	const found = offlineData.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst);
+	const clusterData = offlineData.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst);
 	const damaged = hosts.filter((host) => host.damaged !== undefined).map(({ member }) => member);
-	const usable = found
+	const usable = clusterData
 		.filter(({ member }) => !damaged.includes(member))
 		// A copy on another host is not a second vote.
 		.filter(({ of }, at, all) => all.findIndex((other) => other.of.memberId === of.memberId) === at);
 	// Removed members and learners may have data too. The most recent voter has the best member list.
-	const best = usable.find((entry) => isDataOfVoter(entry, entry.members)) ?? usable[0];
-	const reference = best ?? found[0];
+	const newestVoter = usable.find((entry) => isDataOfVoter(entry, entry.members)) ?? usable[0];
+	const reference = newestVoter ?? clusterData[0];
 	if (clusterId === undefined || reference === undefined)
 		return undefined;
 	const everyone = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .stayingAndLeavingMembers */ .KB)(desired);
@@ -12669,7 +12714,7 @@ const findSurvivors = (desired, { offlineData = [], hosts }) => {
 	const voters = reference.members
 		.filter(({ isLearner }) => !isLearner)
 		.sort((one, other) => indexInHosts(one) - indexInHosts(other));
-	const holders = usable.filter((entry) => entry === best || isDataOfVoter(entry, reference.members));
+	const holders = usable.filter((entry) => entry === newestVoter || isDataOfVoter(entry, reference.members));
 	const withoutData = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id));
 	const namesInHosts = everyone.map(({ name }) => name);
 	const nameOf = (entry) => everyone[indexInHosts(entry)]?.name ?? (entry.name || entry.id);
@@ -12681,7 +12726,7 @@ const findSurvivors = (desired, { offlineData = [], hosts }) => {
 			? withoutData.filter(({ name }) => name !== '').map(nameOf)
 			: namesInHosts.filter((name) => !holders.some(({ member }) => member === name)),
 		possibleMembers: (reference.perhaps ?? [])
-			.filter(({ id }) => !found.some(({ of }) => of.memberId === id))
+			.filter(({ id }) => !clusterData.some(({ of }) => of.memberId === id))
 			.map(nameOf),
 		unstarted: withoutData.filter(({ name }) => name === '').map(nameOf),
 		quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .NI)(voters.length || namesInHosts.length),
@@ -12694,7 +12739,7 @@ const findSurvivors = (desired, { offlineData = [], hosts }) => {
 			.filter(({ member, hasMemberData }) => hasMemberData && !damaged.includes(member) && !offlineData.some((entry) => entry.member === member))
 			.map(({ member }) => member),
 		answering: voters
-			.filter(({ id }) => found.some(({ answering = [] }) => answering.includes(id)))
+			.filter(({ id }) => clusterData.some(({ answering = [] }) => answering.includes(id)))
 			.map(nameOf),
 	};
 };
@@ -12748,7 +12793,7 @@ const whyNotForceable = ({ adopted, service, exposed = [] }) => {
 /* harmony export */   HL: function() { return /* binding */ interimStep; },
 /* harmony export */   N5: function() { return /* binding */ asInterim; },
 /* harmony export */   OJ: function() { return /* binding */ hasWork; },
-/* harmony export */   ts: function() { return /* binding */ hasNoOwnWork; },
+/* harmony export */   _E: function() { return /* binding */ onlyCleansUp; },
 /* harmony export */   xB: function() { return /* binding */ isIdle; },
 /* harmony export */   xu: function() { return /* binding */ finalStep; }
 /* harmony export */ });
@@ -12762,9 +12807,9 @@ const asInterim = (step) => ({
 	target: { ...step.target, isFinal: false },
 });
 const interimStep = (plan, desired) => asInterim(finalStep(plan, desired));
-const hasWork = ({ plan }) => plan.kind === 'ready' && !hasNoOwnWork(plan);
-const isIdle = ({ plan }) => plan.kind === 'ready' && hasNoOwnWork(plan);
-const hasNoOwnWork = ({ stages }) => stages.every(({ kind }) => kind === 'finish-turns' || kind === 'verify');
+const hasWork = ({ plan }) => plan.kind === 'ready' && !onlyCleansUp(plan);
+const isIdle = ({ plan }) => plan.kind === 'ready' && onlyCleansUp(plan);
+const onlyCleansUp = ({ stages }) => stages.every(({ kind }) => kind === 'finish-turns' || kind === 'verify');
 
 
 /***/ }),
@@ -12797,7 +12842,7 @@ const hashOf = (value) => (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_
 /* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27191);
 
 
-const needsApproval = ({ kind }) => _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].digest !== 'nothing' && !_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].incidental;
+const needsApproval = ({ kind }) => _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].digest !== 'nothing' && !_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].needsNoApproval;
 const actionsIn = (step) => {
 	const { stages, files = [], clusterId = '', version, caStep, members } = step;
 	const actions = stages.filter(needsApproval).flatMap(actionsInStage);
@@ -13018,8 +13063,9 @@ var releases_release = __webpack_require__(20532);
 var plan_plan = __webpack_require__(48720);
 ;// CONCATENATED MODULE: ./src/plan/steps/digest-contents.ts
 /*
- * What the digest covers beyond stages and units: the contents that executors take from the inputs. Each part
- * is present only if the plan writes such contents, so that an unused input cannot void an approval.
+ * The digest is the hash by which `expect-plan` approves a plan. Besides stages and units, it covers what
+ * executors take from the inputs. Each part is present only if the plan writes such contents, so that an
+ * unused input cannot void an approval.
  *
  * Certificate and snapshot fields are excluded by name, so a new one is covered by default.
  * docs/develop/digest-inputs.md lists the inputs that are excluded on purpose.
@@ -13148,15 +13194,15 @@ const digestedStages = ({ stages }) => {
 	return stages.filter(({ kind }) => planners/* STAGES */.an[kind].digest !== 'nothing' || (isRestart && kind === 'finish-turns'));
 };
 const digestedLaterSteps = ({ steps = [] }, laterTargets) => {
-	const following = steps.slice(1);
-	const followsOnlyTargets = following.length <= laterTargets.length &&
-		following.every(({ stages }) => (0,plan_stage/* membersIn */.Jp)(stages, 'verify').length > 0) &&
-		following.every(({ stages }) => (0,plan_stage/* membersIn */.Jp)(stages, 'users', 'authentication').length === 0);
+	const laterSteps = steps.slice(1);
+	const followsOnlyTargets = laterSteps.length <= laterTargets.length &&
+		laterSteps.every(({ stages }) => (0,plan_stage/* membersIn */.Jp)(stages, 'verify').length > 0) &&
+		laterSteps.every(({ stages }) => (0,plan_stage/* membersIn */.Jp)(stages, 'users', 'authentication').length === 0);
 	const later = laterTargets.map(({ release: { version }, certificates: { caChange } }) => caChange === undefined ? version : `${version} ${caChange.step}`);
 	return {
 		...(later.length > 0 && { later }),
 		...(!followsOnlyTargets && {
-			steps: following.map((step) => (0,compare/* actionsIn */.j)(step)
+			steps: laterSteps.map((step) => (0,compare/* actionsIn */.j)(step)
 				.map(({ key }) => key)
 				.sort()),
 		}),
@@ -13232,7 +13278,7 @@ const observedAfter = (observed, step) => {
 			: host;
 	});
 	const serving = servingAfter(step);
-	const certified = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_10__/* .membersWithNewCertificate */ .pw)(step.stages);
+	const renewedMembers = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_10__/* .membersWithNewCertificate */ .pw)(step.stages);
 	const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step);
 	// The marker files of a downgrade stay until all members run the same minor release.
 	const isDowngradeUnfinished = (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .hasDowngradeMarker */ .x)(observed.hosts) && new Set(statuses?.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_17__/* .minorOf */ .Hs)(version))).size > 1;
@@ -13248,7 +13294,7 @@ const observedAfter = (observed, step) => {
 		},
 		silent: silent.filter(({ member }) => !serving.includes(member)),
 		// A new certificate may have a name that etcd's authentication accepts.
-		refused: refused.filter((refusal) => !disablesAuthentication && !refusal.members.some((name) => certified.includes(name))),
+		refused: refused.filter((refusal) => !disablesAuthentication && !refusal.members.some((name) => renewedMembers.includes(name))),
 		upgrade: upgradeFactsAfter(upgrade, cluster, step),
 		...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
 		...(observed.clusterVersion && { clusterVersion: observed.clusterVersion }),
@@ -13261,9 +13307,9 @@ const observedAfter = (observed, step) => {
 };
 const historiesAfter = ({ histories, settingsHistories }, { stages }) => {
 	const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'remove');
-	const gone = [...(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersRestartedFor */ .vz)(stages, 'release'), ...removed];
+	const withoutHistory = [...(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersRestartedFor */ .vz)(stages, 'release'), ...removed];
 	return {
-		...(histories && { histories: histories.filter(({ member }) => !gone.includes(member)) }),
+		...(histories && { histories: histories.filter(({ member }) => !withoutHistory.includes(member)) }),
 		...(settingsHistories &&
 			(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersRestartedFor */ .vz)(stages, 'unit').length === 0 && {
 			settingsHistories: settingsHistories.filter(({ member }) => !removed.includes(member)),
@@ -13308,11 +13354,11 @@ const statusesAfter = (before, hosts, step) => {
 	const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(step.stages, ...STARTING_STAGES);
 	const serving = servingAfter(step);
 	return hosts.flatMap(({ member, binaries }) => {
-		const own = removed.includes(member) ? undefined : before.find((status) => status.member === member);
-		if (!serving.includes(member) || (own && !started.includes(member)))
-			return own ?? [];
+		const old = removed.includes(member) ? undefined : before.find((status) => status.member === member);
+		if (!serving.includes(member) || (old && !started.includes(member)))
+			return old ?? [];
 		// A member that did not answer before gets the data of the others.
-		const data = own ?? { storageVersion: '', ...before[0], isLeader: false };
+		const data = old ?? { storageVersion: '', ...before[0], isLeader: false };
 		return { ...data, member, version: binaries.etcd?.version ?? '' };
 	});
 };
@@ -13329,7 +13375,8 @@ const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
 	const hasRestarts = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'roll').length > 0;
 	const savesSnapshot = hasRestarts && target.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR);
 	const completed = [...replaced, ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'member-rows')];
-	// The raft snapshot that members write during an upgrade clears v2 data from the log, but not the store.
+	// A restart clears v2 data from the log, but never from the store. v2 requests that were found in the log
+	// also need the raft snapshot that members write with the temporary `--snapshot-count`.
 	const remaining = v2.filter((fact) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .hasV2DataInStore */ .zb)(fact) ||
 		!((fact.kind === 'found' ? savesSnapshot : hasRestarts) || replaced.includes(fact.member)));
 	const others = target.members.filter(({ name }) => !remaining.some(({ member }) => member === name));
@@ -13549,13 +13596,13 @@ const upgradePath = (request, observed) => {
 	const othersVersion = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .incompleteMemberListFindings */ .Z8)(request, observed).length > 0 ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestServedVersion */ .Ox)(observed) : '';
 	if (othersVersion !== '')
 		return [{ ...request, release: { ...request.release, version: othersVersion } }, request];
-	const direct = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({ from, to: version, flags: [] });
-	const [, next = version] = direct.ok ? [] : direct.path;
+	const directCheck = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({ from, to: version, flags: [] });
+	const [, next = version] = directCheck.ok ? [] : directCheck.path;
 	// A member that is past the next release would need a downgrade, which a person must decide on.
 	const isAhead = from.some((member) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(member.version, next) > 0);
-	if (direct.ok || isAhead || direct.path.at(-1) !== version)
+	if (directCheck.ok || isAhead || directCheck.path.at(-1) !== version)
 		return [request];
-	const [first, ...others] = direct.path.slice(1, -1).map((release, index, between) => ({
+	const [first, ...others] = directCheck.path.slice(1, -1).map((release, index, between) => ({
 		...request,
 		release: { ...request.release, version: release },
 		...(needsFreshLog(release, between[index + 1] ?? version) && {
@@ -13565,8 +13612,8 @@ const upgradePath = (request, observed) => {
 	return first === undefined ? [request] : [first, ...others, request];
 };
 const withV2LogCleared = (path, request, observed) => {
-	const running = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersion */ .aw)(host, observed.cluster));
-	const version = running.find((one) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)(running, one)) ?? '';
+	const versions = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersion */ .aw)(host, observed.cluster));
+	const version = versions.find((one) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)(versions, one)) ?? '';
 	const isNeeded = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []) &&
 		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(version) === '3.5' &&
 		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(path[0].release.version) === '3.6' &&
@@ -13576,7 +13623,7 @@ const withV2LogCleared = (path, request, observed) => {
 	const release = {
 		...request.release,
 		version,
-		...(running.every((one) => one === version) && { kept: true }),
+		...(versions.every((one) => one === version) && { kept: true }),
 	};
 	return [{ ...request, release, etcd: withFrequentRaftSnapshots(request.etcd) }, ...path];
 };
@@ -13681,8 +13728,8 @@ const unusedSettingFindings = (member, host, now) => {
 		!['', (0,added_tls/* addedTlsFiles */.dw)(host).serverCertificate].includes((0,cluster_desired/* lastFlag */.p3)(settings, flag) ?? '');
 	// A single member on loopback will serve peers at its host's address.
 	const asPeer = (0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl) ? member : { ...member, address: (0,addresses/* peerAddressOf */.uN)(member) };
-	// `names` marks a certificate that an earlier step of the run will have issued.
-	const isValid = (file, holder, caPem) => file !== undefined && ('names' in file || (0,copy_model/* isCertificateValidFor */.RS)(holder, file.text, caPem, now));
+	// Only a forecast certificate, which an earlier step of the run will issue, has the field `names`.
+	const isValid = (file, subject, caPem) => file !== undefined && ('names' in file || (0,copy_model/* isCertificateValidFor */.RS)(subject, file.text, caPem, now));
 	const isValidForPeers = adopted.peerCaPem !== '' && isValid(files.peerCertificate, asPeer, adopted.peerCaPem);
 	const removeOrRenew = (prefix) => `remove --${prefix}cert-file and --${prefix}key-file from its settings, and run the restart operation; or first renew that certificate in a deploy without tls`;
 	return [
@@ -13776,10 +13823,10 @@ const effectsOnClients = (desired, host) => {
 		return [];
 	if (desired.tlsStep === 'listen')
 		return ['its client port serves TLS too; it still serves and advertises plain HTTP'];
-	const [local] = (0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls').filter(({ isPlain, address }) => isPlain && (0,addresses/* isLoopbackAddress */.Ow)(address));
+	const [loopback] = (0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls').filter(({ isPlain, address }) => isPlain && (0,addresses/* isLoopbackAddress */.Ow)(address));
 	return [
 		'it advertises https, and no longer answers clients that use plain HTTP',
-		...(0,findings/* when */.z)(local !== undefined && !(0,cluster_desired/* isGiven */.qR)(desired, 'local-http-listener'), `tools on its host need TLS at port ${local?.port} of loopback too, unless local-http-listener is true`),
+		...(0,findings/* when */.z)(loopback !== undefined && !(0,cluster_desired/* isGiven */.qR)(desired, 'local-http-listener'), `tools on its host need TLS at port ${loopback?.port} of loopback too, unless local-http-listener is true`),
 	];
 };
 const memberAfter = (step, member) => ({
@@ -13891,28 +13938,28 @@ const keptCertificates = (inputs, observed, present) => {
 	const keep = (0,present_members/* inputChooser */.ue)(inputs);
 	const { certificates } = inputs;
 	// etcd's authentication and `--peer-cert-allowed-cn` identify a member by its peer certificate.
-	const leaves = trustedCertificates(inputs, present, 'peerCertificate');
+	const certs = trustedCertificates(inputs, present, 'peerCertificate');
 	// A copy of one member's certificate on another host is an error, and does not cover that host.
 	const coveringOwnHost = present.flatMap(({ host, address = '' }) => {
 		const leaf = (0,certificate/* readCertificate */.w$)(host.files.peerCertificate?.text ?? '');
 		return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : [];
 	});
-	const isShared = 2 * leaves.filter(issue/* isMarkedShared */.I9).length >= Math.max(leaves.length, 1) ||
+	const isShared = 2 * certs.filter(issue/* isMarkedShared */.I9).length >= Math.max(certs.length, 1) ||
 		coveringOwnHost.some((one) => coveringOwnHost.some(({ pem, address }) => pem === one.pem && address !== one.address));
-	const subjects = leaves
+	const subjects = certs
 		.map(({ subject }) => subject)
 		.filter((subject) => subject.length > 0 && (0,der/* checkSubject */.jj)(subject).length === 0);
 	const isTakenOver = present.some(({ isOurs }) => !isOurs);
 	const mode = keep('certificate-mode', certificates.mode, isShared ? ['shared'] : []);
-	const coversOtherMembers = isTakenOver || isShared || mode === 'shared' || new Set(leaves.map(({ pem }) => pem)).size < leaves.length;
+	const coversOtherMembers = isTakenOver || isShared || mode === 'shared' || new Set(certs.map(({ pem }) => pem)).size < certs.length;
 	// `sansOfMajority` drops a member's own addresses by itself, unless there is only one certificate.
-	const ownAddresses = leaves.length < 2
+	const ownAddresses = certs.length < 2
 		? [
 			...present.flatMap(({ address }) => address ?? []),
 			...inputs.members.flatMap((member) => (0,addresses/* allAddressesOf */.dG)(member).slice(1)),
 		]
 		: [];
-	const implied = [
+	const automaticSans = [
 		'127.0.0.1',
 		'localhost',
 		...(coversOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
@@ -13920,15 +13967,15 @@ const keptCertificates = (inputs, observed, present) => {
 		...present.flatMap(({ address = '', words }) => (0,addresses/* allAddressesOf */.dG)({ address, ...words }).slice(1)),
 	];
 	const names = isTakenOver
-		? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...leaves])
-		: sansOfMajority(leaves);
+		? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...certs])
+		: sansOfMajority(certs);
 	return {
 		...certificates,
 		mode,
 		subject: keep('certificate-subject', certificates.subject, subjects),
-		key: keep('certificate-key', certificates.key, leaves.map(({ key }) => KEYS.find((known) => known === key))),
+		key: keep('certificate-key', certificates.key, certs.map(({ key }) => KEYS.find((known) => known === key))),
 		sans: keep('certificate-sans', certificates.sans, [
-			names.filter((name) => !canonicalSans(implied).includes(name)),
+			names.filter((name) => !canonicalSans(automaticSans).includes(name)),
 		]),
 	};
 };
@@ -13937,11 +13984,11 @@ const canonicalSans = (names) => {
 	return [...dns, ...ips];
 };
 const sansIn = ({ sans }) => canonicalSans([...sans.dns, ...sans.ips]);
-const sansOfMajority = (leaves) => {
-	const all = leaves.flatMap(sansIn);
-	return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > leaves.length);
+const sansOfMajority = (certs) => {
+	const all = certs.flatMap(sansIn);
+	return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > certs.length);
 };
-const sansOfAny = (leaves) => canonicalSans(leaves.flatMap(sansIn));
+const sansOfAny = (certs) => canonicalSans(certs.flatMap(sansIn));
 const memberAddresses = (inputs, { cluster, hosts }, present) => {
 	const staying = present.filter(({ host }) => hosts.indexOf(host) < inputs.members.length);
 	const urls = [
@@ -13970,10 +14017,10 @@ var peer_names = __webpack_require__(729);
 
 const keptMembersOnly = ({ subject, clients = [] }, hosts, present) => {
 	const isNew = present.length === 0 && hosts.every(canRestrictPeerPort);
-	const kept = present.map(({ settings }) => settings.value(peer_names/* ALLOWED_CN */.Dz) !== '');
+	const membersHaveFlag = present.map(({ settings }) => settings.value(peer_names/* ALLOWED_CN */.Dz) !== '');
 	const name = (0,peer_names/* commonNameIn */.cp)(subject);
 	const isNameExclusive = (0,peer_names/* canBeAllowed */.SU)(name) && (0,peer_names/* clientsNamed */.wV)(clients, [name]).length === 0;
-	return (0,present_members/* mostCommon */.fA)(kept, isNew && isNameExclusive) ? { membersOnly: true } : {};
+	return (0,present_members/* mostCommon */.fA)(membersHaveFlag, isNew && isNameExclusive) ? { membersOnly: true } : {};
 };
 const canRestrictPeerPort = ({ hasMemberData, process, unitHolds = [], environment, }) => !hasMemberData &&
 	process === undefined &&
@@ -13997,17 +14044,17 @@ const canRestrictPeerPort = ({ hasMemberData, process, unitHolds = [], environme
 const fillUnsetInputs = (inputs, observed) => {
 	const present = (0,present_members/* presentMembers */.P6)(inputs, observed.hosts);
 	const units = observed.hosts.map((host) => present.find((one) => one.host === host));
-	const addressed = (0,kept_addresses/* withKeptAddresses */.l5)(inputs, units, present.length > 0 ? observed.cluster : undefined);
-	const located = withKeptPortsAndNames(withLeavingAsListed(addressed, observed, present), observed, present);
+	const withAddresses = (0,kept_addresses/* withKeptAddresses */.l5)(inputs, units, present.length > 0 ? observed.cluster : undefined);
+	const resolved = withKeptPortsAndNames(withLeavingAsListed(withAddresses, observed, present), observed, present);
 	const isTakenOver = present.some(({ isOurs }) => !isOurs);
-	const free = (0,neighbours/* freePathsAndPorts */.qF)(located, observed.hosts, isTakenOver && located.etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll);
-	const certificates = keptCertificates(addressed, observed, present);
+	const free = (0,neighbours/* freePathsAndPorts */.qF)(resolved, observed.hosts, isTakenOver && resolved.etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll);
+	const certificates = keptCertificates(withAddresses, observed, present);
 	return {
-		...located,
+		...resolved,
 		layout: keptLayout(inputs, present, free),
 		etcd: {
-			...keptSettings(located, present, free.metricsPort),
-			...keptInheritedSettings(located, observed, present),
+			...keptSettings(resolved, present, free.metricsPort),
+			...keptInheritedSettings(resolved, observed, present),
 			...keptMembersOnly(certificates, observed.hosts, present),
 		},
 		certificates,
@@ -14019,11 +14066,11 @@ const guessUnsetInputs = (inputs, unitTexts) => {
 	if (known.length === 0)
 		return inputs;
 	const atPorts = withKeptPorts((0,kept_addresses/* withKeptAddresses */.l5)(inputs, units), known);
-	const located = withNamesIfDistinct(atPorts, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => keptName(member, units[index])));
+	const resolved = withNamesIfDistinct(atPorts, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => keptName(member, units[index])));
 	return {
-		...located,
+		...resolved,
 		layout: keptLayout(inputs, known, inputs.layout),
-		etcd: keptSettings(located, known, flags/* METRICS_PORT */.Ip),
+		etcd: keptSettings(resolved, known, flags/* METRICS_PORT */.Ip),
 	};
 };
 const withPinnedInputs = (inputs, found) => {
@@ -14085,8 +14132,8 @@ const withKeptPortsAndNames = (inputs, { hosts, cluster }, present) => {
 	return withNamesIfDistinct(atPorts, names);
 };
 const withNamesIfDistinct = (inputs, names) => new Set(names).size < names.length ? inputs : withNames(inputs, names);
-const keptName = ({ name, address }, own, listed = '') => {
-	const found = listed || (own?.address === address ? (own.name ?? '') : '');
+const keptName = ({ name, address }, unit, listed = '') => {
+	const found = listed || (unit?.address === address ? (unit.name ?? '') : '');
 	return name === (0,cluster_member/* defaultMemberName */.f6)(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name;
 };
 const keptLayout = (inputs, present, free) => {
@@ -14103,18 +14150,18 @@ const keptLayout = (inputs, present, free) => {
 };
 const keptDirectories = (inputs, present, fallback = inputs.layout.dataDir) => {
 	const dataDir = (0,present_members/* inputChooser */.ue)(inputs)('data-dir', inputs.layout.dataDir, present.map((one) => one.dataDir), fallback);
-	const log = (0,present_members/* mostCommon */.fA)(present.map((one) => one.log), '');
+	const logDir = (0,present_members/* mostCommon */.fA)(present.map((one) => one.log), '');
 	const inherits = present.some(({ inherited }) => inherited !== undefined);
 	const walDir = (0,cluster_desired/* isGiven */.qR)(inputs, 'wal-dir')
 		? inputs.layout.walDir
 		: inherits
-			? log
-			: log.replace(/\/wal$/, '');
+			? logDir
+			: logDir.replace(/\/wal$/, '');
 	return {
 		dataDir,
 		walDir,
 		...(inherits && { inheritsDirectories: true }),
-		...(inherits && log !== '' && walDir === log && { isLogInWalDir: true }),
+		...(inherits && logDir !== '' && walDir === logDir && { isLogInWalDir: true }),
 	};
 };
 const keptSettings = (inputs, present, freePort) => {
@@ -14137,11 +14184,11 @@ const keptInheritedSettings = (desired, { hosts }, present) => {
 		return {};
 	const typical = (0,present_members/* mostCommon */.fA)(all, all[0]);
 	const isShared = ({ value }) => all.every(({ urls }) => urls.some((url) => url.value === value));
-	const forNew = { ...typical, urls: typical.urls.filter(isShared) };
+	const newMemberSettings = { ...typical, urls: typical.urls.filter(isShared) };
 	return {
 		inherited: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ name }, index) => ({
 			member: name,
-			...(present.find(({ host }) => host === hosts[index])?.inherited ?? forNew),
+			...(present.find(({ host }) => host === hosts[index])?.inherited ?? newMemberSettings),
 		})),
 	};
 };
@@ -14215,14 +14262,15 @@ const newUnsafeFlagFindings = ({ etcd }, { hosts }) => {
 	const members = hosts.filter((host) => host.hasMemberData && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .serviceSettings */ .xw)(host) !== undefined);
 	return etcd.args.flatMap((flag) => {
 		const check = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', flag, etcd.args);
+		// `kept` marks an unsafe flag: a cluster that has it may keep it, but no other may add it.
 		if (check?.verdict !== 'kept')
 			return [];
-		const without = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member);
-		if (members.length > 0 && without.length === 0)
+		const lacking = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member);
+		if (members.length > 0 && lacking.length === 0)
 			return [];
-		const why = without.length === members.length
+		const why = lacking.length === members.length
 			? 'only a cluster that already runs with it may keep it'
-			: `${without.join(' and ')} ${without.length === 1 ? 'runs' : 'run'} without it`;
+			: `${lacking.join(' and ')} ${lacking.length === 1 ? 'runs' : 'run'} without it`;
 		return [
 			{
 				kind: 'flag-unsafe',
@@ -14301,9 +14349,11 @@ const describeVersion = ({ process }, version) => process === undefined ? `is do
 const whyReleaseNotKept = ({ layout }, host, running) => {
 	const { etcd, etcdctl } = host.binaries;
 	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd');
-	const started = host.process?.argv[0] ?? (host.service.unit && (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(host.service.unit.text)?.[0]);
+	const startedBinary = host.process?.argv[0] ?? (host.service.unit && (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(host.service.unit.text)?.[0]);
 	if (etcd === undefined) {
-		const where = started === undefined || started === path ? '' : `: it starts ${started} (is bin-dir right?)`;
+		const where = startedBinary === undefined || startedBinary === path
+			? ''
+			: `: it starts ${startedBinary} (is bin-dir right?)`;
 		return [`there is no ${path}${where}`];
 	}
 	if (etcd.version === '')
@@ -14316,19 +14366,19 @@ const whyReleaseNotKept = ({ layout }, host, running) => {
 	];
 };
 const releaseOfBootstrap = (desired, { hosts }) => {
-	const ours = hosts.flatMap(({ member, bootstrapMarker: marker }) => {
+	const fromMarkers = hosts.flatMap(({ member, bootstrapMarker: marker }) => {
 		const version = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .bootstrapMarker */ .Zn)(desired))
 			? (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .versionInMarker */ .yF)(marker)
 			: undefined;
 		return version === undefined ? [] : [{ member, version }];
 	});
 	// Older releases of this action wrote no version into the marker. Their members run what is installed.
-	const begun = ours.length > 0 ? ours : hosts.flatMap(installedVersionIfHasData);
-	const [version, ...others] = new Set(begun.map((entry) => entry.version));
+	const startVersions = fromMarkers.length > 0 ? fromMarkers : hosts.flatMap(installedVersionIfHasData);
+	const [version, ...others] = new Set(startVersions.map((entry) => entry.version));
 	if (others.length > 0) {
 		return {
 			ok: false,
-			findings: begun.map((entry) => ({
+			findings: startVersions.map((entry) => ({
 				kind: 'bootstrap-versions-differ',
 				about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(entry.member),
 				problem: `its bootstrap was started with etcd ${entry.version}`,
@@ -14399,7 +14449,7 @@ var keys = __webpack_require__(56447);
 // EXTERNAL MODULE: ./src/cluster/observed.ts
 var observed = __webpack_require__(96556);
 // EXTERNAL MODULE: ./src/cluster/status/answers.ts
-var status_answers = __webpack_require__(51286);
+var answers = __webpack_require__(51286);
 // EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
 // EXTERNAL MODULE: ./src/text.ts
@@ -14442,16 +14492,17 @@ const permissionChange = (user, currentRoles, seen) => {
 	const present = permissionsOfRoles(currentRoles, seen);
 	if (!currentRoles.includes(auth_users/* ROOT */.Dl) && canonicalPermissions(present) === canonicalPermissions(wanted))
 		return undefined;
-	const ownRole = (0,auth_users/* roleOfUser */.dV)(user.name);
-	const stored = seen.roles.find(({ name }) => name === ownRole)?.permissions;
-	const isStored = (one) => stored?.some((other) => rangeKey(other) === rangeKey(one) && other.right === one.right) === true;
+	const userRole = (0,auth_users/* roleOfUser */.dV)(user.name);
+	const storedPermissions = seen.roles.find(({ name }) => name === userRole)?.permissions;
+	const isStored = (one) => storedPermissions?.some((other) => rangeKey(other) === rangeKey(one) && other.right === one.right) ===
+		true;
 	const ranges = new Set(wanted.map(rangeKey));
 	return {
-		...(stored === undefined && { addsRole: true }),
+		...(storedPermissions === undefined && { addsRole: true }),
 		grants: user.grants.filter((grant) => !isStored((0,auth_users/* permissionOf */.Fp)(grant))),
-		revokes: (stored ?? []).filter((one) => !ranges.has(rangeKey(one))),
-		gains: currentRoles.includes(ownRole) ? [] : [ownRole],
-		loses: currentRoles.filter((role) => role !== ownRole),
+		revokes: (storedPermissions ?? []).filter((one) => !ranges.has(rangeKey(one))),
+		gains: currentRoles.includes(userRole) ? [] : [userRole],
+		loses: currentRoles.filter((role) => role !== userRole),
 	};
 };
 const passwordChange = ({ name, usesPassword }, { password }, { seen, enablesAuth, etcdUser }) => {
@@ -14486,9 +14537,9 @@ const losesReadAccess = (user, seen) => {
 };
 const describePermissionChange = (user, { revokes, loses }, seen) => {
 	// A grant replaces the permission on the same range, so that one is narrowed without being revoked.
-	const staying = permissionsOfRoles([(0,auth_users/* roleOfUser */.dV)(user.name)], seen).filter((one) => !revokes.includes(one));
+	const remaining = permissionsOfRoles([(0,auth_users/* roleOfUser */.dV)(user.name)], seen).filter((one) => !revokes.includes(one));
 	const lost = [
-		...[...revokes, ...uncoveredBy(user, staying)].map(({ right, from }) => `${right} on ${from === '\0' ? 'all keys' : (0,keys/* showKey */.Nh)(from)}`),
+		...[...revokes, ...uncoveredBy(user, remaining)].map(({ right, from }) => `${right} on ${from === '\0' ? 'all keys' : (0,keys/* showKey */.Nh)(from)}`),
 		...loses.map((role) => `the role ${(0,auth_users/* showName */.$i)(role)}`),
 	];
 	return `it gets ${(0,auth_users/* describePermissions */.gH)(user)}${lost.length > 0 ? `, and loses ${lost.join(', ')}` : ''}`;
@@ -14564,8 +14615,8 @@ const planAuthenticationRollback = (observed) => {
 		const what = isOutdated ? 'it was set for another cluster' : 'an earlier run enabled it';
 		return { member, isOutdated, reason: `${what}, and ended before it had verified the logins` };
 	});
-	const answers = cluster !== undefined || silent.some(({ reason }) => (0,status_answers/* authenticationRefusal */.dz)(reason));
-	if (unverified.length === 0 || !answers)
+	const isAnswering = cluster !== undefined || silent.some(({ reason }) => (0,answers/* authenticationRefusal */.dz)(reason));
+	if (unverified.length === 0 || !isAnswering)
 		return undefined;
 	return {
 		kind: 'ready',
@@ -14587,17 +14638,23 @@ const withUsersLast = (step, observed) => {
 	if (isBootstrap || (0,plan_kind/* onlyFinishesEarlierWork */.Dl)(plan.stages)) {
 		const isNew = isBootstrap && observed.cluster === undefined;
 		const work = planUsers(target, isNew ? { ...observed, users: NO_USERS } : observed);
+		// Only a `BlockedPlan` has the field `kind`.
 		return { ...step, plan: 'kind' in work ? work : withUsersWork(plan, work, observed) };
 	}
 	const { cluster } = observed;
-	const later = cluster && planUsers(target, (0,forecast/* observedAfter */.r)({ ...observed, cluster }, { ...plan, target }));
-	return later && !('kind' in later) && later.stages.length === 0
-		? { ...step, plan: withUsersWork(plan, later, observed) }
+	const forecastWork = cluster && planUsers(target, (0,forecast/* observedAfter */.r)({ ...observed, cluster }, { ...plan, target }));
+	return forecastWork && !('kind' in forecastWork) && forecastWork.stages.length === 0
+		? { ...step, plan: withUsersWork(plan, forecastWork, observed) }
 		: { ...step, target: { ...target, isFinal: false } };
 };
 const withUsersWork = (plan, work, { cluster }) => {
-	const joined = (list) => work[list].length > 0 && { [list]: [...(plan[list] ?? []), ...work[list]] };
-	const withRemarks = { ...plan, ...joined('notes'), ...joined('warnings'), ...joined('clientEffects') };
+	const mergeList = (list) => work[list].length > 0 && { [list]: [...(plan[list] ?? []), ...work[list]] };
+	const withRemarks = {
+		...plan,
+		...mergeList('notes'),
+		...mergeList('warnings'),
+		...mergeList('clientEffects'),
+	};
 	if (work.stages.length === 0)
 		return withRemarks;
 	const isNew = ({ kind }) => !plan.stages.some((own) => own.kind === kind);
@@ -14619,8 +14676,8 @@ const planUsers = (desired, observed) => {
 	const work = computeUsersWork(desired, observed, { seen, authConfigs });
 	const { changes, switches } = work;
 	// Between the stages of an upgrade, some members run an older release than the requested one.
-	const running = observed.cluster?.statuses?.map((status) => status.version) ?? [];
-	const version = (0,cluster_version/* lowestVersion */.fN)([desired.release.version, ...running]);
+	const versions = observed.cluster?.statuses?.map((status) => status.version) ?? [];
+	const version = (0,cluster_version/* lowestVersion */.fN)([desired.release.version, ...versions]);
 	const hasWork = changes.length + switches.length > 0;
 	const auth = { authConfigs, seen, willBeOn, changes };
 	const access = (0,client_access/* checkClientAccess */.W)(desired, auth);
@@ -14642,8 +14699,8 @@ const planUsers = (desired, observed) => {
 			: "the requested certificates conflict with the cluster's authentication";
 		return (0,blocked/* blocked */.Z5)(summary, { findings });
 	}
-	// With these facts, no other stage than `verify` has work.
-	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, usersWork: work, skipsVerdict: false }).filter(({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind));
+	// The members already match `desired`, so only these stages are relevant.
+	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, usersWork: work, skipsVerify: false }).filter(({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind));
 	const remarks = remarksOnUsers(desired, { seen, authConfigs });
 	return {
 		stages: hasWork || work.logins.length > 0 ? stages : [],
@@ -14721,14 +14778,14 @@ const summariseUsersWork = ({ changes = [], switches = [] }) => {
 const remarksOnUsers = (desired, { seen, authConfigs }) => {
 	const { users = [], authentication: willBeOn = seen.isOn } = desired;
 	const enablesAuth = willBeOn && !seen.isOn;
-	const known = [auth_users/* ROOT */.Dl, ...(0,client_auth/* deployUserNames */.dv)(desired, authConfigs), ...users.map(({ name }) => name)];
-	const others = seen.names.filter((name) => !known.includes(name));
+	const knownUsers = [auth_users/* ROOT */.Dl, ...(0,client_auth/* deployUserNames */.dv)(desired, authConfigs), ...users.map(({ name }) => name)];
+	const otherUsers = seen.names.filter((name) => !knownUsers.includes(name));
 	const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name);
 	const uncompared = withPassword.filter((name) => seen.names.includes(name));
-	const listed = (0,keys/* listSample */.no)(others.map((name) => (0,keys/* prefixRange */.EE)(name).from).reduce(keys/* sampleWithKey */.gY, keys/* NO_KEYS */.vu));
+	const otherUsersText = (0,keys/* listSample */.no)(otherUsers.map((name) => (0,keys/* prefixRange */.EE)(name).from).reduce(keys/* sampleWithKey */.gY, keys/* NO_KEYS */.vu));
 	return {
 		notes: [
-			...(0,plan_findings/* when */.z)((0,auth_users/* managesUsers */.F8)(desired) && others.length > 0, `users that are not in the input users are left as they are: ${listed}`),
+			...(0,plan_findings/* when */.z)((0,auth_users/* managesUsers */.F8)(desired) && otherUsers.length > 0, `users that are not in the input users are left as they are: ${otherUsersText}`),
 			...(0,plan_findings/* when */.z)(!willBeOn && !seen.isOn && users.length > 0, 'authentication is off, so users restrict nobody until authentication is set to true'),
 			...(0,plan_findings/* when */.z)(!willBeOn && !seen.isOn && uncompared.length > 0, `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`),
 		],
@@ -14832,10 +14889,10 @@ const withDependentEffects = (plan, hosts) => {
 		return plan;
 	const withEffects = (step, index = 0) => {
 		// Units that an earlier run stopped are started in the first step.
-		const known = index === 0
+		const hostsAtStep = index === 0
 			? hosts
 			: hosts.map((host) => ({ ...host, service: { ...host.service, notedDependents: [] } }));
-		const effects = dependentEffects(step.stages, known);
+		const effects = dependentEffects(step.stages, hostsAtStep);
 		const warnings = index === 0 ? [...leftDownWarnings(hosts), ...idleDependentWarnings(step.stages, hosts)] : [];
 		return {
 			...step,
@@ -15061,7 +15118,7 @@ var facts = __webpack_require__(38001);
 // EXTERNAL MODULE: ./src/observe/observe.ts + 7 modules
 var observe = __webpack_require__(80730);
 // EXTERNAL MODULE: ./src/plan/locate/search.ts
-var locate_search = __webpack_require__(29292);
+var search = __webpack_require__(29292);
 // EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
 var obstacles = __webpack_require__(72142);
 // EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
@@ -15093,10 +15150,11 @@ var model = __webpack_require__(61114);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/kept-addresses.ts
 var kept_addresses = __webpack_require__(1260);
 // EXTERNAL MODULE: ./src/run/locate/search.ts
-var search = __webpack_require__(47434);
+var locate_search = __webpack_require__(47434);
 // EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
 ;// CONCATENATED MODULE: ./src/run/locate/adopted.ts
+// Observes an adopted cluster (one that another tool has set up), for the operations that configure members.
 
 
 
@@ -15115,7 +15173,7 @@ const isUnchosenEventsEtcd = (etcd, { serviceName, peerPort, clientPort }) => (s
 const observeAdopted = async (run, sessions, given) => {
 	const members = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(run.inputs.desired);
 	const searched = await Promise.all(members.map(async (member, index) => {
-		const host = await (0,search/* searchHost */.r0)(sessions[index], member);
+		const host = await (0,locate_search/* searchHost */.r0)(sessions[index], member);
 		return { ...host, etcds: host.etcds.filter((etcd) => !isUnchosenEventsEtcd(etcd, given)) };
 	}));
 	const { desired: request } = run.inputs;
@@ -15123,7 +15181,7 @@ const observeAdopted = async (run, sessions, given) => {
 	const matching = (0,choose_cluster/* chooseCluster */.mV)(searched, given, 'running or stopped');
 	if (matching.kind === 'several' ||
 		(matching.kind === 'none' && (0,choose_cluster/* seemsMisaddressed */.Ez)(searched, given, etcd.peerPort)))
-		throw (0,search/* failureBeforeAnyChange */.IZ)(matching.facts);
+		throw (0,locate_search/* failureBeforeAnyChange */.IZ)(matching.facts);
 	const choice = matching.kind === 'none' && operation === 'deploy'
 		? (0,choose_cluster/* chooseClusterAtOtherPorts */.Zw)(searched, given, request)
 		: matching;
@@ -15144,9 +15202,9 @@ const observeAdopted = async (run, sessions, given) => {
 	};
 	const first = await observeAs(desiredForAdoptedCluster(run, hosts, model, []));
 	// Only the member list has the name of a member whose host was wiped.
-	const listed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? []);
-	const { firstPass, ...located } = joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await observeAs(listed);
-	(0,search/* requireClientTools */.mt)(run, located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running));
+	const renamed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? []);
+	const { firstPass, ...located } = joinedMemberNames(renamed) === joinedMemberNames(first.desired) ? first : await observeAs(renamed);
+	(0,locate_search/* requireClientTools */.mt)(run, located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running));
 	return withPathFacts({ ...located, observed: await firstPass.complete() });
 };
 const joinedMemberNames = (desired) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired)
@@ -15170,17 +15228,17 @@ const withPathFacts = async (found) => {
 const examineMemberOnHost = async (run, session, member, etcd) => {
 	if (etcd === undefined)
 		return { member, etcdName: '' };
-	const named = (start) => ({
+	const memberAndName = (start) => ({
 		member: (0,kept_addresses/* withUsableDetours */.$7)(member, (0,found_start/* startSettings */.Y_)(start)),
 		etcdName: (0,found_start/* startSettings */.Y_)(start)?.value('name') ?? '',
 	});
 	const { serviceName, ...container } = etcd;
 	if (serviceName === undefined || (0,found_start/* startsContainer */.bW)(etcd))
-		return { ...named(etcd), discovery: await (0,search/* discoverMember */.An)(run, session, member, container) };
+		return { ...memberAndName(etcd), discovery: await (0,locate_search/* discoverMember */.An)(run, session, member, container) };
 	const service = await (0,find_etcds/* readService */.uS)(session, serviceName);
 	if (service === undefined || (0,old_unit/* keepsOurUnit */.NP)(run.inputs.desired, service))
-		return named(etcd);
-	const read = async (before, wanted) => {
+		return memberAndName(etcd);
+	const withFiles = async (before, wanted) => {
 		const privileges = etcd.running?.process ?? service.privileges;
 		const files = wanted.length === 0 ? [] : await (0,find_etcds/* checkMemberFiles */.CM)(session, privileges, wanted, serviceName);
 		return { ...before, files: [...before.files, ...files] };
@@ -15188,15 +15246,15 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
 	// With `layout: own` the inputs say where the files must go, and not where they are.
 	const given = run.inputs.desired.ownLayout ? {} : run.inputs.givenPlaces;
 	const unread = { etcd, service, files: [] };
-	const configured = await read(unread, (0,adopted_layout/* configFilesToCheck */.FO)(unread));
-	const examined = await read(configured, (0,adopted_layout/* filesToCheckForAdopted */.v9)(configured, given));
+	const configured = await withFiles(unread, (0,adopted_layout/* configFilesToCheck */.FO)(unread));
+	const examined = await withFiles(configured, (0,adopted_layout/* filesToCheckForAdopted */.v9)(configured, given));
 	const { discovery, facts } = (0,adopted_layout/* describeAdopted */.px)(member, examined, given);
-	return { ...named((0,adopted_layout/* asRunningEtcd */.cE)(examined)), discovery, facts };
+	return { ...memberAndName((0,adopted_layout/* asRunningEtcd */.cE)(examined)), discovery, facts };
 };
 const desiredForAdoptedCluster = ({ inputs: { desired, givenPlaces } }, hosts, model, listed) => {
-	const own = hosts.flatMap(({ member, etcdName: name }) => name === '' ? [] : { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false });
-	const everyone = (0,choose_cluster/* withListedNames */.aU)(hosts.map(({ member }) => member), [...listed.filter(({ name }) => name !== ''), ...own]);
-	const atPorts = (0,search/* withPortsOf */.yl)((0,cluster_desired/* withMembersReplaced */.U7)(desired, everyone), model);
+	const rowsFromHosts = hosts.flatMap(({ member, etcdName: name }) => name === '' ? [] : { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false });
+	const everyone = (0,choose_cluster/* withListedNames */.aU)(hosts.map(({ member }) => member), [...listed.filter(({ name }) => name !== ''), ...rowsFromHosts]);
+	const atPorts = (0,locate_search/* withPortsOf */.yl)((0,cluster_desired/* withMembersReplaced */.U7)(desired, everyone), model);
 	// A given name differs from the found one while the service is being renamed.
 	const { serviceName = atPorts.layout.serviceName } = givenPlaces;
 	const located = { ...atPorts, layout: { ...atPorts.layout, serviceName } };
@@ -15204,10 +15262,10 @@ const desiredForAdoptedCluster = ({ inputs: { desired, givenPlaces } }, hosts, m
 	const [first] = layouts;
 	if (desired.ownLayout || first === undefined)
 		return located;
-	const hasOwnMember = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined);
+	const hasOurMember = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined);
 	return {
 		...located,
-		layout: hasOwnMember ? located.layout : first[1],
+		layout: hasOurMember ? located.layout : first[1],
 		layouts: Object.fromEntries(layouts),
 		givenLayout: givenPlaces,
 	};
@@ -15233,9 +15291,9 @@ var units = __webpack_require__(58111);
 const newMemberFinder = (run, sessions) => {
 	let requested = run.inputs.desired;
 	let last;
-	let search;
+	let criteria;
 	const findAdopted = async (desired) => {
-		const found = search && (await observeAdopted((0,run_run/* withDesired */.Be)(run, desired), sessions, search));
+		const found = criteria && (await observeAdopted((0,run_run/* withDesired */.Be)(run, desired), sessions, criteria));
 		if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted))
 			return found;
 		const completed = await withNewLayoutFacts(requested, found);
@@ -15243,17 +15301,17 @@ const newMemberFinder = (run, sessions) => {
 		return completed;
 	};
 	return async () => {
-		const again = last && (await findAdopted(last));
-		if (again)
-			return again;
-		const { desired, firstPass } = await firstRoundTripInOwnLayout(requested, last, sessions);
-		const former = formerLayoutToSearch(desired, firstPass.observed);
-		last = former ? { ...desired, ownLayout: true } : desired;
-		search = former ?? (0,locate_search/* searchCriteria */.m)(desired, firstPass.observed, run.inputs.givenPlaces);
+		const foundAgain = last && (await findAdopted(last));
+		if (foundAgain)
+			return foundAgain;
+		const { desired, firstPass } = await firstRoundTripInOurLayout(requested, last, sessions);
+		const oldLayout = formerLayoutToSearch(desired, firstPass.observed);
+		last = oldLayout ? { ...desired, ownLayout: true } : desired;
+		criteria = oldLayout ?? (0,search/* searchCriteria */.m)(desired, firstPass.observed, run.inputs.givenPlaces);
 		const found = await findAdopted(last);
 		if (found)
 			return found;
-		search = undefined;
+		criteria = undefined;
 		requested = (0,kept_inputs/* withPinnedInputs */.aB)(requested, last);
 		return { desired, sites: (0,locate_sites/* makeSites */.nl)(sessions, desired), observed: await firstPass.complete() };
 	};
@@ -15264,7 +15322,7 @@ const withServiceName = (desired, serviceName) => ({
 	layout: { ...desired.layout, serviceName },
 });
 const guessFromUnits = async (requested, sessions) => (0,kept_inputs/* guessUnsetInputs */.qr)(requested, (await (0,units/* readUnits */.g9)(sessions, requested)).map((reply) => reply?.unit ?? ''));
-const firstRoundTripInOwnLayout = async (requested, last, sessions) => {
+const firstRoundTripInOurLayout = async (requested, last, sessions) => {
 	let desired = last ?? (await guessFromUnits(requested, sessions));
 	for (let attempts = 1;; attempts++) {
 		const firstPass = await (0,observe/* startObservation */.rU)(desired, (0,locate_sites/* makeSites */.nl)(sessions, desired));
@@ -15285,8 +15343,8 @@ const formerLayoutToSearch = (desired, { hosts }) => {
 	const peerPort = (0,neighbours/* peerPortOfServiceToRename */.No)(desired, hosts);
 	if (peerPort !== undefined)
 		return { peerPort };
-	const moves = hosts.some(({ process, service }) => process && (0,old_unit/* hasOtherPathsOrUser */.NV)(service.unit?.text ?? '', desired.layout));
-	return moves ? { serviceName: desired.layout.serviceName } : undefined;
+	const hasNewPaths = hosts.some(({ process, service }) => process && (0,old_unit/* hasOtherPathsOrUser */.NV)(service.unit?.text ?? '', desired.layout));
+	return hasNewPaths ? { serviceName: desired.layout.serviceName } : undefined;
 };
 const withNewLayoutFacts = async (requested, found) => {
 	const { hosts } = found.observed;
@@ -15302,12 +15360,12 @@ const withNewLayoutFacts = async (requested, found) => {
 		},
 	});
 	const first = await observe(filled);
-	const isChosen = (0,cluster_desired/* isGiven */.qR)(requested, 'ca-dir') || (0,present_members/* presentMembers */.P6)(filled, hosts).some(({ isOurs }) => isOurs);
+	const isCaDirFixed = (0,cluster_desired/* isGiven */.qR)(requested, 'ca-dir') || (0,present_members/* presentMembers */.P6)(filled, hosts).some(({ isOurs }) => isOurs);
 	// The default directory is often Kubernetes' own.
 	const isTaken = ({ destination, ...host }) => destination !== undefined &&
 		(((0,obstacles/* hasOtherCa */.vu)(filled, destination) && !(0,obstacles/* keepsTlsFiles */.xA)(filled, host)) ||
 			(destination.exposed ?? []).some(({ of }) => of === 'ca'));
-	return isChosen || !first.observed.hosts.some(isTaken)
+	return isCaDirFixed || !first.observed.hosts.some(isTaken)
 		? first
 		: observe({ ...filled, layout: { ...filled.layout, caDir: (0,neighbours/* separateCaDir */.P6)(serviceName) } });
 };
@@ -15328,4 +15386,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');

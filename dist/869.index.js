@@ -42,20 +42,20 @@ const awaitAll = async (promises, { where, signal }) => {
 	const outcomes = await Promise.allSettled(promises);
 	const reasons = outcomes.flatMap((outcome) => outcome.status === 'rejected' ? [outcome.reason] : []);
 	// Work that a cancel prevented is not listed next to real failures.
-	const stopped = reasons.filter((reason) => signal.aborted && reason === signal.reason);
-	const failed = stopped.length < reasons.length
-		? reasons.filter((reason) => !stopped.includes(reason))
-		: stopped.slice(0, 1);
-	if (failed.length <= 1) {
-		if (failed.length === 1)
-			throw failed[0];
+	const cancels = reasons.filter((reason) => signal.aborted && reason === signal.reason);
+	const errors = cancels.length < reasons.length
+		? reasons.filter((reason) => !cancels.includes(reason))
+		: cancels.slice(0, 1);
+	if (errors.length <= 1) {
+		if (errors.length === 1)
+			throw errors[0];
 		return;
 	}
 	throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
-		what: `${failed.length} ${where === undefined ? 'hosts' : 'steps'} failed`,
+		what: `${errors.length} ${where === undefined ? 'hosts' : 'steps'} failed`,
 		where,
-		each: failed.map(_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorSentence */ .O8),
-		cause: new AggregateError(failed),
+		each: errors.map(_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorSentence */ .O8),
+		cause: new AggregateError(errors),
 	});
 };
 const awaitAllThenThrowFirst = async (promises) => {
@@ -225,6 +225,7 @@ const deletionsInPlainDigest = (digest, plan, facts, observed) => {
 		? [planned.snapshots, ...Array(most + 1).keys()]
 		: [0];
 	for (const [index, members] of memberRowsChoices(plan, observed).entries()) {
+		// Only the first two choices are likely, so only they get the full search.
 		const counts = candidateCounts(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS);
 		for (const oldData of (0,deletions/* earlierRemovals */.gW)(planned.oldData, observed)) {
 			const stages = (0,steps_digest/* workFingerprint */.Y3)(withHousekeeping((0,steps_digest/* digestedStages */.ns)(plan), members, oldData));
@@ -261,10 +262,10 @@ const withHousekeeping = (work, members, oldData) => {
 
 const approvedDeletions = (digest, { plan, target }, request, observed) => {
 	const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { request, hosts: observed.hosts });
-	const work = (0,steps_digest/* workHash */.uc)(facts, request);
+	const hashOfWork = (0,steps_digest/* workHash */.uc)(facts, request);
 	// A legacy digest (plain-digest.ts) has a valid checksum by chance once in 65,536 times.
-	const parts = digest === work ? undefined : (0,digest_format/* parseDigest */.m)(digest);
-	if (parts?.work !== (0,digest_format/* fitToWidth */.Ti)('work', work))
+	const parts = digest === hashOfWork ? undefined : (0,digest_format/* parseDigest */.m)(digest);
+	if (parts?.work !== (0,digest_format/* fitToWidth */.Ti)('work', hashOfWork))
 		return deletionsInPlainDigest(digest, plan, facts, observed);
 	const oldData = (0,deletions/* earlierRemovals */.gW)((0,deletions/* deletionsOf */.Ne)(plan).oldData, observed).find((removals) => (0,digest_format/* fitToWidth */.Ti)('oldData', (0,deletions/* oldDataHash */.gu)(removals)) === parts.oldData);
 	// Nothing matches if another backup has deleted some of the approved directories.
@@ -661,15 +662,16 @@ const decideNextStep = (run, observed, previous, planned = planFrom(run, observe
 		throw (0,blocked/* blockedFailure */.Lg)(plan, (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan));
 	}
 	const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] };
-	const leftovers = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
-	if (requested.mode === 'do' && leftovers.length < plan.stages.length) {
+	const firstStages = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
+	if (requested.mode === 'do' && firstStages.length < plan.stages.length) {
 		// This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. It cannot
 		// be left to a host's timer, because the last member of a minor upgrade cannot be rolled back.
-		for (const { title, reason } of (0,plan_steps/* stageLines */.io)(leftovers))
+		for (const { title, reason } of (0,plan_steps/* stageLines */.io)(firstStages))
 			run.ci.info(`${title}: ${reason}`);
 		run.ci.info('the rest is planned after that');
 		return decision;
 	}
+	// At a terminal, the CLI shows a refused plan itself, and asks again. It is not printed here then.
 	const isShownLater = run.inputs.asksAgain === true && run.progress.changed;
 	if (previous === undefined) {
 		const approved = (0,expected_plan/* approvedPlan */.X)(run, observed, { plan, target });
@@ -896,6 +898,7 @@ const requirePeerLinks = async (run, sites, first) => {
 	if (endpoints.length < 2)
 		return;
 	const siteOf = (name) => sites.find(({ member }) => member === name);
+	// The first poll reuses `first`.
 	const unused = [first];
 	const observe = async () => (0,links/* withOpenStreams */.uR)(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf);
 	const replies = await (0,poll/* pollUntil */.g)(observe, links/* areAllLinked */.Fe, {
@@ -1145,11 +1148,12 @@ const runWithLocks = async (guess, observeCluster, work, isFirstGuess = true) =>
 		const first = await observeCluster();
 		if (lockNames(first) !== lockNames(guess))
 			return first;
+		// `work` gets this observation on its first call, and a new one on each later call.
 		const unused = [first];
 		await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => unused.pop() ?? observeCluster()));
 		return undefined;
 	}).catch(async (error) => {
-		// If only a port identifies the cluster, the refused lock may belong to another cluster.
+		// If only a port identifies the cluster, the refused lock may be another cluster's: observe without it.
 		const { serviceName, peerPort, clientPort } = guess.run.inputs.givenPlaces;
 		if (state.wasLocked || serviceName !== undefined || (peerPort ?? clientPort) === undefined)
 			throw error;
@@ -1180,11 +1184,11 @@ const NOTABLE_SKEW_MS = 1000;
 const logHosts = ({ ci }, { hosts }) => {
 	for (const host of hosts) {
 		const { member, runBy, service, hasMemberData, clockSkewMs, clockErrorMs } = host;
-		const runs = runBy === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process);
+		const isRunning = runBy === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process);
 		const isSkewed = Math.abs(clockSkewMs) - clockErrorMs >= NOTABLE_SKEW_MS;
 		const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(Math.abs(clockSkewMs))}`;
 		const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`;
-		if (runs && !isSkewed)
+		if (isRunning && !isSkewed)
 			ci.debug(line);
 		else
 			ci.info(line);
@@ -1227,4 +1231,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -121,8 +121,8 @@ const evaluateCluster = ({ name, wave, problem }, reports, now) => {
 	const versions = newestSinceChange('versions')?.versions;
 	const size = newestWith('size')?.size;
 	const days = certificateDaysAt(newestWith('certificateDays'), now);
-	const deployed = reports.find(({ operation }) => (0,operations/* operationAndMode */.SQ)(operation).operation === 'deploy');
-	const drift = driftOf(deployed);
+	const lastDeploy = reports.find(({ operation }) => (0,operations/* operationAndMode */.SQ)(operation).operation === 'deploy');
+	const drift = driftOf(lastDeploy);
 	const backup = newestBackupOf(reports);
 	const failures = applicable.flatMap(({ operation, failure }) => failure === undefined ? [] : `${operation} failed: ${failure}`);
 	const problems = [
@@ -135,7 +135,7 @@ const evaluateCluster = ({ name, wave, problem }, reports, now) => {
 	];
 	const concerns = [
 		...(0,findings/* when */.z)(health === undefined && reports.length > 0, 'no run has checked its health'),
-		...(0,findings/* when */.z)(drift === 'changes', `deploy would change it: ${deployed?.plan?.summary}`),
+		...(0,findings/* when */.z)(drift === 'changes', `deploy would change it: ${lastDeploy?.plan?.summary}`),
 		...(0,findings/* when */.z)((versions?.length ?? 0) > 1, 'its members run different releases'),
 		...(days !== undefined && days >= 0 && days < health_status/* RENEWAL_DUE_DAYS */.k
 			? [`a certificate expires in ${(0,src_text/* count */.U9)(days, 'day')}`]
@@ -205,12 +205,12 @@ const formatClusterNames = (names, shown = 5) => names.length <= shown + 1
 	? names.join(', ')
 	: `${names.slice(0, shown).join(', ')} and ${names.length - shown} more`;
 const groupedMessages = (rows, kind) => {
-	const about = new Map();
+	const namesBySentence = new Map();
 	for (const row of rows)
 		for (const sentence of row[kind])
-			if (about.get(sentence)?.push(row.name) === undefined)
-				about.set(sentence, [row.name]);
-	return [...about].map(([sentence, names]) => `${formatClusterNames(names)}: ${sentence}`);
+			if (namesBySentence.get(sentence)?.push(row.name) === undefined)
+				namesBySentence.set(sentence, [row.name]);
+	return [...namesBySentence].map(([sentence, names]) => `${formatClusterNames(names)}: ${sentence}`);
 };
 const HEAD = ['Cluster', 'Wave', 'Version', 'Health', 'Drift', 'Certificate', 'Backup', 'Size', 'Reported'];
 const UNKNOWN = 'unknown';
@@ -295,7 +295,7 @@ const groupByWave = (clusters) => {
 };
 const matrixLists = (clusters) => groupByWave(clusters).flatMap((wave) => Array.from({ length: Math.ceil(wave.length / MAX_MATRIX) }, (_, part) => wave.slice(part * MAX_MATRIX, (part + 1) * MAX_MATRIX).map(({ name }) => name)));
 const checkClusters = (file, { env, readFile, now, warn }) => {
-	const hostKeys = (0,memoize/* memoize */.B)(hostKeyChecker);
+	const checkerFor = (0,memoize/* memoize */.B)(hostKeyChecker);
 	const options = {
 		// The inputs of this run must not hide an error in the file.
 		env: Object.fromEntries(Object.entries(env).filter(([name]) => NEEDED_VARIABLE.test(name))),
@@ -304,25 +304,25 @@ const checkClusters = (file, { env, readFile, now, warn }) => {
 		file,
 	};
 	const owners = new Map();
-	const found = new Map();
-	const warned = new Map();
+	const problemsByText = new Map();
+	const clustersByWarning = new Map();
 	for (const cluster of file.clusters) {
 		const operation = cluster.values.get('endpoints')?.text.trim() ? 'health' : 'plan';
 		const commandLine = { flags: new Map([['operation', [operation]]]), errors: [] };
 		const source = (0,inputs_source/* collectInputTexts */.DD)({ ...options, commandLine, cluster });
 		// All clusters often share one known_hosts file. Parsing it for each would take quadratic time.
 		const read = (name) => (name === 'ssh-known-hosts' ? '' : source.read(name));
-		const hosts = readHostUsage(read);
+		const usage = readHostUsage(read);
 		const knownHosts = source.read('ssh-known-hosts');
 		const form = (0,inputs_form/* createForm */.DG)(read, table/* GENERIC_WORDING */.h8);
 		(0,inputs_read/* readDesired */.B2)(form, env, now);
 		for (const warning of [...source.warnings, ...form.warnings])
-			if (warned.get(warning)?.push(cluster.name) === undefined)
-				warned.set(warning, [cluster.name]);
+			if (clustersByWarning.get(warning)?.push(cluster.name) === undefined)
+				clustersByWarning.set(warning, [cluster.name]);
 		const inputProblems = [
 			...form.problems.filter(({ input }) => !isOmittedCredential(input, read)),
-			...(knownHosts === '' ? [] : hostKeys(knownHosts)(hosts.verified)),
-			...claimResources(cluster, hosts.resources, owners),
+			...(knownHosts === '' ? [] : checkerFor(knownHosts)(usage.verified)),
+			...claimResources(cluster, usage.resources, owners),
 		].map(({ input, ...problem }) => {
 			const line = cluster.values.get(input)?.line ?? cluster.line;
 			return { ...problem, input: `${file.path}:${line}: ${input}`, line };
@@ -334,16 +334,16 @@ const checkClusters = (file, { env, readFile, now, warn }) => {
 		}));
 		for (const problem of [
 			...sourceProblems,
-			...inputProblems.filter((one) => !sourceProblems.some((u) => u.input === one.input)),
+			...inputProblems.filter((one) => !sourceProblems.some((other) => other.input === one.input)),
 		]) {
 			const key = (0,table/* renderProblem */.yM)(problem);
-			if (found.get(key)?.clusters.push(cluster.name) === undefined)
-				found.set(key, { problem, clusters: [cluster.name] });
+			if (problemsByText.get(key)?.clusters.push(cluster.name) === undefined)
+				problemsByText.set(key, { problem, clusters: [cluster.name] });
 		}
 	}
-	for (const [warning, clusters] of warned)
+	for (const [warning, clusters] of clustersByWarning)
 		warn?.(`${formatClusterNames(clusters)}: ${warning}`);
-	return [...found.values()]
+	return [...problemsByText.values()]
 		.sort((a, b) => a.problem.line - b.problem.line)
 		.map(({ problem: { line, ...problem }, clusters }) => ({
 		...problem,
@@ -365,7 +365,7 @@ const readHostUsage = (read) => {
 		// Two clusters can use the same port on different addresses of one host.
 		return [
 			...perAddress.map((what) => ({ route: `${route} ${address}`, address, what })),
-			...perHost.map((what) => ({ route: route, address, what })),
+			...perHost.map((what) => ({ route, address, what })),
 		];
 	});
 	const isStrict = members.length > 0 && read('ssh-host-key-checking').toLowerCase() !== 'accept-new';
@@ -395,11 +395,11 @@ const hostKeyChecker = (given) => {
 		check(form);
 		return form.problems;
 	};
-	const withText = (0,inputs_form/* createForm */.DG)((name) => (name === 'ssh-known-hosts' ? given : ''));
-	(0,inputs_form/* rejectMisplacedSecrets */.l4)(withText);
-	(0,ssh/* checkKnownHosts */.FA)(withText, text, { targets: [], strict: false });
-	if (withText.problems.length > 0)
-		return () => withText.problems;
+	const textForm = (0,inputs_form/* createForm */.DG)((name) => (name === 'ssh-known-hosts' ? given : ''));
+	(0,inputs_form/* rejectMisplacedSecrets */.l4)(textForm);
+	(0,ssh/* checkKnownHosts */.FA)(textForm, text, { targets: [], strict: false });
+	if (textForm.problems.length > 0)
+		return () => textForm.problems;
 	const { entries } = (0,known_hosts/* parseKnownHosts */.uJ)(text);
 	const plainNames = new Set(text.split(/[\r\n]+/).flatMap((line) => line.trim().toLowerCase().split(/\s/, 1)[0].split(',')));
 	const isKnown = ({ host, port }) => plainNames.has((0,known_hosts/* knownHostsName */.on)(host, port)) || (0,known_hosts/* knownKeyTypes */.C2)(entries, host, port).length > 0;
@@ -722,13 +722,13 @@ const openLauncher = (log, env) => {
 			log: [],
 			started: withResolvers(),
 		}));
-		const waiting = slots.values();
-		let shown;
+		const queue = slots.values();
+		let streamingSlot;
 		let [finished, hasFailed] = [0, false];
 		const runWorker = async () => {
-			for (const slot of waiting) {
+			for (const slot of queue) {
 				const mayStart = !isCancelled && !(stopsAtFailure && hasFailed);
-				const onLine = (line) => void (shown === slot ? log.info(line) : slot.log.push(line));
+				const onLine = (line) => void (streamingSlot === slot ? log.info(line) : slot.log.push(line));
 				const started = mayStart ? { end: start(slot.call, onLine) } : undefined;
 				slot.started.resolve(started);
 				if ((await started?.end)?.exitProblem !== undefined)
@@ -746,7 +746,7 @@ const openLauncher = (log, env) => {
 				await log.group(slot.call.title, () => {
 					for (const line of slot.log.splice(0))
 						log.info(line);
-					shown = slot;
+					streamingSlot = slot;
 					return started.end;
 				});
 			}
@@ -807,8 +807,8 @@ const runForAll = async (job) => {
 	const forwarded = forwardInputs(job);
 	const launcher = openLauncher(ci, forwarded.env);
 	// This process asks once for all waves. A backup has its own prompt, so it gets `--yes` only from the user.
-	const approved = runsInWaves(operation) || job.commandLine.yes ? ['--yes'] : [];
-	const flags = [...forwarded.flags, `--config=${file.path}`, '--json', ...approved];
+	const yesFlag = runsInWaves(operation) || job.commandLine.yes ? ['--yes'] : [];
+	const flags = [...forwarded.flags, `--config=${file.path}`, '--json', ...yesFlag];
 	const fleet = { job, launcher, flags, summaries: [], reports: new Map(), problems: new Map() };
 	const ordered = groupByWave(clusters).flat();
 	try {
@@ -825,10 +825,10 @@ const runForAll = async (job) => {
 	if (operation === 'status')
 		for (const warning of groupedMessages(overview.clusters, 'warnings'))
 			ci.warning(warning);
-	const end = await ci.group('Overview', () => Promise.resolve(printOverview(job, overview)));
+	const result = await ci.group('Overview', () => Promise.resolve(printOverview(job, overview)));
 	return {
-		...end,
-		outputs: { ...end.outputs, changed: String(fleet.summaries.some(({ changed }) => changed)) },
+		...result,
+		outputs: { ...result.outputs, changed: String(fleet.summaries.some(({ changed }) => changed)) },
 		document: { ...overview, reports: Object.fromEntries(fleet.reports) },
 		plansChange: (0,operations/* isPlanOnly */.Mr)(operation) && fleet.summaries.some(hasWork),
 	};
@@ -845,12 +845,12 @@ const changeWaveByWave = async (fleet, operation, clusters) => {
 		for (const { name, wave } of clusters)
 			ci.info(`wave ${wave}, ${name}: ${plans.get(name)?.plan?.summary}`);
 	});
-	const changing = new Set(fleet.summaries.filter(hasWork).map(({ cluster }) => cluster));
-	const sizes = groupByWave(clusters).map((wave) => wave.filter(({ name }) => changing.has(name)).length);
-	const atOnce = Math.min(Math.max(...sizes), commandLine.parallel);
+	const clustersToChange = new Set(fleet.summaries.filter(hasWork).map(({ cluster }) => cluster));
+	const changesPerWave = groupByWave(clusters).map((wave) => wave.filter(({ name }) => clustersToChange.has(name)).length);
+	const atOnce = Math.min(Math.max(...changesPerWave), commandLine.parallel);
 	const pace = atOnce > 1 ? `up to ${atOnce} at the same time` : 'wave by wave';
-	const question = `Change ${changing.size} of ${(0,src_text/* count */.U9)(clusters.length, 'cluster')}, ${pace}?`;
-	if (changing.size > 0 && !commandLine.yes && !(await confirm?.(question)))
+	const question = `Change ${clustersToChange.size} of ${(0,src_text/* count */.U9)(clusters.length, 'cluster')}, ${pace}?`;
+	if (clustersToChange.size > 0 && !commandLine.yes && !(await confirm?.(question)))
 		throw new src_failure/* Failure */.HR({ what: `${operation} was not approved`, ...src_failure/* NOTHING_CHANGED */.Dh });
 	// A cluster without work is run too: its health check decides whether the next wave starts.
 	const approval = (name) => [
@@ -997,4 +997,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f163510645f33d2b979d900480eb72edadc39b831b60dd396ec1732152f1687f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3233,10 +3233,10 @@ class failure_Failure extends Error {
 	}
 	withState(more) {
 		const added = typeof more === 'string' ? { state: more } : more;
-		const before = this.facts.state ? `${this.facts.state}, ` : '';
-		const addedAt = added.noChangeAt === undefined ? undefined : before.length + added.noChangeAt;
+		const prefix = this.facts.state ? `${this.facts.state}, ` : '';
+		const addedAt = added.noChangeAt === undefined ? undefined : prefix.length + added.noChangeAt;
 		const noChangeAt = this.facts.noChangeAt ?? addedAt;
-		return new failure_Failure({ ...this.facts, state: `${before}${added.state}`, noChangeAt });
+		return new failure_Failure({ ...this.facts, state: `${prefix}${added.state}`, noChangeAt });
 	}
 }
 class NoAnswer extends (/* unused pure expression or super */ null && (Error)) {
@@ -3487,11 +3487,11 @@ const openApi = (settings) => {
 				const { data, link } = await call('GET', `${path}?${search}`);
 				if (data !== null && !Array.isArray(data))
 					throw new ApiFailure(`${path} is not a list`);
-				const known = items.size;
+				const sizeBefore = items.size;
 				for (const item of (data ?? []))
 					items.set(item.id, item);
 				// Some of Gitea's lists have no Link header, and others ignore the page number.
-				if (isGitea ? items.size === known : !link.includes('rel="next"'))
+				if (isGitea ? items.size === sizeBefore : !link.includes('rel="next"'))
 					return [...items.values()];
 			}
 			throw new ApiFailure(`${path} has more than ${MAX_PAGES} pages`);
@@ -3522,22 +3522,22 @@ const sendWithinServer = async ({ token, signal }, method, first, body) => {
 };
 const parseReply = (label, reply) => {
 	const { status, text } = reply;
-	const answered = `${label} returned ${status}`;
+	const outcome = `${label} returned ${status}`;
 	if (status >= 400) {
 		const { message } = text_jsonFields(text);
 		const detail = typeof message === 'string' && message !== '' ? ` (${visibleLine(message)})` : '';
 		const waitMs = rateLimitWaitMs(reply);
 		if (waitMs === undefined)
-			throw new ApiFailure(answered + detail, status, status >= 500 ? 0 : undefined);
-		throw new ApiFailure(`${answered}: the rate limit ends in ${formatDuration(waitMs)}`, status, waitMs);
+			throw new ApiFailure(outcome + detail, status, status >= 500 ? 0 : undefined);
+		throw new ApiFailure(`${outcome}: the rate limit ends in ${formatDuration(waitMs)}`, status, waitMs);
 	}
 	if (status >= 300)
-		throw new ApiFailure(`${answered}, a redirect to another server or in a loop`, status);
+		throw new ApiFailure(`${outcome}, a redirect to another server or in a loop`, status);
 	try {
 		return JSON.parse(text);
 	}
 	catch {
-		throw new ApiFailure(`${answered} without JSON`, status);
+		throw new ApiFailure(`${outcome} without JSON`, status);
 	}
 };
 const rateLimitWaitMs = ({ status, headers, text }) => {
@@ -3679,12 +3679,12 @@ const coversCommit = (review, head) => review.commit_id === head || review.stale
 const followsComment = (review, comment) => Date.parse(review.submitted_at ?? '') > Date.parse(comment.updated_at);
 const isCommentApproved = async (repository, { number, commit }, comment) => [...(await latestReviews(repository, number)).values()].some((review) => isApproval(review) && coversCommit(review, commit) && followsComment(review, comment));
 const findApprover = async (repository, pull, comment) => {
-	const planned = parsePlanMarker(comment.body ?? '')?.commit;
+	const plannedCommit = parsePlanMarker(comment.body ?? '')?.commit;
 	const objections = [];
 	let allowsMerge = false;
 	for (const [login, review] of await latestReviews(repository, pull.number)) {
 		// GitHub may have moved the review to a commit of someone who only updated the branch.
-		const commits = new Set([review.commit_id ?? pull.head.sha, planned ?? pull.head.sha]);
+		const commits = new Set([review.commit_id ?? pull.head.sha, plannedCommit ?? pull.head.sha]);
 		const pushers = await Promise.all([...commits].map((commit) => pusherOf(repository, pull, commit)));
 		const isValidForServer = isApproval(review) && (await canWrite(repository, login, review));
 		const objection = objectionTo(review, { pull, comment, pushers }, repository.login) ??
@@ -4058,16 +4058,16 @@ const redactField = (field, data, redaction) => {
 };
 const makeSecretRegistry = () => {
 	const secrets = [];
-	let text = makeRedactor(secrets);
-	let name = makeRedactor(secrets);
+	let textRedactor = makeRedactor(secrets);
+	let nameRedactor = makeRedactor(secrets);
 	return {
 		keep: (secret) => {
 			secrets.push(secret);
-			text = makeRedactor(secrets);
-			name = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES));
+			textRedactor = makeRedactor(secrets);
+			nameRedactor = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES));
 		},
-		redact: (shown) => text(shown),
-		redactName: (shown) => name(shown),
+		redact: (shown) => textRedactor(shown),
+		redactName: (shown) => nameRedactor(shown),
 	};
 };
 
@@ -4401,9 +4401,9 @@ const tryDownload = async (url, path, route, { limits, onProgress, signal }) => 
 	if (signal?.aborted)
 		cancel();
 	signal?.addEventListener('abort', cancel);
-	const stop = controller.signal;
+	const attemptSignal = controller.signal;
 	try {
-		const response = await httpGet(newClient, url, route, stop);
+		const response = await httpGet(newClient, url, route, attemptSignal);
 		timer.refresh();
 		speedCheck.refresh();
 		checkStatus(response, url, route);
@@ -4423,7 +4423,7 @@ const tryDownload = async (url, path, route, { limits, onProgress, signal }) => 
 			},
 		});
 		try {
-			await pipeline(response, meter, createWriteStream(path, { mode: 0o600 }), { signal: stop });
+			await pipeline(response, meter, createWriteStream(path, { mode: 0o600 }), { signal: attemptSignal });
 		}
 		catch (error) {
 			// Node.js reports a body that ends before its Content-Length only as "aborted".
@@ -4435,7 +4435,7 @@ const tryDownload = async (url, path, route, { limits, onProgress, signal }) => 
 		return { bytes, sha256: hash.digest('hex') };
 	}
 	catch (error) {
-		throw stop.aborted ? stop.reason : error;
+		throw attemptSignal.aborted ? attemptSignal.reason : error;
 	}
 	finally {
 		clearTimeout(timer);
@@ -4657,15 +4657,15 @@ const knownDigest = ({ version, archiveSha256 }, arch) => {
 const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
 	const { fileName, sumsUrl } = releaseArchive(release.downloadBaseUrl, release.version, arch);
 	const address = publicUrl(sumsUrl);
-	const known = newestPinned(release.version, arch);
+	const pinnedVersion = newestPinned(release.version, arch);
 	const what = `no checksum is known for ${fileName}`;
-	const orKnown = known === undefined ? '' : `, or use etcd ${known}`;
+	const orPinned = pinnedVersion === undefined ? '' : `, or use etcd ${pinnedVersion}`;
 	const sums = await withPartialFile(options.cacheDir, (partial) => downloadText(sumsUrl, partial, { limits: options.limits, signal: options.signal })).catch((error) => {
 		if (error instanceof MissingDownload) {
 			throw error.withFacts({
 				what: `etcd ${release.version} was not found`,
 				why: errorClause(error),
-				next: `check version${orKnown}; if your mirror has no SHA256SUMS, set archive-sha256`,
+				next: `check version${orPinned}; if your mirror has no SHA256SUMS, set archive-sha256`,
 			});
 		}
 		// The user asked for a release, so the message must explain why this file is needed.
@@ -4675,12 +4675,12 @@ const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
 	});
 	const sha256 = digestInSums(sums, fileName);
 	if (sha256 === undefined) {
-		const next = `check that etcd ${release.version} exists for ${arch} and set archive-sha256${orKnown}`;
+		const next = `check that etcd ${release.version} exists for ${arch} and set archive-sha256${orPinned}`;
 		throw new Failure({ what, why: `this action has none, and ${address} does not list it`, next });
 	}
 	warn(`No checksum is pinned for etcd ${release.version} on ${arch}, so ${fileName} is checked against ${address} only. That finds ` +
 		'damaged downloads, but not a forged release: anyone who can change the archive there can change that file too. ' +
-		`To be sure, set archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose checksum is known`}.`);
+		`To be sure, set archive-sha256${pinnedVersion === undefined ? '' : `, or use etcd ${pinnedVersion}, whose checksum is known`}.`);
 	return { sha256, source: address };
 };
 const digestFailure = (what, sha256, expected, why) => new Failure({

@@ -17,8 +17,8 @@ export interface AdvisedRun {
 export interface NextStep {
   readonly next: string
   /**
-   * The run that the CLI prints as a command; `{}` is the same run again. Null if the step needs other inputs
-   * or warns against a run, so that a caller who appends "run again" must not add a command either.
+   * The run that the CLI prints as a command; `{}` repeats this run. Null forbids a command, even if a caller
+   * appends "run again": the step needs other inputs, or warns against a run.
    */
   readonly nextRun?: AdvisedRun | null | undefined
   /** If `next` ends with "run again", the text before that, which may be empty. */
@@ -35,7 +35,7 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
   readonly why?: string | undefined
   /** The current state: "nothing was changed on any host". */
   readonly state?: string | undefined
-  /** Set if `state` claims that no host was changed: the index at which that claim begins. */
+  /** The index in `state` of its claim that no host was changed, if any. See `NOTHING_CHANGED`. */
   readonly noChangeAt?: number | undefined
   /** The advice: "start sshd there, or open port 22 to the runner". */
   readonly next?: string | undefined
@@ -55,7 +55,7 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
   readonly problems?: ReadonlyMap<string, Problem> | undefined
   /** The hosts in `where` or in the subjects of `causes`. The log merges problems that they share. */
   readonly hosts?: readonly NamedHost[] | undefined
-  /** Set if `what` also contains the state and a list, as released reports require: its separate parts. */
+  /** The parts of `what`, if it combines a headline, the state and a list, as released reports require. */
   readonly whatInParts?:
     | { readonly what: string; readonly state: string; readonly items: readonly string[] }
     | undefined
@@ -157,10 +157,10 @@ export class Failure extends Error {
   /** Returns a copy with a state that only the caller knows, appended to any existing one. */
   withState(more: string | StateFacts): Failure {
     const added: StateFacts = typeof more === 'string' ? { state: more } : more
-    const before = this.facts.state ? `${this.facts.state}, ` : ''
-    const addedAt = added.noChangeAt === undefined ? undefined : before.length + added.noChangeAt
+    const prefix = this.facts.state ? `${this.facts.state}, ` : ''
+    const addedAt = added.noChangeAt === undefined ? undefined : prefix.length + added.noChangeAt
     const noChangeAt = this.facts.noChangeAt ?? addedAt
-    return new Failure({ ...this.facts, state: `${before}${added.state}`, noChangeAt })
+    return new Failure({ ...this.facts, state: `${prefix}${added.state}`, noChangeAt })
   }
 }
 

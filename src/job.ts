@@ -54,8 +54,8 @@ export const openJob = async (commandLine: CommandLine) => {
 }
 
 /**
- * Lets a plan that `deploy --all` has started read its inputs as that deploy will. So it fails for the lack
- * of the CA's key, and nobody is asked to approve what cannot be done.
+ * Makes a plan that `deploy --all` started validate its inputs as a deploy. A missing CA key then fails the
+ * plan, before the user is asked to approve a deploy that cannot run.
  */
 export const withInputsOfLaterDeploy = (job: Job): Job => {
   const { source } = job

@@ -3,7 +3,7 @@ import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
 import { finishEarlierTurns } from '../../src/engine/end-of-turn.js'
 import { defineEngine } from '../../src/engine/engine.js'
 import type { HostReading, RolloutPolicy, ClusterDriver } from '../../src/engine/driver.js'
-import { RESTART_RULES, restartEngine, type RestartHosts } from '../../src/engine/restart.js'
+import { RESTART_RULES, restartEngine, type RestartDriver } from '../../src/engine/restart.js'
 import { mentioning } from '../plan/findings.js'
 import { portReading, simulatedHealthHosts } from '../simulation/health-hosts.js'
 import type { Host } from '../simulation/host.js'
@@ -104,12 +104,12 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
       ports.set(member, portReading(false))
       return run.driver.restart(member)
     }
-    const hosts: RestartHosts = {
+    const hosts: RestartDriver = {
       isDue: () => Promise.resolve(true),
-      openTurn: () => Promise.resolve(),
+      markBegun: () => Promise.resolve(),
       restartFrozen: restart,
       reboot: restart,
-      closeTurn: () => Promise.resolve(undefined),
+      markEnded: () => Promise.resolve(undefined),
     }
     /** `afterHook` is the state in which `after-member` leaves the port; undefined means no hook. */
     const engineArguments = (afterHook?: HostReading | Error) => {

@@ -31,7 +31,7 @@ describe('a failed member in a minor upgrade', () => {
     await rollBackAndExplain(
       stateWith(),
       { member: MEMBER, version, armedUntil },
-      { what: 'it failed', seen },
+      { what: 'it failed', view: seen },
     )
     expect(calls().filter((call) => /^(?:revert|disarm)/.test(call))).toEqual([
       `${isRolledBack ? 'revert' : 'disarm'} ${MEMBER}`,

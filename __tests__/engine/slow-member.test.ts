@@ -22,10 +22,10 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
   const restart = (listener: RolloutListener = {}, more: Partial<ClusterDriver> = {}, closed = () => {}) =>
     restartEngine({
       isDue: () => Promise.resolve(true),
-      openTurn: () => Promise.resolve(),
+      markBegun: () => Promise.resolve(),
       restartFrozen: (member) => run.driver.restart(member),
       reboot: () => Promise.resolve(),
-      closeTurn: () => Promise.resolve(closed()).then(() => undefined),
+      markEnded: () => Promise.resolve(closed()).then(() => undefined),
     })(
       { ...task, act: 'restart', members: task.members.map((one) => ({ ...one, version: '' })) },
       POLICY,

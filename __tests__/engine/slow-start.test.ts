@@ -23,10 +23,10 @@ describe('a member that is still starting when health-timeout ends', () => {
     const restart = (member: string) => run.driver.restart(member)
     const engine = restartEngine({
       isDue: () => Promise.resolve(true),
-      openTurn: () => Promise.resolve(),
+      markBegun: () => Promise.resolve(),
       restartFrozen: restart,
       reboot: restart,
-      closeTurn: () => Promise.resolve(undefined),
+      markEnded: () => Promise.resolve(undefined),
     })
     const { facts } = await failureOf(
       engine({ ...task, act: 'restart' }, POLICY, run.driver, run.signal, RESTART_RULES),

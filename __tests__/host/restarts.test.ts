@@ -12,9 +12,9 @@ import {
 import { dirname } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import {
-  closeTurn,
+  finishRestart,
   deleteRestartMarker,
-  openTurn,
+  beginRestart,
   readBootFacts,
   requestReboot,
 } from '../../src/host/restarts.js'
@@ -80,7 +80,7 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
         'systemctl',
         `case $* in *NeedDaemonReload*) echo NeedDaemonReload=${needs} ;; daemon-reload) : >${root}/read ;; esac`,
       )
-      await openTurn(site(), 'restart')
+      await beginRestart(site(), 'restart')
       expect(existsSync(`${root}/read`)).toBe(needs === 'yes')
     },
   )
@@ -245,13 +245,13 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
     const note = async () => (await readBootFacts(site(), 'restart', [])).note
     const startedAt = (time: number) => program('systemctl', `[ "$1" != show ] || echo Started=${time}`)
     startedAt(1)
-    expect(await openTurn(site(), 'restart')).toBe(
+    expect(await beginRestart(site(), 'restart')).toBe(
       readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim(),
     )
     expect(await note()).toMatchObject({ hadEffect: false, isOpen: true })
     startedAt(2)
     expect(await note()).toMatchObject({ hadEffect: true, isOpen: true })
-    expect(await closeTurn(site(), 'restart', 0)).toEqual([])
+    expect(await finishRestart(site(), 'restart', 0)).toEqual([])
     const dayAgo = new Date(Date.now() - 86_400_000)
     utimesSync(`${root}/var/lib/etcd-deploy/etcd/restart`, dayAgo, dayAgo)
     expect(await note()).toEqual({
@@ -281,7 +281,7 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
     async (_, kind, facts, state, isOpen) => {
       put('/var/lib/etcd-deploy/etcd/reboot', `earlier\nopen\nshop.service\t${kind}\n`)
       program('systemctl', `printf '%s\\n' ${facts}`)
-      expect(await closeTurn(site(), 'reboot', 0)).toEqual(state ? [{ unit: 'shop.service', state }] : [])
+      expect(await finishRestart(site(), 'reboot', 0)).toEqual(state ? [{ unit: 'shop.service', state }] : [])
       const { note, stillDown = [] } = await readBootFacts(site(), 'reboot', [])
       expect(note).toMatchObject({ isOpen })
       expect(stillDown).toEqual(isOpen ? [{ unit: 'shop.service', state }] : [])
@@ -293,12 +293,12 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
     const file = unwantedServicesFile('etcd')
     noteService()
     program('systemctl', 'echo Result=exit-code')
-    expect(await closeTurn(site(), 'reboot', 0)).toEqual([{ unit: 'shop.service', state: 'failed' }])
+    expect(await finishRestart(site(), 'reboot', 0)).toEqual([{ unit: 'shop.service', state: 'failed' }])
     put(file, 'shop\n')
     expect((await readBootFacts(site(), 'reboot', [])).stillDown).toBeUndefined()
-    expect(await closeTurn(site(), 'reboot', 0)).toEqual([{ unit: 'shop.service', state: 'ended' }])
+    expect(await finishRestart(site(), 'reboot', 0)).toEqual([{ unit: 'shop.service', state: 'ended' }])
     expect((await readBootFacts(site(), 'reboot', [])).note).toMatchObject({ isOpen: false })
-    for (const end of [deleteRestartMarker, openTurn]) {
+    for (const end of [deleteRestartMarker, beginRestart]) {
       put(file)
       await end(site(), 'reboot')
       expect(existsSync(root + file)).toBe(false)

@@ -14,10 +14,10 @@ const simulateRestart = (scenario: Scenario, act: 'restart' | 'reboot', rules = 
   const engine: Engine = (task, policy, driver, signal) =>
     restartEngine({
       isDue: () => Promise.resolve(true),
-      openTurn: (member) => driver.audit(member, ''),
+      markBegun: (member) => driver.audit(member, ''),
       restartFrozen: (member) => driver.restart(member),
       reboot: (member, wake) => driver.restart(member).then(() => driver.sleep(5_000, wake)),
-      closeTurn: (member) => driver.audit(member, '').then(() => undefined),
+      markEnded: (member) => driver.audit(member, '').then(() => undefined),
     })({ ...task, act }, policy, driver, signal, rules)
   return simulateDefragment(scenario, engine, ({ stops }) => stops > 0)
 }

@@ -31,10 +31,10 @@ const closedByReboots = async (fault: Fault, hooks: boolean): Promise<readonly s
     const members = task.members.map((member) => ({ ...member, needsChange: !isClosed(member.name) }))
     const engine = restartEngine({
       isDue: () => Promise.resolve(true),
-      openTurn: (member) => driver.audit(member, ''),
+      markBegun: (member) => driver.audit(member, ''),
       restartFrozen: (member) => driver.restart(member),
       reboot: (member) => driver.restart(member),
-      closeTurn: () => Promise.resolve(undefined),
+      markEnded: () => Promise.resolve(undefined),
     })
     const running = engine(
       { ...task, members, act: 'reboot' },

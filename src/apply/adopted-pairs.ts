@@ -1,4 +1,4 @@
-/** Issues and stages new key pairs (key and certificate) for adopted members. */
+// Issues and stages new key pairs (key and certificate) for adopted members, which another tool installed.
 import type { Member } from '../cluster/member.js'
 import { clientToolsOf } from '../host/as-member.js'
 import { type ReplacementPair, stageReplacementPairs } from '../host/adopted-pairs.js'

@@ -1,5 +1,5 @@
-// Applies the stages of a plan. `EXECUTORS` maps each stage to its function, and `applyStages` calls them in
-// order. A rolling upgrade consists mainly of the stages `staging` and `roll`.
+// Applies the stages of a plan. A stage is one kind of work on a list of members. `EXECUTORS` maps each to
+// its function, and `applyStages` calls them in order. A rolling upgrade is mainly `staging` and `roll`.
 
 import { finishTurns } from './stages/finish-turns.js'
 import { discardUnrecordedData } from '../host/restore.js'
@@ -218,13 +218,13 @@ export const applyStages = async <O extends keyof Contexts>(
   }
   const probe = stages.some(isRollingRestart) ? context.preparationProbe : undefined
   try {
-    for (const chapter of stageGroupsOf(operation)) {
-      const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind))
+    for (const group of stageGroupsOf(operation)) {
+      const planned = stages.filter(({ kind }) => group.stages.some((record) => record.kind === kind))
       if (planned.length === 0) continue
       // The rolling restart takes over the write probe. Any other stage may change the members it writes to.
       if (planned.some(isPreparation)) await probe?.start()
       else if (!planned.some(isRollingRestart)) await probe?.stop()
-      await applyStageGroup(chapter, planned, context, execute)
+      await applyStageGroup(group, planned, context, execute)
     }
   } finally {
     await probe?.stop()

@@ -43,10 +43,10 @@ export const watchCongestion = async (links: readonly Link[]): Promise<Congestio
   const follow = (link: Link): void => {
     if (isStopped) return
     finishedMs = totalMs()
-    const own = { link, began: performance.now() }
-    pending = own
+    const current = { link, began: performance.now() }
+    pending = current
     void ping(link).then(() => {
-      if (pending === own) follow(link)
+      if (pending === current) follow(link)
     })
   }
   const stop = (): void => {

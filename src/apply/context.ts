@@ -201,20 +201,20 @@ export const awaitAll = async (
     outcome.status === 'rejected' ? [outcome.reason as unknown] : [],
   )
   // Work that a cancel prevented is not listed next to real failures.
-  const stopped = reasons.filter((reason) => signal.aborted && reason === signal.reason)
-  const failed =
-    stopped.length < reasons.length
-      ? reasons.filter((reason) => !stopped.includes(reason))
-      : stopped.slice(0, 1)
-  if (failed.length <= 1) {
-    if (failed.length === 1) throw failed[0]
+  const cancels = reasons.filter((reason) => signal.aborted && reason === signal.reason)
+  const errors =
+    cancels.length < reasons.length
+      ? reasons.filter((reason) => !cancels.includes(reason))
+      : cancels.slice(0, 1)
+  if (errors.length <= 1) {
+    if (errors.length === 1) throw errors[0]
     return
   }
   throw new Failure({
-    what: `${failed.length} ${where === undefined ? 'hosts' : 'steps'} failed`,
+    what: `${errors.length} ${where === undefined ? 'hosts' : 'steps'} failed`,
     where,
-    each: failed.map(errorSentence),
-    cause: new AggregateError(failed),
+    each: errors.map(errorSentence),
+    cause: new AggregateError(errors),
   })
 }
 

@@ -54,14 +54,14 @@ const startDependentUnits = async (
 
 /**
  * Wraps an engine so that it starts the systemd units that depend on a member's etcd, and waits for them,
- * before it stops the next member. That includes units that an earlier run left down, but those do not block
- * their own member's turn, because its change may be what they need.
+ * before it stops the next member. It also starts units that an earlier run left down. Such a unit does not
+ * block the change of the member on its host, because that change may be what the unit needs.
  */
 export const withDependentUnitChecks =
   <T>(context: ApplyContext, engine: Engine<T>): Engine<T> =>
   (task, policy, driver, ...rest) => {
     const hosts = hostsWithDependentUnits(context)
-    const waiting = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0))
+    const hostsToRetry = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0))
     const triedAfterTurn = new Set<HostWithUnits>()
     const hostWith = (member: string) => hosts.find(({ site }) => site.member === member)
     const dependentsDown = async (member: string): Promise<readonly string[]> => {
@@ -72,18 +72,18 @@ export const withDependentUnitChecks =
       return startDependentUnits(context, { site: host.site, units })
     }
     const dependentsLeftDown = async (member: string) => {
-      const own = hostWith(member)
-      if (own && waiting.delete(own)) return void triedAfterTurn.add(own)
-      for (const host of waiting) {
+      const memberHost = hostWith(member)
+      if (memberHost && hostsToRetry.delete(memberHost)) return void triedAfterTurn.add(memberHost)
+      for (const host of hostsToRetry) {
         const { site, leftDown } = host
         const down = await startDependentUnits(context, { site, units: leftDown })
         const step = thenRunAgain({ next: adviceOnUnitsLeftDown(site.layout.serviceName) })
         if (down.length > 0) return { why: `on ${site.member}, ${down.join(', ')}`, ...step }
-        waiting.delete(host)
+        hostsToRetry.delete(host)
       }
       return undefined
     }
-    const checks = { dependentsDown, ...(waiting.size > 0 && { dependentsLeftDown }) }
+    const checks = { dependentsDown, ...(hostsToRetry.size > 0 && { dependentsLeftDown }) }
     return engine(task, policy, hosts.length === 0 ? driver : { ...driver, ...checks }, ...rest)
   }
 

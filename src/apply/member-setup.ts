@@ -1,4 +1,4 @@
-/** Prepares the host of a member that joins an adopted cluster. Every step is idempotent. */
+// Prepares the host of a member that joins a cluster that another tool installed. Every step is idempotent.
 import { firstStartPaths } from '../cluster/facts/paths.js'
 import { parentOf } from '../cluster/paths.js'
 import { type FirstStart, replaceFlagValues, withEtcdctlPair } from '../etcd/unit/rewrite-start.js'

@@ -36,24 +36,24 @@ export const observeOverSsh = async (
     }),
   )
   const readiness = pending.map(({ ready }) => ready)
-  const [seen, list] = await Promise.all([observing, readMemberList(hosts, readiness)])
-  if (seen.every(({ view }) => view.activeState === '' && view.status === undefined)) {
+  const [observations, list] = await Promise.all([observing, readMemberList(hosts, readiness)])
+  if (observations.every(({ view }) => view.activeState === '' && view.status === undefined)) {
     throw new Failure({
       what: 'no host reports the state of its member',
-      ...listOfProblems(seen.map(({ view, why }) => ({ where: view.name, what: why }))),
+      ...listOfProblems(observations.map(({ view, why }) => ({ where: view.name, what: why }))),
       ...retryAfter('check the network between this machine and the hosts'),
     })
   }
-  const clusterVersion = highestVersion(seen.map((each) => each.clusterVersion))
+  const clusterVersion = highestVersion(observations.map((each) => each.clusterVersion))
   const reports = await withOpenStreams(
-    seen.map(({ view: { name, status, peers } }) => ({
+    observations.map(({ view: { name, status, peers } }) => ({
       name,
       memberId: status?.memberId ?? '',
       peers: status && peers,
     })),
     hosts.siteOf,
   )
-  const views = seen.map(({ view }, index) => {
+  const views = observations.map(({ view }, index) => {
     const { peers } = reports[index]!
     return { ...view, ...(peers && { peers }) }
   })
@@ -118,9 +118,9 @@ interface MemberObservation {
 }
 
 /**
- * Returns a member's service state, readiness and status. Observes the member a second time if a quick first
- * observation shows a status although the member is starting or not ready. etcd returns its status only once
- * it serves, so the other answers may be outdated.
+ * Returns a member's service state, readiness and status. etcd returns its status only once it serves. If a
+ * member has a status but seems to be starting or not ready, those answers may be outdated, so the member is
+ * observed again, unless the first observation was slow.
  */
 const observeMember = async (
   hosts: ObservationTargets,
@@ -129,19 +129,19 @@ const observeMember = async (
   queriesHost: boolean,
 ): Promise<MemberObservation> => {
   const began = performance.now()
-  const seen = await observeMemberOnce(hosts, member, pending, queriesHost)
-  const { status, activeState, ready } = seen.view
+  const first = await observeMemberOnce(hosts, member, pending, queriesHost)
+  const { status, activeState, ready } = first.view
   const isOutdated = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner))
   return isOutdated && performance.now() - began < SLOW_MS
     ? observeMemberOnce(hosts, member, startQueries(hosts, member), queriesHost)
-    : seen
+    : first
 }
 
 /**
- * The state assumed for a member that serves, which saves every host several processes for each restart. The
- * service is active, because a stopping member closes its ports first (server/embed/etcd.go, Close). No
- * change is unconfirmed: those of earlier runs were settled at the start, those of this run are confirmed
- * before the next member's turn, and the locks keep other runs out.
+ * The state assumed for a member that serves, which saves every host several processes for each restart.
+ * The service is active, because a stopping member closes its ports first (server/embed/etcd.go, Close).
+ * No change is unconfirmed, because the run resolves earlier changes at its start, confirms each member
+ * before it changes the next, and holds locks that keep other runs out.
  */
 const SERVING_STATE = { activeState: 'active', subState: 'running', restarts: 0, mainPid: 0 } as const
 const SERVING = { ...SERVING_STATE, unconfirmed: false } as const

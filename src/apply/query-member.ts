@@ -170,11 +170,11 @@ const statusByEtcdctl = async (hosts: ObservationTargets, member: Member): Promi
   // A stalled host would cost a further timeout, and an observation must end well before a rollback timer
   // fires.
   if (isClosed === undefined && other) return queryFrom(other)
-  const own = await queryFrom(member)
+  const local = await queryFrom(member)
   // A timeout without a connection error means that the member is slow, so another host would do no better.
-  if (own.ok || /deadline exceeded\)?$/.test(own.reason)) return own
-  const second = other && (await queryFrom(other))
-  return second?.ok ? second : own
+  if (local.ok || /deadline exceeded\)?$/.test(local.reason)) return local
+  const remote = other && (await queryFrom(other))
+  return remote?.ok ? remote : local
 }
 
 /** Checks whether a member's client port refuses connections. False if unknown, as for a host name. */

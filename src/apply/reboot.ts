@@ -61,15 +61,15 @@ export const rebootAndWait = async (site: Site, reboot: RebootOptions): Promise<
     const pollOptions = { timeoutMs, everyMs, signal, onWaiting: (reason = '') => onWaiting(reason) }
     return pollUntil(checkOrExplain, (reason) => reason === undefined, pollOptions)
   }
-  const missing = await untilAborted(wait(), signal).catch((error: unknown) => {
+  const whyNotBack = await untilAborted(wait(), signal).catch((error: unknown) => {
     if (!signal.aborted) throw error
     const step = retryAfter('wait until it is back')
     throw new Failure({ what: 'it is rebooting', why: 'the run has stopped waiting for it', ...step })
   })
-  if (missing === undefined) return
+  if (whyNotBack === undefined) return
   throw new Failure({
     what: 'it is not back',
-    why: `it is not back after ${formatAge(timeoutMs)} (${missing})`,
+    why: `it is not back after ${formatAge(timeoutMs)} (${whyNotBack})`,
     ...retryAfter(
       'check its console, and raise reboot-timeout if it only needs longer; wait until its member is healthy',
     ),

@@ -20,11 +20,11 @@ export const correctAndCheckServing = async (
   { member, site }: Pick<HostContext, 'member' | 'site'>,
   correct: () => Promise<void>,
 ): Promise<void> => {
-  const served = () => servedSerial(site, peerAddressOf(member), portOf(member.peerUrl))
-  const before = await served().catch(() => undefined)
+  const readSerial = () => servedSerial(site, peerAddressOf(member), portOf(member.peerUrl))
+  const before = await readSerial().catch(() => undefined)
   await correct()
   if (before === undefined) return
-  await served().catch((error: unknown) => {
+  await readSerial().catch((error: unknown) => {
     if (error instanceof OpenFailure && error.kind !== 'refused') return
     throw new Failure({
       what: `${member.name} has accepted no new connections since its file modes and owners were corrected`,
@@ -65,13 +65,13 @@ export const waitUntilActive = async (
     return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host))
   }
   const onWaiting = (): void => live.set(`waiting for ${namesOfHosts(waiting)} to join the cluster`)
-  const [late] = await pollUntil(observe, ({ length }) => length === 0, {
+  const [lateHost] = await pollUntil(observe, ({ length }) => length === 0, {
     timeoutMs,
     everyMs: POLL_INTERVAL_MS,
     signal,
     onWaiting,
   })
-  if (late) throw timeoutFailure(late, namesOfHosts(waiting), timeoutMs)
+  if (lateHost) throw timeoutFailure(lateHost, namesOfHosts(waiting), timeoutMs)
 }
 
 const hasServiceFailed = ({ activeState, subState }: ServiceState): boolean =>

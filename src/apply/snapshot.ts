@@ -64,22 +64,21 @@ export type Freshness = 'right' | 'unsure' | { readonly wrong: string }
 const INITIAL_REVISION = 1n
 
 /**
- * Returns `right` if a snapshot's revision lies between the member's revisions before and after the save. A
- * lower revision is also `right` if nothing was ever written, and `unsure` if the member has compacted that
- * far, because its last change may be a deletion (server/storage/mvcc/index.go, Compact). Otherwise returns
- * why the revision is wrong.
+ * Checks that a snapshot's revision lies between the member's revisions before and after the save. A lower
+ * revision is `right` if nothing was ever written. It is `unsure` if the member has compacted that far,
+ * because the last change may be a deletion (server/storage/mvcc/index.go, Compact).
  */
 export const checkSnapshotRevision = async (
   revision: string,
   { before, after, compacted }: RevisionsAround,
 ): Promise<Freshness> => {
-  const [held, minimum] = [BigInt(revision), BigInt(before)]
-  if (held > BigInt(after)) {
+  const [actual, minimum] = [BigInt(revision), BigInt(before)]
+  if (actual > BigInt(after)) {
     return {
       wrong: `the snapshot has revision ${revision}, but its member is only at ${after}`,
     }
   }
-  if (held >= minimum || minimum <= INITIAL_REVISION) return 'right'
+  if (actual >= minimum || minimum <= INITIAL_REVISION) return 'right'
   if (BigInt(await compacted()) >= minimum) return 'unsure'
   return {
     wrong: `the snapshot is too old: it ends at revision ${revision}, but its member was already at ${before}`,
@@ -98,7 +97,7 @@ export interface SnapshotToVerify {
   readonly revision: string
   /** With `unsure`, only the member's current data can show whether the snapshot lacks something. */
   readonly freshness: Exclude<Freshness, object>
-  /** The input `snapshot-verify`. With `digest`, the test restore runs only if `freshness` is `unsure`. */
+  /** The input `snapshot-verify`. With `digest`, the test restore runs only if `age` is `unsure`. */
   readonly verify: SnapshotPolicy['verify']
   /** Time limit for each step that reads the whole snapshot. */
   readonly stepMs: number
@@ -138,12 +137,13 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
     )
   // The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
   // it has compacted to (observe/data.ts), but it can always hash its newest one.
-  const known = freshness === 'right' ? await hashAt(revision) : undefined
-  const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(LATEST_REVISION)
-  const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision)
-  const [member, at] = isNewest ? [newest, LATEST_REVISION] : [known, revision]
-  if (!member.ok) throw fail(`its member returned no hash of its keys: ${member.reason}`, RETRY)
-  const { compactRevision } = member.value
+  const atRevision = freshness === 'right' ? await hashAt(revision) : undefined
+  const newest =
+    atRevision?.ok && atRevision.value.revision !== revision ? atRevision : await hashAt(LATEST_REVISION)
+  const isNewest = !atRevision?.ok || (newest.ok && newest.value.revision === revision)
+  const [memberHash, at] = isNewest ? [newest, LATEST_REVISION] : [atRevision, revision]
+  if (!memberHash.ok) throw fail(`its member returned no hash of its keys: ${memberHash.reason}`, RETRY)
+  const { compactRevision } = memberHash.value
   const explain = ({ why, isRejected, step }: ScratchStartError): Failure => {
     if (!isRejected) {
       const otherwise =
@@ -165,9 +165,9 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
     const why = restored.ok ? 'the temporary etcd returned no hash' : restored.reason
     throw explain({ why, isRejected: false, step: undefined })
   }
-  const differs = restoreDifference(member.value, scratch, at)
-  if (differs !== undefined)
-    throw fail(differs, {
+  const difference = restoreDifference(memberHash.value, scratch, at)
+  if (difference !== undefined)
+    throw fail(difference, {
       next: 'run again, and run health, which compares all members',
       nextRun: advisedRun('health'),
     })
@@ -362,7 +362,7 @@ export const takeSnapshot = async (
     const saving =
       status.dbSize < PACED_FROM_BYTES ? runEtcdctl(site, save) : saveSnapshotPaced(site, saved, save)
     valueOrThrow('cannot save a snapshot', toAnswer(await saving, String))
-    const [checked, later] = await Promise.all([checkSnapshot(site, saved), readStatusOn(site, access)])
+    const [checked, statusAfter] = await Promise.all([checkSnapshot(site, saved), readStatusOn(site, access)])
     const { revision, hash, totalKeys } = valueOrThrow(
       'the snapshot cannot be read back',
       toAnswer(await runEtcdctl(site, snapshotStatus(status.version, saved)), parseSnapshotStatus),
@@ -371,7 +371,7 @@ export const takeSnapshot = async (
     const snapshot = { site, access, scratchPair, saved, revision, verify, stepMs }
     const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
       before: status.revision,
-      after: later,
+      after: statusAfter,
     })
     const isCompared = compared.kind === 'same'
     const isKnownReadable =

@@ -39,7 +39,7 @@ import { syncDatabase } from '../host/sync-database.js'
 import { compareHashes, type DataQueries } from '../observe/data.js'
 import type { GatewayReader } from '../observe/gateway.js'
 import type { KeepAliveClient } from '../observe/metrics-client.js'
-import { queryRaftMembers } from '../observe/raft-members.js'
+import { fetchAndObserveRaft } from '../observe/raft-members.js'
 import { memberQueries } from '../observe/snapshot-source.js'
 import { untilAborted } from '../time/abort.js'
 import type { ObservationTargets } from './query-member.js'
@@ -55,12 +55,12 @@ const requireRoomOn = async (site: Site, { name, clientUrl }: Member): Promise<v
   const status = await readStatusOn(site, { endpoint: clientUrl })
   if (!status.ok) throw defragmentFailure(name, status.reason)
   const dataDir = siteDataDir(site)
-  const need = spaceForDefragment(status.value.dbSizeInUse)
+  const needed = spaceForDefragment(status.value.dbSizeInUse)
   const free = await queryFreeSpace(site, dataDir)
-  if (free < need) {
+  if (free < needed) {
     throw defragmentFailure(
       name,
-      `${dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed, because etcd writes the new database beside the old one`,
+      `${dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(needed)} are needed, because etcd writes the new database beside the old one`,
       { next: 'free some space there' },
     )
   }
@@ -129,13 +129,13 @@ export interface MemberAccess {
 export const memberListEditor = (coordinator: MemberAccess) => ({
   /** Adds a member as a learner, and returns its ID. */
   add: async ({ name, peerUrl }: Pick<Member, 'name' | 'peerUrl'>): Promise<string> => {
-    const row = (rows: readonly MemberListed[]) => rows.find((listed) => hasPeerUrl(listed, peerUrl))
+    const findRow = (rows: readonly MemberListed[]) => rows.find((listed) => hasPeerUrl(listed, peerUrl))
     const rows = await changeMemberList(
       coordinator,
       memberAdd(accessTo(coordinator), name, peerUrl),
-      (all) => row(all) !== undefined,
+      (all) => findRow(all) !== undefined,
     )
-    return row(rows)!.id
+    return findRow(rows)!.id
   },
   promote: async (id: string): Promise<void> => {
     await changeMemberList(coordinator, memberPromote(accessTo(coordinator), id), (rows) =>
@@ -189,8 +189,8 @@ const changeMemberList = async (
   if (!changed.ok && TEMPORARY_REJECTION.test(changed.reason))
     throw memberListChangeFailure(coordinator, changed.reason)
   // The gateway returns the member's local list, which has the change only if the command succeeded.
-  const own = changed.ok ? await coordinator.gateway?.members(GATEWAY_MS) : undefined
-  if (own?.ok && isDone(own.value.members)) return own.value.members
+  const localList = changed.ok ? await coordinator.gateway?.members(GATEWAY_MS) : undefined
+  if (localList?.ok && isDone(localList.value.members)) return localList.value.members
   const rows = await list()
   if (!isDone(rows))
     throw memberListChangeFailure(coordinator, changed.ok ? 'the member list did not change' : changed.reason)
@@ -334,9 +334,9 @@ export const sshDriver = ({
     connectedPeers: (name) => countConnectedAddresses(siteOf(name), portOf(memberOf(name).peerUrl)),
     remove: (id, coordinator) => editorVia(coordinator).remove(id),
     compareMembership: async (name, version, listed) => {
-      const seen = await queryRaftMembers(siteOf(name), version)
-      const found = findRaftMismatch(name, seen, listed)
-      return found?.works === 'no' ? found.says : undefined
+      const raftMembers = await fetchAndObserveRaft(siteOf(name), version)
+      const mismatch = findRaftMismatch(name, raftMembers, listed)
+      return mismatch?.works === 'no' ? mismatch.says : undefined
     },
     hasCrashed: async (name, version) =>
       (await readMemberHistory(siteOf(name), version)).hasCrashedSinceRestart,

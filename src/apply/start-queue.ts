@@ -25,11 +25,11 @@ export const newStartQueue = ({
   let afterPrevious = (): Promise<unknown> => Promise.resolve()
   return (site, start) => {
     if (signal.aborted || !runsInitialCorruptCheck(desired, observed.hosts)) return start()
-    const turn = afterPrevious()
-    const started = turn.then(start)
+    const previousDone = afterPrevious()
+    const started = previousDone.then(start)
 
     afterPrevious = async () => {
-      await turn
+      await previousDone
       const checked = started.then(() => awaitInitialCheck(site, timeoutMs))
       await waitAtMost(Promise.allSettled([checked]), timeoutMs)
     }

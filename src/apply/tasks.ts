@@ -1,4 +1,5 @@
-/** Turns the stages of a plan into tasks for the engine. */
+// Turns the stages of a plan into tasks for the engine, which changes members one at a time. In a task,
+// `roll` marks the members to change, and an empty `clusterId` means that the cluster has no quorum.
 import { hasPeerUrl, type Member } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
 import type { RolloutTask } from '../engine/driver.js'
@@ -46,14 +47,14 @@ const otherListedIds = (members: readonly Member[], { cluster }: Observed): read
 
 /** Builds the engine's task for a rolling restart. It lists all members, and marks those that restart. */
 export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): RolloutTask => {
-  const rolling = membersIn(plan.stages, 'roll')
+  const restarting = membersIn(plan.stages, 'roll')
   const { cluster } = observed
   // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
-  const moved =
+  const addressMoves =
     cluster === undefined ? stoppedMembersToMove(desired, observed) : findMovedMembers(desired, observed)
   const addressChange = ({ name }: Member): Pick<RolloutTask['members'][number], 'moves'> => {
-    const move = moved.find(({ member }) => member.name === name)
-    if (move === undefined || !rolling.includes(name)) return {}
+    const move = addressMoves.find(({ member }) => member.name === name)
+    if (move === undefined || !restarting.includes(name)) return {}
     const to = peerUrlsAfterMove(move)
     return { moves: { id: move.row.id, from: move.row.peerUrls.join() || to, to } }
   }
@@ -71,11 +72,11 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
       repairedLinks: linksRepairedByRestart(desired, observed, member),
       version: versionAfter({ desired, observed, plan }, member),
       quotaBytes: databaseQuota(desired, member.name),
-      needsChange: rolling.includes(member.name),
+      needsChange: restarting.includes(member.name),
       unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
       ...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
       ...outdatedListField(observed, member.name),
-      ...(rolling.includes(member.name)
+      ...(restarting.includes(member.name)
         ? { changes: changesToRecord(plan, observed, member.name) }
         : changedEarlier.includes(member.name) && processField(observed, member.name)),
     })),
@@ -85,6 +86,7 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
     ...(plan.rollout && { leftOut: otherListedIds(desired.members, observed) }),
     clusterId: cluster?.clusterId ?? '',
     nearQuota: membersNearQuota(observed),
+    // `plan.rollout` is set only if members are held back, and this step then cannot complete the upgrade.
     minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
   }
 }
@@ -98,7 +100,7 @@ export const unconfirmedChangesTask = (input: TaskInput): RolloutTask => {
   const task = rollingRestartTask(input)
   return {
     ...task,
-    // A marked member is rolled back. One that is held back must not keep new files for its next start.
+    // The engine rolls back members with `roll`. A held-back member must not keep new files either.
     members: task.members.map((member) => ({
       ...member,
       needsChange: member.needsChange || isHeldBack(input.plan, member.name),
@@ -124,7 +126,6 @@ export const renewalTask = (
     return {
       name,
       votes: isVoter(observed, member),
-      // Any version will do: the process must only stay the same, and a rollout may have upgraded it.
       version: '',
       needsChange: renewal !== undefined,
       wasDown: isMemberDown(observed, member),
@@ -186,9 +187,9 @@ export const memberTask = (
         needsChange: false,
         ...outdatedListField(observed, member.name),
       })),
-      ...moving.map(({ member, ...how }) => ({
+      ...moving.map(({ member, ...joinOrLeave }) => ({
         name: member.name,
-        ...how,
+        ...joinOrLeave,
         votes: act !== 'join' && isVoter(observed, member),
         version: act === 'join' ? versionAtJoin(hostOf(observed, member), version) : stayingVersion,
         needsChange: true,

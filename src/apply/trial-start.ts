@@ -205,13 +205,13 @@ const requireRestoredIdentity = async (
     (ids) => ids.sort().join(', '),
   )
   if (listed !== found) throw restoreCheckFailure(`the member list has ${listed}, but the hosts run ${found}`)
-  const old = highestKnownRevision([record.oldRevision, record.revision])
+  const oldRevision = highestKnownRevision([record.oldRevision, record.revision])
   for (const [index, { clusterId, revision }] of statuses.entries()) {
     const { name } = members[index]!.member
     if (clusterId !== record.clusterId)
       throw restoreCheckFailure(`it belongs to cluster ${clusterId} instead of ${record.clusterId}`, name)
-    if (BigInt(revision) <= BigInt(old))
-      throw restoreCheckFailure(`its revision ${revision} is not above the old one, ${old}`, name)
+    if (BigInt(revision) <= BigInt(oldRevision))
+      throw restoreCheckFailure(`its revision ${revision} is not above the old one, ${oldRevision}`, name)
   }
   return statuses
 }
@@ -314,11 +314,11 @@ const parseKeyCount = (stdout: string): number =>
 /**
  * Throws Failure unless all restored members have the snapshot's number of keys and the same hash. If nothing
  * was written since their start, the hash must also match that of the snapshot in a temporary etcd, if known.
- * `first` has the hashes from right after the start.
+ * `firstHashes` are from right after the start.
  */
-const requireSnapshotData = async (start: TrialStart, first: readonly HashKvEntry[]): Promise<void> => {
+const requireSnapshotData = async (start: TrialStart, firstHashes: readonly HashKvEntry[]): Promise<void> => {
   const { members, reference, say } = start
-  const restoredAt = first[0]!.compactRevision
+  const restoredAt = firstHashes[0]!.compactRevision
   // This read also waits until each member has caught up with the others.
   const counts = await requireAllRestoredAnswers(
     start,
@@ -326,10 +326,12 @@ const requireSnapshotData = async (start: TrialStart, first: readonly HashKvEntr
     parseKeyCount,
   )
   // Expired leases may have advanced the revision, and older releases cannot hash a compacted revision.
-  const at = highestKnownRevision(first.map(({ revision }) => revision))
+  const hashedAt = highestKnownRevision(firstHashes.map(({ revision }) => revision))
   const hashes =
-    at === restoredAt ? first : await requireAllRestoredAnswers(start, [...HASH, `--rev=${at}`], readHash)
-  const isComparable = at === restoredAt && reference.hash !== ''
+    hashedAt === restoredAt
+      ? firstHashes
+      : await requireAllRestoredAnswers(start, [...HASH, `--rev=${hashedAt}`], readHash)
+  const isComparable = hashedAt === restoredAt && reference.hash !== ''
   const expected = isComparable ? reference.hash : hashes[0]!.hash
   for (const [index, { member }] of members.entries()) {
     const [keys, { hash }] = [counts[index]!, hashes[index]!]
@@ -342,6 +344,6 @@ const requireSnapshotData = async (start: TrialStart, first: readonly HashKvEntr
       )
   }
   say(
-    `every member has the snapshot's ${count(start.contents.keys, 'key')}, and HashKV ${expected} at revision ${at}${isComparable ? ', like the test restore' : ''}`,
+    `every member has the snapshot's ${count(start.contents.keys, 'key')}, and HashKV ${expected} at revision ${hashedAt}${isComparable ? ', like the test restore' : ''}`,
   )
 }

@@ -1,14 +1,16 @@
+// Stores the marker files of unfinished turns on the hosts. A turn is one member's part of a rollout.
+
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { TurnMarker, UnfinishedTurn } from '../cluster/roll/turn.js'
 import type { RolloutTask, TurnMarkers } from '../engine/driver.js'
 import type { Site } from '../host/site.js'
 import { putTurnMarker, turnMarkerPath } from '../host/turn-marker.js'
-import { type RecordedTurn, recordedTurns, type TurnFacts } from '../plan/state/unfinished-turns.js'
+import { type RecordedTurn, recordedTurns, type HostsAndCluster } from '../plan/state/unfinished-turns.js'
 
 export interface TurnHosts {
   readonly desired: Pick<Desired, 'members'>
-  readonly observed: TurnFacts
+  readonly observed: HostsAndCluster
   readonly sites: readonly Site[]
 }
 
@@ -24,11 +26,11 @@ export interface TurnMembers {
  */
 export const sshTurnMarkers = ({ desired, observed, sites }: TurnHosts) => {
   const unfinished = new Map(recordedTurns(observed).map((turn) => [turn.member, turn]))
-  const put = (turn: RecordedTurn, marker: TurnMarker | undefined): Promise<void> => {
+  const writeOrDelete = (turn: RecordedTurn, marker: TurnMarker | undefined): Promise<void> => {
     const site = sites.find(({ member }) => member === turn.host)!
     // If the turn renames the service, the next run may find the member under either name.
-    const former = observed.hosts.find(({ member }) => member === turn.host)?.adopted?.layout.serviceName
-    const services = new Set([site.layout.serviceName, former ?? site.layout.serviceName])
+    const oldService = observed.hosts.find(({ member }) => member === turn.host)?.adopted?.layout.serviceName
+    const services = new Set([site.layout.serviceName, oldService ?? site.layout.serviceName])
     return putTurnMarker(
       site,
       [...services].map((service) => turnMarkerPath(service, turn)),
@@ -42,6 +44,7 @@ export const sshTurnMarkers = ({ desired, observed, sites }: TurnHosts) => {
     return staying.find(answers) ?? staying[0] ?? leaving
   }
   return ({ task, members }: TurnMembers): TurnMarkers => {
+    // A removal is recorded on a host that stays, because the member's host may be gone by the next run.
     const withMarkerHost = (turn: UnfinishedTurn): RecordedTurn => {
       const earlier = unfinished.get(turn.member)
       if (earlier?.removal) return { ...turn, host: earlier.host, removal: earlier.removal }
@@ -54,12 +57,12 @@ export const sshTurnMarkers = ({ desired, observed, sites }: TurnHosts) => {
       unfinished,
       save: async (turn) => {
         const recorded = withMarkerHost(turn)
-        await put(recorded, recorded)
+        await writeOrDelete(recorded, recorded)
         unfinished.set(turn.member, recorded)
       },
       noteSaved: (turn) => void unfinished.set(turn.member, { ...turn, host: turn.member }),
       delete: async (member) => {
-        await put(unfinished.get(member)!, undefined)
+        await writeOrDelete(unfinished.get(member)!, undefined)
         unfinished.delete(member)
       },
     }

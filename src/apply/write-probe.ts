@@ -239,7 +239,7 @@ export const startWriteProbe = async ({
   }
 
   let gaps = newWriteGaps(performance.now())
-  let limited = gaps
+  let limitedGaps = gaps
   let wake = (): void => {}
   const clock = (): number => stoppedAt ?? performance.now()
   let ignoredMs = 0
@@ -260,7 +260,7 @@ export const startWriteProbe = async ({
       const now = performance.now()
       if (acknowledged) {
         gaps = withAcknowledgedWrite(gaps, now)
-        limited = withAcknowledgedWrite(limited, now)
+        limitedGaps = withAcknowledgedWrite(limitedGaps, now)
       } else if (!wasCongested) gaps = withFailedWrite(gaps)
       const restMs = Math.max(0, began + everyMs - performance.now())
       await new Promise<void>((resolve) => {
@@ -274,14 +274,14 @@ export const startWriteProbe = async ({
     kind: 'running',
     writeProbe: {
       gap: () => writeGapSoFar(gaps, clock()),
-      limitedGap: () => writeGapSoFar(limited, clock()),
+      limitedGap: () => writeGapSoFar(limitedGaps, clock()),
       beginPreparation: async () => {
         congestion = await watchCongestion(endpoints)
         congestion.follow(key.currentEndpoint())
       },
       endPreparation: () => {
         congestion?.stop()
-        limited = newWriteGaps(clock())
+        limitedGaps = newWriteGaps(clock())
       },
       ignoredMs: () => ignoredMs,
       takeTurnGap: () => {

@@ -3,7 +3,7 @@ import type { Log } from './port.js'
 interface Section {
   readonly title: string
   /** Resolves once the section is closed in the log. Undefined until its heading is printed. */
-  shown?: Promise<void>
+  closed?: Promise<void>
   /** Resolves when the section's work ends. */
   readonly ended: Promise<void>
 }
@@ -16,7 +16,7 @@ export const withLazyHeadings = <L extends Log>(log: L): L => {
   const sections: Section[] = []
   const showHeading = (): void => {
     const section = sections.at(-1)
-    if (section) section.shown ??= log.group(section.title, () => section.ended)
+    if (section) section.closed ??= log.group(section.title, () => section.ended)
   }
   const belowHeading =
     <T>(print: (line: T) => void) =>
@@ -34,7 +34,7 @@ export const withLazyHeadings = <L extends Log>(log: L): L => {
     } finally {
       sections.splice(sections.indexOf(section), 1)
       end()
-      await section.shown
+      await section.closed
     }
   }
   return {

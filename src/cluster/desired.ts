@@ -45,7 +45,7 @@ export interface EtcdFlag {
   readonly value: string
 }
 
-/** The settings that a member has from another tool's unit, and keeps in ours. */
+/** The settings that a member keeps from another tool's unit when it gets etcd-deploy's unit. */
 export interface InheritedSettings {
   /** They replace our tuning values as a whole, and `etcd-args` overrides each. */
   readonly flags: readonly EtcdFlag[]
@@ -341,20 +341,20 @@ export const stayingAndLeavingMembers = ({
 }: Pick<Desired, 'members' | 'leaving'>): readonly Member[] => [...members, ...leaving]
 
 /**
- * Returns the inputs with their members replaced by `everyone`, position by position: first the staying
+ * Returns the inputs with their members replaced by `replacements`, position by position: first the staying
  * members, then the leaving ones. Member names in `force` and `etcd.inherited` are updated too.
  */
-export const withMembersReplaced = (desired: Desired, everyone: readonly Member[]): Desired => {
+export const withMembersReplaced = (desired: Desired, replacements: readonly Member[]): Desired => {
   const { members, leaving, force, etcd } = desired
   const rename = <T extends { readonly member: string }>(about: T): T => {
     const index = stayingAndLeavingMembers(desired).findIndex(({ name }) => name === about.member)
-    return { ...about, member: everyone[index]?.name ?? about.member }
+    return { ...about, member: replacements[index]?.name ?? about.member }
   }
   return {
     ...desired,
     ...(etcd.inherited && { etcd: { ...etcd, inherited: etcd.inherited.map(rename) } }),
-    members: everyone.slice(0, members.length),
-    ...(leaving && { leaving: everyone.slice(members.length) }),
+    members: replacements.slice(0, members.length),
+    ...(leaving && { leaving: replacements.slice(members.length) }),
     ...(force && { force: rename(force) }),
   }
 }

@@ -41,7 +41,7 @@ export interface ClusterObserved {
   readonly divergence?: Divergence
   /** The reason why the data was not compared, as a clause. */
   readonly dataUnknown?: string
-  /** The whole result of that comparison, for the health check at the end of an empty plan. */
+  /** The full result of the data comparison. If the plan is empty, the final health check reuses it. */
   readonly dataCompared?: DataCompared
   /** The alarms that members report; absent if none is raised. */
   readonly alarms?: readonly { readonly memberId: string; readonly alarm: string }[]
@@ -167,9 +167,9 @@ export interface Observed {
   readonly offlineData?: readonly OfflineData[]
   /** The stored snapshots; read only if the first step of a run takes one, as no other step deletes any. */
   readonly snapshots?: SnapshotListing
-  /** The upgraded members; read only while an upgrade is unfinished. */
+  /** The crash history of the upgraded members; read only while an upgrade is unfinished. */
   readonly histories?: readonly MemberHistory[]
-  /** The members that have data; read only if a deploy changes or removes members, or versions differ. */
+  /** The history of each member's settings; read only if members change or leave, or versions differ. */
   readonly settingsHistories?: readonly SettingsHistory[]
   /** One for each host; read only for `restart` and `reboot`. */
   readonly boots?: readonly BootFacts[]

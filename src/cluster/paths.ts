@@ -125,12 +125,9 @@ export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf
  * The process of a running etcd. The binaries and files that it refers to are used only with its permissions.
  */
 export interface EtcdProcess {
-  /**
-   * The PID matters only in a container. The permissions of a service outlast its restarts, and 0 stands for
-   * any process.
-   */
+  /** Used only to enter a container. A service keeps its permissions across restarts, so 0 means any. */
   readonly pid: number
-  /** Names stand for a user and a group whose IDs are not known yet. */
+  /** A string is a user or group name whose ID is not known yet. */
   readonly uid: number | string
   readonly gid: number | string
   /** The IDs of its other groups, with commas. */
@@ -182,7 +179,7 @@ export interface Discovery {
   readonly pems: MemberPems
   /** The client tools, or a clause that says why the host has none. */
   readonly toolkit: ClientTools | string
-  /** The layout that an adopted member has now. Only operations that configure members find it. */
+  /** The layout that an adopted member has now. Set only for operations that configure members. */
   readonly layout?: Layout
 }
 

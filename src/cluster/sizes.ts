@@ -1,8 +1,8 @@
 const MIN_MS = 60_000
 
-/** Returns a time limit in milliseconds for processing `bytes` at `slowest` bytes a second, plus a minute. */
-export const timeForBytes = (bytes: number, slowest: number): number =>
-  MIN_MS + Math.ceil((bytes / slowest) * 1000)
+/** Returns a time limit in milliseconds for processing `bytes` at the given rate, plus a minute. */
+export const timeForBytes = (bytes: number, bytesPerSecond: number): number =>
+  MIN_MS + Math.ceil((bytes / bytesPerSecond) * 1000)
 
 /** The slowest disk allowed for, in bytes a second. A slower one stalls etcd anyway. */
 const SLOWEST_DISK = 4 * 1024 * 1024

@@ -8,8 +8,8 @@ import type { Desired, DesiredCertificates, DesiredEtcd, DesiredRelease, EtcdFla
 export type CaStep = 'trust' | 'renew' | 'drop'
 
 /**
- * A step from plain HTTP to TLS. `listen`: members get certificates, and serve clients both. `peers`: they
- * use TLS with each other. `close`: they serve and advertise only TLS.
+ * A step from plain HTTP to TLS. `listen`: members get certificates, and serve clients with and without TLS.
+ * `peers`: they use TLS with each other. `close`: they serve and advertise only TLS.
  */
 export type TlsStep = 'listen' | 'peers' | 'close'
 

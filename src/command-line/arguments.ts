@@ -16,7 +16,7 @@ export const SWITCHES: ReadonlySet<string> = inputsOfType('boolean')
 
 export const RESULTS_DIR = 'results-dir'
 
-const OWN_FLAGS_WITH_VALUE: readonly string[] = [RESULTS_DIR, 'parallel']
+const CLI_FLAGS_WITH_VALUE: readonly string[] = [RESULTS_DIR, 'parallel']
 
 /** The number of clusters that `--all` runs at a time, each in its own process. */
 const PARALLEL = { default: 10, max: 64 }
@@ -25,7 +25,7 @@ const PARALLEL = { default: 10, max: 64 }
 export const NEVER_FOR_ALL: readonly string[] = ['restore', 'restore-keys', 'destroy']
 
 /** Flags that are not inputs, with what each does. */
-export const OWN_FLAGS = {
+export const CLI_FLAGS = {
   yes: 'Skips the confirmation prompt.',
   all: 'Runs for every cluster in etcd-clusters.yml. Ends with an overview.',
   parallel: `Clusters at a time with --all (${PARALLEL.default} by default).`,
@@ -77,10 +77,10 @@ export const COMMANDS: readonly string[] = [...OPERATION_VALUES, ...FLEET_OPERAT
 export const INPUT_FLAGS: readonly string[] = INPUT_NAMES
 
 /** The names of all flags of a run, without the `no-` forms of switches. */
-export const FLAGS: readonly string[] = [...INPUT_FLAGS, ...Object.keys(OWN_FLAGS)]
+export const FLAGS: readonly string[] = [...INPUT_FLAGS, ...Object.keys(CLI_FLAGS)]
 
 export const needsNoValue = (name: string): boolean =>
-  SWITCHES.has(name) || (Object.hasOwn(OWN_FLAGS, name) && !OWN_FLAGS_WITH_VALUE.includes(name))
+  SWITCHES.has(name) || (Object.hasOwn(CLI_FLAGS, name) && !CLI_FLAGS_WITH_VALUE.includes(name))
 
 export interface CommandLine extends GivenFlags {
   /** `run` for an operation, and `unknown` if the first argument is not a subcommand. */
@@ -122,6 +122,7 @@ export const parseProgramArguments = (argv: readonly string[]): CommandLine => {
   const takesArgument = command !== 'run' && !first.startsWith('-')
   const hasCluster = takesInputs && isClusterName(second)
   if (hasCluster) addValue('cluster', second)
+  // Flags begin after the subcommand and its positional argument, if the command line has those.
   const flagsStart = takesInputs || command === 'unknown' ? 1 + Number(hasCluster) : takesArgument ? 2 : 0
   readFlags(argv.slice(flagsStart), {
     addValue,
@@ -134,28 +135,28 @@ export const parseProgramArguments = (argv: readonly string[]): CommandLine => {
     }
     flags.set('operation', [first])
   }
-  const takeOwnFlag = (name: keyof typeof OWN_FLAGS): string | undefined => {
+  const takeCliFlag = (name: keyof typeof CLI_FLAGS): string | undefined => {
     const value = flags.get(name)?.at(-1)
     flags.delete(name)
     return value
   }
-  const takeOwnSwitch = (name: keyof typeof OWN_FLAGS): boolean => {
-    const value = takeOwnFlag(name)?.toLowerCase() ?? 'false'
+  const takeCliSwitch = (name: keyof typeof CLI_FLAGS): boolean => {
+    const value = takeCliFlag(name)?.toLowerCase() ?? 'false'
     if (value !== 'true' && value !== 'false')
       errors.push({ argument: `--${name}`, rule: 'has a value that is neither true nor false' })
     return value === 'true'
   }
-  const help = takeOwnFlag('help') !== undefined
-  const parallel = Number(takeOwnFlag('parallel') ?? PARALLEL.default)
+  const help = takeCliFlag('help') !== undefined
+  const parallel = Number(takeCliFlag('parallel') ?? PARALLEL.default)
   if (!Number.isInteger(parallel) || parallel < 1 || parallel > PARALLEL.max)
     errors.push({ argument: '--parallel', rule: `is not a whole number from 1 to ${PARALLEL.max}` })
   const options = {
-    all: takeOwnSwitch('all'),
+    all: takeCliSwitch('all'),
     parallel,
-    json: takeOwnSwitch('json'),
-    exitCode: takeOwnSwitch('exit-code'),
-    yes: takeOwnSwitch('yes'),
-    resultsDir: takeOwnFlag(RESULTS_DIR) ?? '',
+    json: takeCliSwitch('json'),
+    exitCode: takeCliSwitch('exit-code'),
+    yes: takeCliSwitch('yes'),
+    resultsDir: takeCliFlag(RESULTS_DIR) ?? '',
   }
   if (options.all && command === 'init') errors.push({ argument: '--all', rule: 'cannot be used with init' })
   return help
@@ -173,11 +174,11 @@ export const parseProgramArguments = (argv: readonly string[]): CommandLine => {
 /** Parses `[CLUSTER] [flags] -- ARGS`, which follow `etcdctl`. The flags are those of `status`. */
 const parseEtcdctlCommand = (argv: readonly string[]): CommandLine => {
   const end = argv.includes('--') ? argv.indexOf('--') : argv.length
-  const own = argv.slice(0, end)
-  const line = parseProgramArguments(['status', ...own])
+  const cliArgs = argv.slice(0, end)
+  const line = parseProgramArguments(['status', ...cliArgs])
   if (line.command === 'help') return { ...line, argument: 'etcdctl' }
-  const unused = Object.keys(OWN_FLAGS)
-    .filter((name) => own.some((argument) => argument.split('=')[0] === `--${name}`))
+  const unusedFlagErrors = Object.keys(CLI_FLAGS)
+    .filter((name) => cliArgs.some((argument) => argument.split('=')[0] === `--${name}`))
     .map((name) => ({
       argument: `--${name}`,
       rule: 'does nothing for etcdctl, whose own flags come after --',
@@ -185,9 +186,9 @@ const parseEtcdctlCommand = (argv: readonly string[]): CommandLine => {
   return {
     ...line,
     command: 'etcdctl',
-    errors: [...line.errors, ...unused],
+    errors: [...line.errors, ...unusedFlagErrors],
     etcdctlArgs: argv.slice(end + 1),
-    beforeDashes: own,
+    beforeDashes: cliArgs,
   }
 }
 

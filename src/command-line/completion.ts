@@ -1,6 +1,6 @@
 /** The completion scripts for bash, zsh and fish. */
 import { OPERATION_VALUES } from '../cluster/operations.js'
-import { type CliOption, INIT_OPTIONS, INPUT_OPTIONS, optionSummary, OWN_OPTIONS } from './options.js'
+import { type CliOption, INIT_OPTIONS, INPUT_OPTIONS, optionSummary, CLI_OPTIONS } from './options.js'
 import { COMMANDS, INPUT_FLAGS, SWITCHES } from './arguments.js'
 
 const SHELLS: Readonly<Record<string, () => string>> = {
@@ -34,7 +34,7 @@ const OPTIONS: readonly CliOption[] = [
     type: 'boolean' as const,
     description: `Sets ${name} to false`,
   })),
-  ...OWN_OPTIONS,
+  ...CLI_OPTIONS,
   ...INIT_OPTIONS.map((option) => ({ ...option, description: `${optionSummary(option)}, for init` })),
 ]
 

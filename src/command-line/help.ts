@@ -16,7 +16,7 @@ import {
   INIT_OPTIONS,
   INPUT_OPTIONS,
   optionSummary,
-  OWN_OPTIONS,
+  CLI_OPTIONS,
   plainDescription,
 } from './options.js'
 import { type CommandLine, NEVER_FOR_ALL, RESULTS_DIR, SWITCHES } from './arguments.js'
@@ -273,7 +273,7 @@ const completionHelp = (): string =>
     ],
   )
 
-const RUN_OPTIONS = OWN_OPTIONS.filter(({ name }) => name !== 'help')
+const RUN_OPTIONS = CLI_OPTIONS.filter(({ name }) => name !== 'help')
 
 const PLACEHOLDERS: Readonly<Partial<Record<Extract<CliOption['type'], string>, string>>> = {
   contents: '@FILE',

@@ -2,7 +2,7 @@
 import action from '../inputs/action.json'
 import type { InputSpec } from '../inputs/spec-types.js'
 import { CREDENTIAL_INPUTS, type InputName, specOf } from '../inputs/table.js'
-import { INIT_FLAGS, needsNoValue, OWN_FLAGS, RESULTS_DIR } from './arguments.js'
+import { INIT_FLAGS, needsNoValue, CLI_FLAGS, RESULTS_DIR } from './arguments.js'
 
 export interface CliOption {
   readonly name: string
@@ -28,7 +28,7 @@ export const INPUT_OPTIONS: readonly CliOption[] = action.inputs.map((input) => 
   return { ...input, type, description: plainDescription(input.description) }
 })
 
-export const OWN_OPTIONS: readonly CliOption[] = Object.entries(OWN_FLAGS).map(([name, description]) => ({
+export const CLI_OPTIONS: readonly CliOption[] = Object.entries(CLI_FLAGS).map(([name, description]) => ({
   name,
   type: needsNoValue(name) ? 'boolean' : name === RESULTS_DIR ? 'local-path' : 'number',
   description,

@@ -1,5 +1,5 @@
-// The gate that stops a run if a member has crashed since its turn. The other gates see only the current
-// state, so they miss a crash after which systemd has already restarted etcd.
+// Stops a rollout if a member has crashed since its turn (its part of the rollout). The other health checks
+// see only the current state, so they miss a crash after which systemd has already restarted etcd.
 
 import { crashAdvice, ROLL_BACK_SETTINGS, rollBackVersion } from '../cluster/roll/history.js'
 import { RUN_AGAIN } from '../failure.js'

@@ -14,13 +14,13 @@ export class CrashWatch {
   readonly #watched = new Set<string>()
   /** Members with a new process that the counter does not explain, until their journal has been read. */
   readonly #replaced = new Set<string>()
-  readonly #known = new Map<string, KnownProcess>()
+  readonly #processes = new Map<string, KnownProcess>()
 
   constructor({ members }: RolloutTask) {
     for (const { name, processAtPlan } of members) {
       if (processAtPlan === undefined) continue
       this.#watched.add(name)
-      this.#known.set(name, processAtPlan)
+      this.#processes.set(name, processAtPlan)
     }
   }
 
@@ -47,27 +47,27 @@ export class CrashWatch {
   async #query(driver: ClusterDriver, queryHosts: readonly string[] | undefined): Promise<ClusterView> {
     if (queryHosts === undefined) return this.#record(await driver.observe())
     const withoutStartTime = [...this.#watched].filter(
-      (name) => this.#known.get(name)?.startedAt === undefined,
+      (name) => this.#processes.get(name)?.startedAt === undefined,
     )
     const hosts = [...new Set([...queryHosts, ...withoutStartTime])]
     const view = this.#record(await driver.observe(hosts))
     const restarted = view.members
       .filter(({ name, status }) => status && this.#watched.has(name) && !hosts.includes(name))
-      .filter(({ name, startedAt }) => startedAt !== this.#known.get(name)?.startedAt)
+      .filter(({ name, startedAt }) => startedAt !== this.#processes.get(name)?.startedAt)
       .map(({ name }) => name)
     return restarted.length === 0 ? view : this.#record(await driver.observe([...hosts, ...restarted]))
   }
 
   #record(view: ClusterView): ClusterView {
     for (const { name, mainPid, restarts, subState, startedAt } of view.members) {
-      const known = this.#known.get(name)
+      const previous = this.#processes.get(name)
       // Without a PID, the host may not have been queried.
-      if (mainPid !== 0) this.#known.set(name, { pid: mainPid, restarts, startedAt })
+      if (mainPid !== 0) this.#processes.set(name, { pid: mainPid, restarts, startedAt })
       if (!this.#watched.has(name)) continue
       // systemd may increment the counter only after the unit's RestartSec.
-      if (subState.startsWith('auto-restart') || restarts > (known?.restarts ?? 0)) this.crashed.add(name)
+      if (subState.startsWith('auto-restart') || restarts > (previous?.restarts ?? 0)) this.crashed.add(name)
       // A new boot may give etcd the PID that it had before.
-      const isSame = mainPid === known?.pid && (known.startedAt ?? startedAt) === startedAt
+      const isSame = mainPid === previous?.pid && (previous.startedAt ?? startedAt) === startedAt
       if (mainPid !== 0 && !isSame) this.#replaced.add(name)
     }
     return view

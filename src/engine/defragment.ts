@@ -90,7 +90,7 @@ export const checkBeforeOutage = async (
   if (cancelled) throw cancelledBefore(engine, `${member} was touched`)
   if (verdict.ok) return view ?? before
   throw rolloutFailure(engine, {
-    what: `${member} was not ${wordingFor(task).done}`,
+    what: `${member} was not ${wordingFor(task).pastTense}`,
     ...refusalFacts(verdict),
   })
 }
@@ -105,8 +105,8 @@ const waitUntilHealthyAgain = (
   before: ClusterView,
   busyMs = 0,
 ): Promise<WaitResult> => {
-  const seen = findMember(before, member)
-  const process = seen && { pid: seen.mainPid, restarts: seen.restarts }
+  const memberBefore = findMember(before, member)
+  const process = memberBefore && { pid: memberBefore.mainPid, restarts: memberBefore.restarts }
   const check = steadyMemberCheck(engine, { ...memberRequirements(engine, member), process })
   return soakMember(engine, member, { check, busyMs })
 }
@@ -183,6 +183,7 @@ export const defragmentEngine = defineEngine<RolloutResult>(async (engine) => {
   await oneByOneWithSameData(engine, 'before the first member was defragmented', (turn) =>
     changeMemberWithChecks(engine, turn, defragmentMember),
   )
+  // `false`: no soak, because each member has had one.
   await waitForCluster(engine, [], 'all members were defragmented, but the cluster is not healthy', false)
   await requireSameData(engine, 'after the last member was defragmented')
   return successResult(engine)

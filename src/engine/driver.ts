@@ -169,7 +169,7 @@ export interface ClusterDriver {
   rollBack(member: string): Promise<void>
   /**
    * Reports how an unconfirmed change relates to the member's process.
-   * - `same-process`: nothing was swapped, or the process is older, so `rollbackAdvice` restarts nothing.
+   * - `same-process`: nothing was swapped, or the process is older, so `rollBack` restarts nothing.
    * - `started`: no process ran before, and one was started with only a new key and certificate.
    * - undefined: anything else.
    */
@@ -302,7 +302,7 @@ export interface RolloutTask {
   readonly leftOut?: readonly string[]
   /** Members that this run has already rolled back because an earlier run left them unconfirmed. */
   readonly rolledBack?: readonly string[]
-  /** The cluster ID; empty if it is unknown because there is no quorum. */
+  /** The cluster ID; empty if the cluster had no quorum when the plan was made. */
   readonly clusterId: string
   /** Members whose database is so near its quota that the action must not write. */
   readonly nearQuota?: readonly string[]

@@ -1,5 +1,5 @@
-// The first and last steps of a member's turn: the hooks, and the checks that follow `after-member`. A run
-// also takes the last steps for turns that an earlier run left unfinished.
+// A turn is one member's part of a rollout. This file has its first and last steps: the user's hooks, and the
+// checks that follow `after-member`. It also finishes the turns that an earlier run left unfinished.
 
 import { shell } from '../advised-command.js'
 import { canAdvanceTurn } from '../cluster/roll/turn.js'
@@ -47,7 +47,7 @@ const runAfterHook = async (engine: EngineState, member: string): Promise<void> 
   } catch (cause) {
     if (engine.signal.aborted) throw cancelledBefore(engine, 'the next member was touched')
     const what = engine.changed.includes(member)
-      ? `after-member failed; the member itself was ${wordingFor(engine.task).done}`
+      ? `after-member failed; the member itself was ${wordingFor(engine.task).pastTense}`
       : 'after-member failed, so the turn that an earlier run began is still unfinished'
     throw rolloutFailure(engine, { what, member, ...causeFacts(cause), cause })
   }

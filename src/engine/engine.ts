@@ -62,10 +62,9 @@ export const defineEngine =
   }
 
 /**
- * Records the member IDs, which later observations must match, and transfers leadership away from a member
- * with an outdated member list. Waits for the member list only if the plan saw a quorum, and continues if no
- * member returns it. Throws RolloutFailure if no observation succeeds, if leadership cannot be transferred,
- * or if the run is cancelled.
+ * Records the member IDs, which later observations must match. Also transfers leadership away from a member
+ * with an outdated member list. A missing member list is not an error, because there may be no quorum.
+ * Throws RolloutFailure if no observation succeeds, if the transfer fails, or if the run is cancelled.
  */
 const identifyMembers = async (engine: EngineState): Promise<void> => {
   const { driver, policy, task, ids } = engine
@@ -164,19 +163,19 @@ export const oneByOneWithSameData = async (
   when: string,
   takeTurn: (turn: Turn) => Promise<void>,
 ): Promise<void> => {
-  let compared = await requireSameData(engine, when)
+  let isCompared = await requireSameData(engine, when)
   await oneByOne(engine, async (turn) => {
     const { member, unhealthy, unhealthyReasons } = turn
     const orderNote = `${member} goes first, whatever the plan's order, because it is unhealthy (${unhealthyReasons})`
     if (unhealthy.length === 0)
-      compared ||= await requireSameData(engine, `before ${member} was touched`, 'always')
-    else if (compared) engine.driver.say(orderNote)
+      isCompared ||= await requireSameData(engine, `before ${member} was touched`, 'always')
+    else if (isCompared) engine.driver.say(orderNote)
     else
       engine.listener.skipped?.(
         `the members' data was not compared before the restart of ${member}: ${orderNote}`,
       )
     await takeTurn(turn)
     // A member that was down may come back with different data.
-    if (unhealthy.length > 0) compared = false
+    if (unhealthy.length > 0) isCompared = false
   })
 }

@@ -106,19 +106,19 @@ export interface LinkRequirements {
 }
 
 /**
- * Checks that the responding members outside `except` are connected in both directions, unless a pending
- * restart will repair the connection. With `of`, only that member's links count. `etcd_network_active_peers`
- * is 0 for a peer that a member cannot dial, even while that peer reaches it. Members without metrics pass.
+ * Checks that every two responding members are connected in both directions, unless a pending restart will
+ * repair the connection. The source is `etcd_network_active_peers`, which is 0 for a peer that a member
+ * cannot dial, even while that peer reaches the member. Members without metrics pass.
  */
 export const checkLinks = (view: ClusterView, required: LinkRequirements): Verdict => {
-  const up = view.members.filter(
+  const responding = view.members.filter(
     ({ name, status }) => status !== undefined && !required.except.includes(name),
   )
-  for (const from of up) {
-    for (const to of up) {
+  for (const from of responding) {
+    for (const to of responding) {
       if (from === to || (required.of !== undefined && required.of !== from.name && required.of !== to.name))
         continue
-      if (isLinked(from, to, required) || isMissingLinkExcused(from, to, up, required)) continue
+      if (isLinked(from, to, required) || isMissingLinkExcused(from, to, responding, required)) continue
       return {
         ok: false,
         reason:
@@ -146,11 +146,12 @@ const isLinked = (from: MemberView, to: MemberView, { ids }: LinkRequirements): 
 const isMissingLinkExcused = (
   from: MemberView,
   to: MemberView,
-  up: readonly MemberView[],
+  responding: readonly MemberView[],
   required: LinkRequirements,
 ): boolean => {
   const [fromRepair, toRepair] = [pendingLinkRepair(from, required), pendingLinkRepair(to, required)]
-  if (fromRepair !== undefined && toRepair !== undefined && someoneReachesQuorum(up, required)) return true
+  if (fromRepair !== undefined && toRepair !== undefined && someoneReachesQuorum(responding, required))
+    return true
   return (fromRepair !== undefined || toRepair === 'all') && isLinked(to, from, required)
 }
 
@@ -169,10 +170,10 @@ export const linksRepairedBy = (
   member: RolloutTask['members'][number] | undefined,
 ): LinksFixedByRestart | undefined => member?.repairedLinks ?? (member?.wasDown ? 'own' : undefined)
 
-const someoneReachesQuorum = (up: readonly MemberView[], required: LinkRequirements): boolean => {
+const someoneReachesQuorum = (responding: readonly MemberView[], required: LinkRequirements): boolean => {
   const voters = voterNames(required)
-  return up.some((one) => {
-    const reached = up.filter(
+  return responding.some((one) => {
+    const reached = responding.filter(
       (other) =>
         voters.includes(other.name) &&
         (other === one || isLinked(one, other, required) || isLinked(other, one, required)),
@@ -194,10 +195,8 @@ export interface ClusterRequirements {
 }
 
 /**
- * Checks the cluster's health and returns the first refusal: unchanged member list, healthy members, one
- * leader, no alarm, free quota, no rollback timer, peer connections, cluster version. If no member returned
- * the member list and the voters outside `except` are too few for a quorum, passes so that a repair can
- * proceed.
+ * Checks the cluster's health with `CLUSTER_CHECKS`, and returns the first refusal. A cluster that has lost
+ * its quorum passes, so that a repair can proceed.
  */
 export const checkCluster = (view: ClusterView, requirements: ClusterRequirements): Verdict => {
   const required = forCurrentMembers(requirements)
@@ -215,14 +214,14 @@ interface CurrentRequirements extends ClusterRequirements {
 }
 
 const forCurrentMembers = ({ task, except, ...required }: ClusterRequirements): CurrentRequirements => {
-  const outside = task.members.filter((member) => isOutsideCluster(member, required.done))
-  const members = task.members.filter((member) => !outside.includes(member))
+  const nonMembers = task.members.filter((member) => isOutsideCluster(member, required.done))
+  const members = task.members.filter((member) => !nonMembers.includes(member))
   const changing = task.members.filter(({ joins, leaves }) => joins !== undefined || leaves !== undefined)
   return {
     ...required,
     changing,
     task: { ...task, members },
-    except: [...except, ...outside.map(({ name }) => name)],
+    except: [...except, ...nonMembers.map(({ name }) => name)],
   }
 }
 
@@ -295,8 +294,8 @@ const checkEachMember = (
 }
 
 const checkLeader = ({ members, listed }: ClusterView): Verdict => {
-  const answered = members.flatMap(({ status }) => (status ? [status] : []))
-  const leaders = new Set(answered.map(({ leader }) => leader).filter((leader) => leader !== ''))
+  const statuses = members.flatMap(({ status }) => (status ? [status] : []))
+  const leaders = new Set(statuses.map(({ leader }) => leader).filter((leader) => leader !== ''))
   const [leader] = leaders
   if (leader === undefined) return notYet('no member sees a leader')
   if (leaders.size > 1) return notYet(`members do not agree on a leader (${[...leaders].join(', ')})`)
@@ -349,22 +348,22 @@ const checkClusterVersion = (view: ClusterView, { task, done }: ClusterRequireme
 }
 
 /**
- * Returns why no member may be restarted with `target` now, if that is a downgrade to an older minor version.
- * The data of the newer members must be in the older format and stay in it, but the cluster version rises
+ * Returns why a member cannot be restarted with the older minor version `target` now; undefined if it can.
+ * The data of the newer members must be in the older format, and the cluster version must stay low. It rises
  * within seconds unless a downgrade is enabled or a member runs the older version. The downgrade flag alone
  * is not reliable, because a leader on 3.5 ends a downgrade while others still run 3.6
  * (server/etcdserver/cluster_util.go, isMatchedVersions).
  */
 export const whyCannotDowngrade = ({ members, listed }: ClusterView, target: string): string | undefined => {
-  const newer = members.flatMap(({ name, status }) =>
+  const newerMembers = members.flatMap(({ name, status }) =>
     target !== '' && status?.storageVersion && compareMinors(status.version, target) > 0
       ? [{ name, ...status }]
       : [],
   )
-  const unready = newer.find(({ storageVersion }) => compareMinors(storageVersion, target) > 0)
+  const unready = newerMembers.find(({ storageVersion }) => compareMinors(storageVersion, target) > 0)
   if (unready) return `the data of ${unready.name} has the format of ${minorOf(unready.storageVersion)}`
-  return newer.length === (listed ?? members).length &&
-    newer.every(({ downgradeTo }) => downgradeTo === undefined)
+  return newerMembers.length === (listed ?? members).length &&
+    newerMembers.every(({ downgradeTo }) => downgradeTo === undefined)
     ? 'no downgrade is enabled any more, so the cluster version is about to rise'
     : undefined
 }

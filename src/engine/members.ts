@@ -1,4 +1,4 @@
-// Membership changes: the engines that add, move and remove members one at a time.
+// Membership changes: the engines (procedures) that add, move and remove members one at a time.
 
 import { JOINED_ENTRY } from '../cluster/roll/history.js'
 import type { RolloutPhase } from '../cluster/roll/phase.js'
@@ -326,10 +326,10 @@ const nextChange = (
     waiting.find((name) => unhealthyInCluster.some(({ member }) => member === name)) ??
     waiting.find((name) => name !== leader) ??
     waiting[0]!
-  const other = unhealthyInCluster.find(
+  const blocker = unhealthyInCluster.find(
     ({ member }) => member !== next && taskFor(member).leaves === undefined,
   )
-  return other ? { kind: 'blocked', ...other } : { kind: 'next', member: next }
+  return blocker ? { kind: 'blocked', ...blocker } : { kind: 'next', member: next }
 }
 
 export const MEMBER_RULES: RolloutRules = { ...DEFAULT_RULES, nextMember: nextChange }

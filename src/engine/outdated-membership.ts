@@ -1,4 +1,4 @@
-import { canLoseMembers, OUTDATED_LIST_STEP } from '../cluster/status/raft-members.js'
+import { hasStaleRaftBug, OUTDATED_LIST_STEP } from '../cluster/status/raft-members.js'
 import { RolloutFailure, rolloutFailure } from './rollout-failure.js'
 import { findMember, restartsMembers } from './view.js'
 import { observe, type EngineState } from './state.js'
@@ -49,7 +49,7 @@ const describeOutdatedMembership = async (
     const { view } = await observe(engine, [])
     const version = findMember(view, member)?.status?.version
     // Unaffected versions are not queried, because that would discard the cached observation.
-    if (!canLoseMembers(version ?? '') || view.listed === undefined) return undefined
+    if (!hasStaleRaftBug(version ?? '') || view.listed === undefined) return undefined
     return await driver.compareMembership?.(member, version!, view.listed)
   } catch {
     // The next gate reports a member that does not respond.

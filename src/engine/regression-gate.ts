@@ -1,6 +1,6 @@
-// The gate that stops a rolling operation at the first member that is less healthy after its restart than
-// before. The baseline stays in a marker file on that host until the member passes. Otherwise each rerun
-// would accept the damage as the normal state, and repeat it on one more host.
+// Stops a rolling operation at the first member that is less healthy after its restart than before. The
+// member's health before the restart is its baseline, which stays in a marker file on its host until the
+// member passes. Otherwise each rerun would accept the damage as normal, and repeat it on one more host.
 
 import { shell } from '../advised-command.js'
 import { groupBy } from '../cluster/group-by.js'
@@ -69,9 +69,9 @@ export const recordBaseline = async (
 export const rollBackIfRegressed = async (engine: EngineState, pending: PendingChange): Promise<void> => {
   const { healthWatch: watch, driver, policy } = engine
   if (!watch) return
-  const isOwn = concernsMember(watch.member)
+  const isAboutMember = concernsMember(watch.member)
   const until = Math.min(driver.now() + policy.timeoutMs, pending.armedUntil - RESERVE_MS)
-  const regressions = await waitForBaseline(engine, watch, isOwn, until)
+  const regressions = await waitForBaseline(engine, watch, isAboutMember, until)
   // A member without data files would not survive a rollback's restart. The run stops at the end of its turn.
   if (regressions.length === 0 || regressions.some(({ kind }) => kind === 'data-missing')) return
   await persistBaseline(engine, watch)
@@ -79,7 +79,7 @@ export const rollBackIfRegressed = async (engine: EngineState, pending: PendingC
   const failure = await rollBackAndExplain(engine, pending, { what, why })
   if (engine.signal.aborted || failure.result.reverted === undefined)
     throw failure.withFacts({ kinds, next, nextRun })
-  if (remainingRegressions(regressions, await compareHealthNow(engine, watch), isOwn).length > 0)
+  if (remainingRegressions(regressions, await compareHealthNow(engine, watch), isAboutMember).length > 0)
     throw failure.withFacts({ kinds, next, nextRun, why: `${why}; the rollback did not fix that` })
   await dropBaseline(engine, watch.member)
   throw failure.withFacts({
@@ -134,8 +134,10 @@ export const requireNoEarlierRegression = async (
   for (const [member, baseline] of engine.savedBaselines) {
     if (member === next) continue
     const watch = { member, baseline, unchecked: [] }
-    const isOwn = concernsMember(member)
-    const isRelevant = unfinished.includes(member) ? exceptPortIfHookFollows(engine, isOwn) : isOwn
+    const isAboutMember = concernsMember(member)
+    const isRelevant = unfinished.includes(member)
+      ? exceptPortIfHookFollows(engine, isAboutMember)
+      : isAboutMember
     const regressions = await waitForBaseline(engine, watch, isRelevant)
     if (regressions.length > 0) {
       const what = `${member} still has a problem that began when an earlier run restarted it`
@@ -221,6 +223,7 @@ const compareHealthNow = async (engine: EngineState, watch: HealthWatch): Promis
   }
 }
 
+/** Accepts the member's health or, if its client port is closed, compares again after `after-member`. */
 const acceptOrDefer = async (engine: EngineState, watch: HealthWatch): Promise<void> => {
   if (!watch.closedPort) return acceptHealth(engine, watch)
   // The hook may fail, or the run may be killed during it.

@@ -34,10 +34,11 @@ import {
 } from './state.js'
 
 /**
- * Chooses the next member to get a new certificate. Members whose certificate the others reject come first,
- * because they are down already. Next is the only unhealthy member, if there is one, then members that the
- * plan saw down, followers in the order of `hosts`, and the leader. All but the first group are blocked while
- * another voter is unhealthy.
+ * Chooses the next member to get a new certificate, in this order:
+ * 1. Members that are cut off (their peers reject their certificate), because they are down already.
+ * 2. The only unhealthy member. From here on, any other unhealthy voter blocks the renewal.
+ * 3. Members that the plan saw down.
+ * 4. Followers in the order of `hosts`, and then the leader.
  */
 const nextRenewal = (
   view: ClusterView,
@@ -49,12 +50,12 @@ const nextRenewal = (
   if (waiting.length === 0) return { kind: 'finished' }
   const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && !isHostUnreachable(view, name))
   if (cutOff) return { kind: 'next', member: cutOff.name }
-  const other = unhealthy.find(
+  const blocker = unhealthy.find(
     ({ member }) => unhealthy.length > 1 || !waiting.some(({ name }) => name === member),
   )
-  if (other) return { kind: 'blocked', ...other }
-  const repair = waiting.find(({ name }) => name === unhealthy[0]?.member)
-  if (repair) return { kind: 'next', member: repair.name }
+  if (blocker) return { kind: 'blocked', ...blocker }
+  const toRepair = waiting.find(({ name }) => name === unhealthy[0]?.member)
+  if (toRepair) return { kind: 'next', member: toRepair.name }
   const leader = findLeader(view)?.name
   const next =
     waiting.find(({ wasDown }) => wasDown) ?? waiting.find(({ name }) => name !== leader) ?? waiting[0]!
@@ -90,7 +91,7 @@ const renewMember = async (engine: EngineState, turn: Turn, verify: VerifyCertif
   }
   if (engine.cancelledAt !== undefined) {
     const what = `${describeAbort(engine.signal)} before it was confirmed`
-    throw await rollBackAndExplain(engine, pending, { what, started: false })
+    throw await rollBackAndExplain(engine, pending, { what, wasRestarted: false })
   }
   await verifyOrRollBack(engine, turn, pending, verify)
   if (!wasCutOff(engine, member)) await soakOrRollBack(engine, turn, pending, view)
@@ -139,7 +140,7 @@ const verifyOrRollBack = async (
       ? 'its new certificate could not be checked'
       : 'its new certificate is rejected',
     why: errorClause(failed.error),
-    started: false,
+    wasRestarted: false,
   })
 }
 
@@ -167,6 +168,7 @@ const verifyWithRetries = async (
     .filter(
       (name) => name !== member && (engine.changed.includes(name) || !isUnfitAsPeer(engine, unhealthy, name)),
     )
+  // The cluster ID is empty if there was no quorum, and the client port then serves nothing.
   return retry(engine, () => verify(member, { peers, serves: task.clusterId !== '' }), {
     shouldStop: () => engine.cancelledAt !== undefined || driver.now() + policy.pollMs > until,
     wake: engine.signal,
@@ -176,9 +178,7 @@ const verifyWithRetries = async (
   )
 }
 
-/**
- * A member cannot verify another member's certificate if it is unhealthy or its own certificate is rejected.
- */
+/** A member cannot verify another's certificate if it is unhealthy, or if its peers reject it. */
 const isUnfitAsPeer = (engine: EngineState, unhealthy: readonly string[], name: string): boolean =>
   wasCutOff(engine, name) || unhealthy.includes(name)
 
@@ -193,8 +193,9 @@ const soakOrRollBack = async (
   before: ClusterView,
 ): Promise<void> => {
   const { driver, policy } = engine
-  const seen = findMember(before, member)
-  const process = seen && seen.mainPid !== 0 ? { pid: seen.mainPid, restarts: seen.restarts } : undefined
+  const current = findMember(before, member)
+  const process =
+    current && current.mainPid !== 0 ? { pid: current.mainPid, restarts: current.restarts } : undefined
   enterPhase(engine, member, 'soak')
   const checkItself = steadyMemberCheck(engine, { ...memberRequirements(engine, member), process }, unhealthy)
   const checkOthers = clusterCheckExcept(engine, [member, ...unhealthy])
@@ -213,8 +214,8 @@ const soakOrRollBack = async (
       ? `${describeAbort(engine.signal)} before it was confirmed`
       : `${member} did not stay healthy with its new certificate`,
     ...(cancelled ? {} : { why: describeRefusal(verdict, member), blamedMember: verdict.member }),
-    seen: view,
-    started: false,
+    view,
+    wasRestarted: false,
   })
 }
 
@@ -234,10 +235,8 @@ export const RENEW_RULES: RolloutRules = {
 }
 
 /**
- * Returns the engine that resolves an earlier run's unconfirmed changes, then replaces certificates one
- * member at a time, without restarts. Each is confirmed or rolled back after `verify` has tried it on new
- * connections. Rejected certificates come first and need no healthy cluster. Needs `RENEW_RULES`; throws
- * RolloutFailure.
+ * Returns the procedure that replaces certificates one member at a time, without restarts. It first resolves
+ * an earlier run's unconfirmed changes. Needs `RENEW_RULES`; throws RolloutFailure.
  */
 export const createRenewalEngine = (verify: VerifyCertificate) =>
   defineEngine<RolloutResult>(async (engine) => {
@@ -272,10 +271,12 @@ const verifyAfterRenewal = async (engine: EngineState): Promise<void> => {
  * Checks the health of the whole cluster after a renewal. If a rejected certificate was replaced, checks only
  * the renewed members: later stages handle the others.
  */
-const checkRenewed = (engine: EngineState, view: ClusterView, index: string | undefined): Verdict => {
+const checkRenewed = (engine: EngineState, view: ClusterView, leaderIndex: string | undefined): Verdict => {
   const { task, rules } = engine
-  const repaired = task.members.some(({ name, cutOff }) => cutOff === true && engine.changed.includes(name))
-  if (!repaired) return clusterCheckExcept(engine, [])(view, index)
+  const hasRepaired = task.members.some(
+    ({ name, cutOff }) => cutOff === true && engine.changed.includes(name),
+  )
+  if (!hasRepaired) return clusterCheckExcept(engine, [])(view, leaderIndex)
   for (const name of engine.changed) {
     const clusterId = task.clusterId || (findMember(view, name)?.status?.clusterId ?? '')
     const verdict = rules.checkMember(view, { ...memberRequirements(engine, name), clusterId })

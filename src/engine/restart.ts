@@ -1,4 +1,5 @@
-/** Restarts members, or reboots their hosts. No file changes, so there is nothing to roll back. */
+// Restarts members, or reboots their hosts, one at a time. One member's part is called its turn. No file
+// changes, so there is nothing to roll back. In a failure, `shown: true` leaves out the member's journal.
 import { REBOOTED_ENTRY, RESTARTED_ENTRY } from '../cluster/roll/history.js'
 import { errorClause, Failure } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
@@ -35,18 +36,18 @@ import {
   successResult,
 } from './state.js'
 
-/** What these engines need beyond `ClusterDriver`. Every call may throw Failure. */
-export interface RestartHosts {
+/** The operations on hosts that a restart needs beyond `ClusterDriver`. Every call may throw Failure. */
+export interface RestartDriver {
   /** Checks after `before-member` whether the member still needs its restart. Throws if that is unsafe. */
   isDue(member: string): Promise<boolean>
   /** Records on the host that the turn has begun, so that a later run can tell how far it got. */
-  openTurn(member: string): Promise<void>
+  markBegun(member: string): Promise<void>
   /** Restarts a member that does not answer, and kills its process if that does not stop soon. */
   restartFrozen(member: string): Promise<void>
   /** Reboots the host, and waits until it is back and locked again, or `wake` is aborted. */
   reboot(member: string, wake: AbortSignal): Promise<void>
   /** Records that the turn is over. If services that ran before a reboot are down, reports that instead. */
-  closeTurn(member: string): Promise<{ readonly why: string; readonly next: string } | undefined>
+  markEnded(member: string): Promise<{ readonly why: string; readonly next: string } | undefined>
 }
 
 /** The rules of a rolling restart, except that no member is repaired: any unhealthy member blocks. */
@@ -59,16 +60,17 @@ export const RESTART_RULES: RolloutRules = { ...DEFAULT_RULES, nextMember: DEFRA
 export const rulesForFrozenMembers = (frozen: readonly string[]): RolloutRules => ({
   ...RESTART_RULES,
   nextMember: (view, task, done, unhealthy) => {
-    const others = unhealthy.filter(
+    const blockers = unhealthy.filter(
       ({ member }) => !frozen.includes(member) || done.includes(member) || findMember(view, member)?.status,
     )
-    return unhealthy[0] && others.length === 0
+    return unhealthy[0] && blockers.length === 0
       ? { kind: 'next', member: unhealthy[0].member }
-      : RESTART_RULES.nextMember(view, task, done, others)
+      : RESTART_RULES.nextMember(view, task, done, blockers)
   },
 })
 
-const callOrStop = async <T>(engine: EngineState, stop: StopReason, call: () => Promise<T>): Promise<T> => {
+/** Runs `call`. If it throws, ends the rollout with a RolloutFailure that has the message in `stop`. */
+const callOrFail = async <T>(engine: EngineState, stop: StopReason, call: () => Promise<T>): Promise<T> => {
   engine.cachedView = undefined
   try {
     return await call()
@@ -82,18 +84,18 @@ const callOrStop = async <T>(engine: EngineState, stop: StopReason, call: () => 
 }
 
 const restartOrReboot =
-  (hosts: RestartHosts): MemberChange =>
+  (hosts: RestartDriver): MemberChange =>
   async (engine, { member, unhealthy }, before) => {
     const { driver, task, signal } = engine
-    const { done } = wordingFor(task)
-    await callOrStop(engine, { what: `${member} was not ${done}`, member, skipJournal: true }, () =>
-      hosts.openTurn(member),
+    const { pastTense } = wordingFor(task)
+    await callOrFail(engine, { what: `${member} was not ${pastTense}`, member, skipJournal: true }, () =>
+      hosts.markBegun(member),
     )
     const view = await checkBeforeOutage(engine, member, before, unhealthy)
     const isReboot = task.act === 'reboot'
     const what = isReboot ? 'the reboot of its host is not complete' : `${member} could not be restarted`
     enterPhase(engine, member, isReboot ? 'reboot' : 'restart')
-    await callOrStop(engine, { what, member, wasTouched: true, skipJournal: isReboot }, () =>
+    await callOrFail(engine, { what, member, wasTouched: true, skipJournal: isReboot }, () =>
       isReboot
         ? hosts.reboot(member, signal).finally(() => driver.noteRestart(member))
         : unhealthy.includes(member)
@@ -116,22 +118,22 @@ const requireHealthyAgain = async (engine: EngineState, member: string, oldPid?:
   const checkSteady = steadyMemberCheck(engine, { ...memberRequirements(engine, member), oldPid })
   const check = (view: ClusterView, index: string | undefined): Verdict => {
     const verdict = checkSteady(view, index)
-    // At a boot, etcd may exit until the host has its address, and systemd then tries again.
+    // At a boot, etcd may exit until the host has its address. systemd tries again, so the wait goes on.
     const isRetried = task.act === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart')
     return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict
   }
   const { verdict, view, cancelled } = await soakMember(engine, member, { check })
-  const stop = { member, wasTouched: true, skipJournal: true, cancelled }
+  const facts = { member, wasTouched: true, skipJournal: true, cancelled }
   if (cancelled)
     throw rolloutFailure(engine, {
-      ...stop,
+      ...facts,
       what: `${describeAbort(engine.signal)} before it was seen to be healthy again`,
     })
   if (verdict.ok) return
-  const late = verdict.final ? '' : ` within ${formatDuration(policy.timeoutMs)} (health-timeout)`
+  const timeLimit = verdict.final ? '' : ` within ${formatDuration(policy.timeoutMs)} (health-timeout)`
   throw rolloutFailure(engine, {
-    ...stop,
-    what: `${member} did not become healthy after its ${wordingFor(task).noun}${late}`,
+    ...facts,
+    what: `${member} did not become healthy after its ${wordingFor(task).noun}${timeLimit}`,
     why: await whyUnhealthy(engine, member, verdict.reason, view),
     state: 'this run changed none of its files, so it has nothing to roll back',
     next: 'check its journal; if its settings were edited, correct them on every host, and restart its service there; once it is healthy, run again',
@@ -140,20 +142,20 @@ const requireHealthyAgain = async (engine: EngineState, member: string, oldPid?:
 }
 
 /**
- * Records the end of the turn. A unit that ran before and is down now stops the run, because the same would
- * happen on the next host.
+ * Marks the restart as ended on the host, once the services that ran before are back. A service that stays
+ * down fails the run, because the same would happen on the next host.
  */
-export const closeRestartTurn = async (
+export const requireServicesBack = async (
   engine: EngineState,
-  hosts: RestartHosts,
+  hosts: RestartDriver,
   member: string,
 ): Promise<void> => {
   enterPhase(engine, member, 'other services')
-  const stop = { what: 'its progress marker could not be written', member, skipJournal: true }
-  const down = await callOrStop(engine, stop, () => hosts.closeTurn(member))
+  const facts = { what: 'its progress marker could not be written', member, skipJournal: true }
+  const down = await callOrFail(engine, facts, () => hosts.markEnded(member))
   if (down === undefined) return
   throw rolloutFailure(engine, {
-    ...stop,
+    ...facts,
     what: 'services that ran before the reboot are still down',
     why: down.why,
     ...thenRunAgain(down),
@@ -166,20 +168,21 @@ export const closeRestartTurn = async (
  * never while they lead, and the leader last. Needs `RESTART_RULES`. The result also lists the members that
  * no longer needed a restart after `before-member`. The engine throws RolloutFailure.
  */
-export const restartEngine = (hosts: RestartHosts): Engine<RolloutResult> =>
+export const restartEngine = (hosts: RestartDriver): Engine<RolloutResult> =>
   defineEngine(async (engine) => {
-    const { noun, done } = wordingFor(engine.task)
+    const { noun, pastTense } = wordingFor(engine.task)
     refuseDowntime(engine)
     await oneByOneWithSameData(engine, `before the first ${noun}`, async (turn) => {
       const { member } = turn
       await beginTurn(engine, member)
-      const stop = { what: `${member} was not ${done} after before-member`, member, skipJournal: true }
-      if (await callOrStop(engine, stop, () => hosts.isDue(member)))
+      const facts = { what: `${member} was not ${pastTense} after before-member`, member, skipJournal: true }
+      if (await callOrFail(engine, facts, () => hosts.isDue(member)))
         await changeBetweenGates(engine, turn, restartOrReboot(hosts))
       else engine.changed.push(member)
       await finishTurn(engine, member)
-      await closeRestartTurn(engine, hosts, member)
+      await requireServicesBack(engine, hosts, member)
     })
+    // `false`: no soak, because each member has had one.
     await waitForCluster(engine, [], 'all members are done, but the cluster is not healthy', false)
     await requireSameData(engine, `after the last ${noun}`)
     return successResult(engine)

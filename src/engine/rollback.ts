@@ -86,9 +86,9 @@ export interface RollbackReason {
   readonly blamedMember?: string | undefined
   readonly cause?: unknown
   /** The last observation. */
-  readonly seen?: ClusterView | undefined
+  readonly view?: ClusterView | undefined
   /** True (the default) if this run may have restarted the member for its health check. */
-  readonly started?: boolean
+  readonly wasRestarted?: boolean
 }
 
 /**
@@ -99,15 +99,15 @@ export interface RollbackReason {
 export const rollBackAndExplain = async (
   engine: EngineState,
   pending: PendingChange,
-  { what, why: reason, blamedMember, cause, seen, started = true }: RollbackReason,
+  { what, why: reason, blamedMember, cause, view, wasRestarted = true }: RollbackReason,
 ): Promise<RolloutFailure> => {
   const { member } = pending
   endPhase(engine, false)
   const cancelled = engine.cancelledAt !== undefined
-  const isUnreachable = seen !== undefined && isHostUnreachable(seen, member)
+  const isUnreachable = view !== undefined && isHostUnreachable(view, member)
   // A cancelled run has no time to read the journal, and before the restart there is nothing new in it.
-  const skipJournal = started && !cancelled && !isUnreachable && reason !== undefined
-  const why = skipJournal ? await whyUnhealthy(engine, member, reason, seen) : reason
+  const skipJournal = wasRestarted && !cancelled && !isUnreachable && reason !== undefined
+  const why = skipJournal ? await whyUnhealthy(engine, member, reason, view) : reason
   const stop = {
     what,
     why,
@@ -118,15 +118,15 @@ export const rollBackAndExplain = async (
     skipJournal,
     cancelled: cancelled && reason === undefined,
   }
-  if (isPastPointOfNoReturn(engine, pending, seen)) {
+  if (isPastPointOfNoReturn(engine, pending, view)) {
     const kept = (await sendConfirmation(engine, pending)) === 'confirmed'
     return rolloutFailure(engine, {
       ...stop,
-      state: `it was not rolled back because the cluster has moved to ${seen?.clusterVersion} and rejects the previous version${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
+      state: `it was not rolled back because the cluster has moved to ${view?.clusterVersion} and rejects the previous version${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
     })
   }
   // Once the timer is armed, a rollback restarts any new process, whether this run or systemd started it.
-  const mayRestart = started || pending.pid !== undefined
+  const mayRestart = wasRestarted || pending.pid !== undefined
   const obstacle = mayRestart ? await findRollbackObstacle(engine, pending) : undefined
   if (obstacle?.isUnreachable)
     return rolloutFailure(engine, {
@@ -204,10 +204,10 @@ export const awaitAndDescribeRollback = async (
 ): Promise<string> => {
   const { driver, policy, task, ids } = engine
   const required = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version }
-  const steady = engine.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {}
+  const soak = engine.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {}
   const { verdict, view } = await waitFor(engine, steadyMemberCheck(engine, required), {
     until: driver.now() + policy.timeoutMs + policy.soakMs,
-    ...steady,
+    ...soak,
     queryHosts: [member],
     onCancel: 'shorten',
   })
@@ -234,21 +234,21 @@ const tryRollBack = (engine: EngineState, member: string): Promise<string | unde
 const isPastPointOfNoReturn = (
   engine: EngineState,
   { member, version }: PendingChange,
-  seen: ClusterView | undefined,
+  view: ClusterView | undefined,
 ): boolean => {
   if (!engine.task.minorUpgrade || version === undefined) return false
   const targetMinor = minorOf(targetVersion(engine, member))
-  return minorOf(version) !== targetMinor && minorOf(seen?.clusterVersion ?? '') === targetMinor
+  return minorOf(version) !== targetMinor && minorOf(view?.clusterVersion ?? '') === targetMinor
 }
 
 const STILL_UNCONFIRMED = 'an earlier run left it unconfirmed, and this run could not confirm it either'
 
 /**
  * Confirms or rolls back each member that an earlier run left with a rollback timer, which could otherwise
- * fire while another member is down. A member that needs this run's change is rolled back, so that a later
- * rollback restores files that are known to work. An up-to-date member is checked and confirmed, but it is
- * rolled back if its certificate is newer than its process, because open connections do not verify that
- * certificate.
+ * fire while another member is down.
+ * - If this run changes the member anyway, it is rolled back: a later rollback then restores working files.
+ * - If its certificate is newer than its process, it is rolled back: open connections do not verify it.
+ * - Otherwise the member is checked and confirmed.
  *
  * Rolling back an up-to-date member makes the plan outdated, so this function then throws RolloutFailure
  * unless `afterwards` is `replan`. It also throws if a host does not respond or a step fails.
@@ -265,8 +265,8 @@ export const resolveUnconfirmedMembers = async (
     const what = 'cannot check whether an earlier run left it unconfirmed'
     throw rolloutFailure(engine, { what, ...refusalFacts(verdict) })
   }
-  for (const seen of view?.members ?? []) {
-    const { name, armed } = seen
+  for (const memberView of view?.members ?? []) {
+    const { name, armed } = memberView
     // The timer may have fired since the task was built. The host reports that when it is disarmed.
     const unconfirmed = engine.task.members.some((member) => member.name === name && member.unconfirmed)
     if (!armed && !unconfirmed) continue
@@ -281,7 +281,7 @@ export const resolveUnconfirmedMembers = async (
       await rollBackWhenSafe(engine, pending)
       continue
     }
-    const outcome = await resolveEarlierChange(engine, pending, seen)
+    const outcome = await resolveEarlierChange(engine, pending, memberView)
     if (outcome === 'confirmed') continue
     const why =
       outcome === 'reverted'
@@ -358,14 +358,14 @@ const soakAndConfirm = async (
   })
   if (waited.cancelled) throw cancelledBefore(engine, `an earlier run's change of ${member} was confirmed`)
   const { verdict, view } = waited
-  const fired = view && !isHostUnreachable(view, member) && findMember(view, member)?.armed === false
-  if (!verdict.ok && fired) {
+  const hasTimerFired = view && !isHostUnreachable(view, member) && findMember(view, member)?.armed === false
+  if (!verdict.ok && hasTimerFired) {
     await rollBackEarlierChange(engine, member)
     return 'reverted'
   }
   if (!verdict.ok) {
     const what = `${member} did not become healthy after an earlier run left it unconfirmed`
-    throw await rollBackAndExplain(engine, pending, { what, why: verdict.reason, seen: view })
+    throw await rollBackAndExplain(engine, pending, { what, why: verdict.reason, view })
   }
   if (engine.task.members.some(({ name, gotPeerTls }) => name === member && gotPeerTls)) {
     const others = view?.members.filter(({ name, status }) => name !== member && status !== undefined) ?? []

@@ -69,7 +69,7 @@ const swapAndRestart: MemberChange = async (engine, turn, view) => {
     phase: 'restart',
     what: `${member} could not be restarted`,
     call: () => engine.driver.restart(member),
-    started: true,
+    wasRestarted: true,
   })
   const required: MemberRequirements = { ...memberRequirements(engine, member), oldPid: pending.pid }
   await gateAndConfirm(engine, turn, pending, required)
@@ -151,7 +151,7 @@ const checkBeforeRestart = async (engine: EngineState, turn: Turn, pending: Pend
   }
   const waited = await waitFor(engine, check, wait)
   const { verdict, view } = waited
-  const notRestarted = { what, started: false }
+  const notRestarted = { what, wasRestarted: false }
   if (waited.cancelled)
     throw await rollBackAndExplain(engine, pending, {
       ...notRestarted,
@@ -208,9 +208,9 @@ const gateAndConfirm = async (
   // Once the last member of a minor upgrade serves, the cluster may reject the old version. That member is
   // confirmed first and soaked afterwards.
   const isLast = task.minorUpgrade && remainingMembers(engine).length === 1
-  const steady = isLast ? {} : { steadyMs: policy.soakMs }
+  const soak = isLast ? {} : { steadyMs: policy.soakMs }
   const common = { queryHosts: [member], onCancel: 'finish', onPass } as const
-  const waited = await waitFor(engine, check, { ...common, until, ...steady })
+  const waited = await waitFor(engine, check, { ...common, until, ...soak })
   if (!waited.verdict.ok)
     throw await rollBackAndExplain(engine, pending, rollbackReason(engine, member, waited))
   await requirePeersWithTls(engine, turn, pending)
@@ -258,16 +258,21 @@ const requirePeersWithTls = async (
   if (!moves || !isPlainUrl(moves.from) || isPlainUrl(moves.to)) return
   const others = members.filter(({ name }) => name !== turn.member && !turn.unhealthy.includes(name)).length
   const call = () => requireConnectedPeers(engine, turn.member, others, pending.armedUntil - RESERVE_MS)
-  await stepOrRollBack(engine, pending, { phase: 'prove', what: PEERS_CANNOT_CONNECT, call, started: true })
+  await stepOrRollBack(engine, pending, {
+    phase: 'prove',
+    what: PEERS_CANNOT_CONNECT,
+    call,
+    wasRestarted: true,
+  })
 }
 
 const rollbackReason = ({ policy, signal }: EngineState, member: string, waited: WaitResult) => {
   const { verdict, cancelled, view } = waited
-  if (cancelled) return { what: `${describeAbort(signal)} before it was confirmed`, seen: view }
+  if (cancelled) return { what: `${describeAbort(signal)} before it was confirmed`, view }
   const why = verdict.ok ? '' : verdict.reason
-  const late =
+  const timeLimit =
     !verdict.ok && verdict.final ? '' : ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`
-  return { what: `${member} did not become healthy after its restart${late}`, why, seen: view }
+  return { what: `${member} did not become healthy after its restart${timeLimit}`, why, view }
 }
 
 /**
@@ -316,6 +321,7 @@ const checkBeforeLastMember = async (engine: EngineState, unhealthy: readonly st
 }
 
 const verifyAfterRestarts = async (engine: EngineState): Promise<void> => {
+  // `false`: no soak, because each member has had one.
   await waitForCluster(engine, [], 'all members were updated, but the cluster is not healthy', false)
   await requireSameData(engine, 'after the rolling restart')
 }

@@ -22,7 +22,7 @@ import { remainingMembers, type EngineState } from './state.js'
 /** The phrases that messages use for one kind of change. */
 export interface RolloutWording {
   /** Completes "after etcd-1 was ...". */
-  readonly done: string
+  readonly pastTense: string
   /** Precedes the list of finished members. */
   readonly finished: string
   readonly none: string
@@ -38,7 +38,7 @@ export interface RolloutWording {
 }
 
 const UPDATE_WORDING: RolloutWording = {
-  done: 'updated',
+  pastTense: 'updated',
   finished: 'updated and confirmed',
   none: 'no member was updated',
   began: 'the rolling restart began',
@@ -50,7 +50,7 @@ const UPDATE_WORDING: RolloutWording = {
 
 const RENEWAL_WORDING: RolloutWording = {
   ...UPDATE_WORDING,
-  done: 'renewed',
+  pastTense: 'renewed',
   finished: 'renewed and confirmed',
   none: 'no certificate was replaced',
   began: 'the first certificate was replaced',
@@ -60,14 +60,14 @@ const RENEWAL_WORDING: RolloutWording = {
 
 const RESTART_WORDING: RolloutWording = {
   ...UPDATE_WORDING,
-  done: 'restarted',
+  pastTense: 'restarted',
   finished: 'done and healthy',
   none: 'this run has finished no member',
 }
 
 const REBOOT_WORDING: RolloutWording = {
   ...RESTART_WORDING,
-  done: 'rebooted',
+  pastTense: 'rebooted',
   began: 'the first host was rebooted',
   cannot: 'no host can be rebooted',
   blocked: 'no host may be rebooted while a member is unhealthy',
@@ -76,7 +76,7 @@ const REBOOT_WORDING: RolloutWording = {
 }
 
 const DEFRAGMENT_WORDING: RolloutWording = {
-  done: 'defragmented',
+  pastTense: 'defragmented',
   finished: 'defragmented and healthy',
   none: 'no member was defragmented',
   began: 'the first member was defragmented',
@@ -87,7 +87,7 @@ const DEFRAGMENT_WORDING: RolloutWording = {
 }
 
 const JOIN_WORDING: RolloutWording = {
-  done: 'added',
+  pastTense: 'added',
   finished: 'added as voters',
   none: 'no member was added',
   began: 'a member was added',
@@ -98,7 +98,7 @@ const JOIN_WORDING: RolloutWording = {
 }
 
 const REMOVE_WORDING: RolloutWording = {
-  done: 'removed',
+  pastTense: 'removed',
   finished: 'removed',
   none: 'no member was removed',
   began: 'a member was removed',
@@ -109,7 +109,7 @@ const REMOVE_WORDING: RolloutWording = {
 }
 
 const MOVE_WORDING: RolloutWording = {
-  done: 'moved',
+  pastTense: 'moved',
   finished: 'moved',
   none: 'no member was moved',
   began: 'a member was moved',
@@ -163,7 +163,7 @@ export interface StopReason extends Omit<NextStep, 'next'> {
   readonly wasTouched?: boolean
   /** Another member that an earlier run left unconfirmed, and that still is. */
   readonly unsettled?: string
-  /** True if the member's journal is in the log already. */
+  /** True to leave out the member's journal, because it is in the log already or would explain nothing. */
   readonly skipJournal?: boolean
   /** True if `member` was rolled back. */
   readonly reverted?: boolean
@@ -185,15 +185,17 @@ export const rolloutFailure = (engine: EngineState, stop: StopReason): RolloutFa
   )
   const names = (unconfirmed: boolean): readonly string[] =>
     remaining.filter((member) => (member.unconfirmed ?? false) === unconfirmed).map(({ name }) => name)
-  // An unconfirmed member does not count as untouched: its host may have rolled back it by now.
-  const [unsettled, untouched] = [names(true), names(false)]
+  // An unconfirmed member does not count as untouched: its host may have rolled it back by now.
+  const [leftUnconfirmed, untouched] = [names(true), names(false)]
   const states = [
     state,
     engine.changed.length > 0 ? `${wording.finished}: ${engine.changed.join(', ')}` : wording.none,
     engine.rolledBackUnconfirmed.length > 0
       ? `rolled back because an earlier run left it unconfirmed: ${engine.rolledBackUnconfirmed.join(', ')}`
       : undefined,
-    unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
+    leftUnconfirmed.length > 0
+      ? `still unconfirmed from an earlier run: ${leftUnconfirmed.join(', ')}`
+      : undefined,
     untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
     ...[...engine.driver.turns.unfinished.values()].map(describeUnfinishedTurn),
   ].filter((clause) => clause !== undefined)

@@ -46,9 +46,8 @@ export const describeUnhealthy = (unhealthy: readonly Unhealthy[]): string =>
  * Chooses the next member to restart: an unhealthy one first, then followers whose restart repairs a
  * connection, then the other followers in the order of `hosts`, and the leader last.
  *
- * No member is chosen while another voter is unhealthy. The exception is a member that is down anyway,
- * because restarting it costs no vote. `done` lists the finished members, and `unhealthy` all unhealthy
- * voters.
+ * An unhealthy voter blocks all other members. A member that is down can still be chosen, because restarting
+ * it costs no vote. `done` lists the finished members, and `unhealthy` all unhealthy voters.
  */
 export const nextMember = (
   view: ClusterView,
@@ -284,9 +283,9 @@ export const markConfirmedInCache = (engine: EngineState, member: string): void 
 }
 
 const coversHosts = (
-  { queryHosts: seen }: ViewWithIndex,
+  { queryHosts: queried }: ViewWithIndex,
   queryHosts: readonly string[] | undefined,
-): boolean => seen === undefined || (queryHosts?.every((name) => seen.includes(name)) ?? false)
+): boolean => queried === undefined || (queryHosts?.every((name) => queried.includes(name)) ?? false)
 
 /** Returns the members that need no more work: changed by this run, or up to date already. */
 export const doneMembers = ({ task, changed }: EngineState): readonly string[] =>
@@ -342,10 +341,10 @@ export const preChangeCheck = (engine: EngineState, member: string, unhealthy: r
 }
 
 /**
- * Returns a health check of one member and its peer connections, for repeated use. The check also fails if
- * etcd's process differs from `required.process`, which defaults to the first process that passed. For a
- * member in `unhealthy`, it ignores `required.process` and the connections: that member may need a restart,
- * and a rollback would only make it unhealthy again.
+ * Returns a check, for repeated use, that a member stays healthy, connected to its peers, and in the same
+ * process: `required.process`, or else the first process that passed. A member in `unhealthy` is being
+ * repaired, so its connections and `required.process` are ignored: it may need a restart, and a rollback
+ * would only make it unhealthy again.
  */
 export const steadyMemberCheck = (
   engine: EngineState,
@@ -355,9 +354,9 @@ export const steadyMemberCheck = (
   let process = unhealthy.includes(required.name) ? undefined : required.process
   return (view: ClusterView, index: string | undefined): Verdict => {
     const verdict = engine.rules.checkMember(view, { ...required, process, index })
-    const seen = findMember(view, required.name)
-    if (!verdict.ok || !seen) return verdict
-    process ??= { pid: seen.mainPid, restarts: seen.restarts }
+    const current = findMember(view, required.name)
+    if (!verdict.ok || !current) return verdict
+    process ??= { pid: current.mainPid, restarts: current.restarts }
     return unhealthy.includes(required.name) ? verdict : checkMemberLinks(engine, required.name, view)
   }
 }

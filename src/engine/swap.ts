@@ -74,13 +74,13 @@ export const armAndSwap = async (
   return pending
 }
 
-interface Step<T> {
+interface HostCall<T> {
   readonly phase: RolloutPhase
   /** The message if the call fails. */
   readonly what: string
   readonly call: () => Promise<T>
-  /** See `RollbackReason.started`; default false. */
-  readonly started?: boolean
+  /** See `RollbackReason.wasRestarted`; default false. */
+  readonly wasRestarted?: boolean
 }
 
 /**
@@ -90,7 +90,7 @@ interface Step<T> {
 export const stepOrRollBack = async <T>(
   engine: EngineState,
   pending: PendingChange,
-  { phase, what, call, started = false }: Step<T>,
+  { phase, what, call, wasRestarted = false }: HostCall<T>,
 ): Promise<T> => {
   enterPhase(engine, pending.member, phase)
   try {
@@ -100,7 +100,7 @@ export const stepOrRollBack = async <T>(
       what,
       why: swapWording(engine).why(cause),
       cause,
-      started,
+      wasRestarted,
     })
   }
 }

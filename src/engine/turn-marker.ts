@@ -1,6 +1,6 @@
-// The installed files show whether a member was changed, but not whether its soak and its `after-member` have
-// followed. A marker file records that for the next run. With `after-member`, the marker exists for the whole
-// turn. Without it, the marker is written only when a soak would otherwise be lost.
+// Records a member's turn (its part of a rollout) in a marker file, so that the next run can finish it. The
+// installed files do not show whether the soak and `after-member` have followed the change. With that hook,
+// the marker exists for the whole turn. Without it, the marker is written only if a soak would be lost.
 
 import { type UnfinishedTurn, waitsForHook } from '../cluster/roll/turn.js'
 import { errorClause } from '../failure.js'

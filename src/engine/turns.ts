@@ -103,10 +103,10 @@ export const moveLeadershipIfOutdated = async (engine: EngineState, view: Cluste
 }
 
 /**
- * Returns the serving voters that could take over leadership from `member`, best first: finished members,
- * then waiting ones, then leaving ones, each group by highest applied index. Except during an upgrade, voters
- * on the oldest version come first in their group, because a staged upgrade is still testing the newer
- * version. Voters with an outdated raft membership are left out.
+ * Returns the serving voters that could take over leadership from `member`, best first. Finished members come
+ * first, then waiting ones, then leaving ones. Within a group, the highest applied index wins. Outside an
+ * upgrade, the oldest version takes precedence over the index, because a paused upgrade is still testing the
+ * newer version. Voters with an outdated raft membership are left out.
  */
 const rankSuccessors = (engine: EngineState, member: string, view: ClusterView): Successor[] => {
   const done = doneMembers(engine)
@@ -136,16 +136,16 @@ const rankSuccessors = (engine: EngineState, member: string, view: ClusterView):
  * is final if all still report `member`, so that the transfer is retried at once.
  */
 const checkNewLeader = ({ members }: ClusterView, member: string): Verdict => {
-  const answered = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []))
-  const leaders = new Set(answered.map(({ leader }) => leader))
+  const statuses = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []))
+  const leaders = new Set(statuses.map(({ leader }) => leader))
   const oldLeaderId = members.find(({ name }) => name === member)?.status?.memberId
-  const waiting: Verdict = {
+  const refusal: Verdict = {
     ok: false,
     reason: 'the members do not agree on a new leader',
     member,
     final: leaders.size === 1 && oldLeaderId !== undefined && leaders.has(oldLeaderId),
   }
-  return leaders.size === 1 && answered.length >= 2 && !waiting.final ? PASSED : waiting
+  return leaders.size === 1 && statuses.length >= 2 && !refusal.final ? PASSED : refusal
 }
 
 /**
@@ -201,10 +201,10 @@ export const oneByOne = async (
     const turn = await chooseNext(engine)
     if (!turn) return
     // The plan postpones an earlier run's unfinished turns until now if a member had to be repaired first.
-    const earlier =
+    const unfinished =
       turn.unhealthy.length === 0 && engine.task.act !== 'renew' ? earlierTurnsToFinish(engine) : []
-    if (earlier.length > 0) {
-      await finishEarlierTurns(engine, earlier)
+    if (unfinished.length > 0) {
+      await finishEarlierTurns(engine, unfinished)
       continue
     }
     requireNoCrash(engine, turn)
@@ -335,7 +335,7 @@ const gateAfter = async (engine: EngineState, { member, unhealthy }: Turn): Prom
   if (waited.cancelled) throw cancelledBefore(engine, 'the next member was touched')
   const itself = engine.task.act === 'remove' ? '' : ` (${member} itself is healthy)`
   throw rolloutFailure(engine, {
-    what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).done}${itself}`,
+    what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).pastTense}${itself}`,
     ...refusalFacts(waited.verdict),
   })
 }

@@ -55,15 +55,15 @@ const findSlowMember = (
   { member }: Refusal,
 ): string | undefined => {
   if (member === undefined) return undefined
-  const own = checkMember(view, { name: member, clusterId: '', memberId: undefined, index })
-  return !own.ok && (own.condition === 'ready' || own.condition === 'caught up') ? member : undefined
+  const health = checkMember(view, { name: member, clusterId: '', memberId: undefined, index })
+  return !health.ok && (health.condition === 'ready' || health.condition === 'caught up') ? member : undefined
 }
 
 /** Returns the member that a refusal blames, if its service is still in its first attempt to start. */
 const findStartingMember = (view: ClusterView | undefined, verdict: Verdict): string | undefined => {
-  const seen = view?.members.find(({ name }) => !verdict.ok && name === verdict.member)
-  const hasExited = seen?.restarts !== 0 || seen.subState.startsWith('auto-restart')
-  return seen?.activeState === 'activating' && !hasExited ? seen.name : undefined
+  const member = view?.members.find(({ name }) => !verdict.ok && name === verdict.member)
+  const hasExited = member?.restarts !== 0 || member.subState.startsWith('auto-restart')
+  return member?.activeState === 'activating' && !hasExited ? member.name : undefined
 }
 
 /**
@@ -113,10 +113,10 @@ export const waitFor = async (
       return { verdict: verdict.ok ? notYet('its soak was not over') : verdict, view, cancelled }
     const started = driver.now()
     try {
-      const seen = await observe(engine, queryHosts)
-      view = seen.view
-      verdict = check(view, seen.index)
-      if (!verdict.ok) slowMember = findSlowMember(view, seen.index, verdict)
+      const latest = await observe(engine, queryHosts)
+      view = latest.view
+      verdict = check(view, latest.index)
+      if (!verdict.ok) slowMember = findSlowMember(view, latest.index, verdict)
     } catch (error) {
       verdict = notYet(errorClause(error))
     }
@@ -185,7 +185,7 @@ export const whyUnhealthy = async (
   { driver }: EngineState,
   member: string,
   reason: string,
-  seen: ClusterView | undefined,
+  view: ClusterView | undefined,
 ): Promise<string> => {
   let exitReason: ExitReason = NO_EXIT_REASON
   try {
@@ -194,7 +194,7 @@ export const whyUnhealthy = async (
     driver.say(errorSentence(error))
   }
   const { ended, fatalMessage, lastWarning: logged = fatalMessage } = exitReason
-  const state = seen && findMember(seen, member)?.activeState
+  const state = view && findMember(view, member)?.activeState
   // The journal explains nothing if etcd is running, or if no observation has followed the restart.
   if (state === undefined || state === '' || state === 'active') return reason
   if (ended !== '') return `etcd ${ended}${fatalMessage === '' ? '' : ` (${fatalMessage})`}`

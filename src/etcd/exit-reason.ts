@@ -64,17 +64,19 @@ const MAX_LENGTH = 300
  */
 export const exitReasonInJournal = (journal: string): ExitReason => {
   const lines = journal.split('\n').flatMap((line) => {
-    const [, from, message] = PREFIX.exec(line) ?? []
+    const [, from, message] = JOURNAL_LINE.exec(line) ?? []
     return from === undefined || message === undefined ? [] : [{ from, message }]
   })
   const isSystemd = ({ from }: { readonly from: string }): boolean => /^(?:systemd\b|\()/.test(from)
-  const unitLines = lines.filter((line) => isSystemd(line) && UNIT.test(line.message))
-  const bySystemd = unitLines.map(({ message }) => message.replace(UNIT, ''))
-  const byEtcd = lines.filter((line) => !isSystemd(line)).map(({ message }) => message)
-  const problems = byEtcd.flatMap(parseLoggedProblem)
-  const ended = describeExit(bySystemd)
+  const unitLines = lines.filter((line) => isSystemd(line) && UNIT_PREFIX.test(line.message))
+  const systemdMessages = unitLines.map(({ message }) => message.replace(UNIT_PREFIX, ''))
+  const etcdMessages = lines.filter((line) => !isSystemd(line)).map(({ message }) => message)
+  const problems = etcdMessages.flatMap(parseLoggedProblem)
+  const ended = describeExit(systemdMessages)
+  // Without a fatal line, an exit may still be explained by a failed step of systemd or by etcd's last line.
   const fatalMessage =
-    fatalLogText(problems) || (ended && (failedSystemdStep(bySystemd) || finalPlainLine(byEtcd, ended)))
+    fatalLogText(problems) ||
+    (ended && (failedSystemdStep(systemdMessages) || finalPlainLine(etcdMessages, ended)))
   const lastWarning = ended === '' && fatalMessage === '' ? latestProblemText(problems) : ''
   const clause = (text: string): string => withDocsHint(sanitizeClause(text))
   return {
@@ -123,37 +125,37 @@ export const mainLoggedError = (output: string): string =>
  * A journal line, which begins like "2026-11-24T21:15:57+0000 HOST etcd[123]: ". Continued lines are indented
  * and have no prefix. systemd logs as "(etcd)" between fork and exec.
  */
-const PREFIX = /^\d{4}-\S+ \S+ ([^\s:]+): (.*)$/
-const UNIT = /^\S+\.service: /
+const JOURNAL_LINE = /^\d{4}-\S+ \S+ ([^\s:]+): (.*)$/
+const UNIT_PREFIX = /^\S+\.service: /
 
 /**
  * Returns from systemd's messages how the main process ended, or else a control process; empty if they do not
  * say. Statuses from 200 on are failures of systemd's own steps (systemd.exec(5)).
  */
-const describeExit = (bySystemd: readonly string[]): string => {
+const describeExit = (systemdMessages: readonly string[]): string => {
   // The control process is what the unit runs before and after etcd (ExecStartPre= and the like).
   const exit =
-    bySystemd.findLast((message) => message.startsWith('Main process exited, ')) ??
-    bySystemd.findLast((message) => message.startsWith('Control process exited, '))
+    systemdMessages.findLast((message) => message.startsWith('Main process exited, ')) ??
+    systemdMessages.findLast((message) => message.startsWith('Control process exited, '))
   const [, code, status = '', name = ''] = /code=(\w+), status=(\d+)\/([\w/+-]+)/.exec(exit ?? '') ?? []
-  const outOfMemory = bySystemd.some((message) => /\bOOM killer\b|'oom-kill'/.test(message))
+  const outOfMemory = systemdMessages.some((message) => /\bOOM killer\b|'oom-kill'/.test(message))
   if (code === 'exited') {
     return Number(status) >= 200 ? describeStartFailure(Number(status), name) : `exited with status ${status}`
   }
   if (code !== undefined)
     return `was killed by SIG${name}${outOfMemory ? ', because memory had run out' : ''}`
-  return bySystemd.some((message) => /^Failed with result 'protocol'/.test(message))
+  return systemdMessages.some((message) => /^Failed with result 'protocol'/.test(message))
     ? 'exited with status 0 before it was ready'
     : ''
 }
 
-const failedSystemdStep = (bySystemd: readonly string[]): string =>
-  bySystemd.find((message) => /^(?:Failed to|Failed at step|Unable to) /.test(message)) ?? ''
+const failedSystemdStep = (systemdMessages: readonly string[]): string =>
+  systemdMessages.find((message) => /^(?:Failed to|Failed at step|Unable to) /.test(message)) ?? ''
 
 interface LoggedProblem {
   /**
-   * `end` is fatal, and a `warning` in JSON counts only with an error. `plain` has no level: it comes from
-   * the loader, the shell, or etcd 3.4, whose levels get lost in the journal.
+   * `end` means fatal. `plain` means that the line has no level: it comes from the loader, the shell, or
+   * etcd 3.4, whose levels get lost in the journal.
    */
   readonly severity: 'end' | 'error' | 'warning' | 'plain'
   readonly text: string
@@ -181,8 +183,11 @@ const FATAL_MESSAGES = [
   /^(?:error verifying flags, |the member has been permanently removed from the cluster$)/,
 ]
 
-const effectiveSeverity = (logged: LoggedProblem['severity'], message: string): LoggedProblem['severity'] =>
-  FATAL_MESSAGES.some((pattern) => pattern.test(message)) ? 'end' : logged
+const effectiveSeverity = (
+  loggedSeverity: LoggedProblem['severity'],
+  message: string,
+): LoggedProblem['severity'] =>
+  FATAL_MESSAGES.some((pattern) => pattern.test(message)) ? 'end' : loggedSeverity
 
 /** Messages that add nothing to the error that comes with them. */
 const WRAPPER_MESSAGES = [
@@ -207,10 +212,10 @@ const ZAP_SEVERITIES = new Map<unknown, LoggedProblem['severity']>([
  * or a warning with the field `error`.
  */
 const parseZapProblem = (fields: Readonly<Record<string, unknown>>): readonly LoggedProblem[] => {
-  const logged = ZAP_SEVERITIES.get(fields['level'])
-  if (!logged) return []
+  const loggedSeverity = ZAP_SEVERITIES.get(fields['level'])
+  if (!loggedSeverity) return []
   const msg = typeof fields['msg'] === 'string' ? fields['msg'] : ''
-  const severity = effectiveSeverity(logged, msg)
+  const severity = effectiveSeverity(loggedSeverity, msg)
   if (typeof fields['error'] === 'string') {
     const { error } = fields
     return [{ severity, text: WRAPPER_MESSAGES.includes(msg) ? error : `${msg}: ${error}` }]
@@ -328,11 +333,11 @@ const upToClosingQuote = (text: string): string => {
   return plain.length <= MAX_LENGTH ? plain : `${plain.slice(0, MAX_LENGTH - 1)}…`
 }
 
-const MAX_DEPTH = 7
+const MAX_BACKSLASHES = 7
 
 const backslashesBefore = (text: string, index: number): number => {
   let depth = 0
-  while (depth < MAX_DEPTH && text[index - depth - 1] === '\\') depth++
+  while (depth < MAX_BACKSLASHES && text[index - depth - 1] === '\\') depth++
   return depth
 }
 
@@ -358,12 +363,12 @@ export const rejectedPeers = (journal: string): readonly RejectedPeer[] => {
       /"([0-9a-fA-F.:]+)" does not match any of DNSNames/.exec(text)?.[1] ??
       /^[^"]*, not ([0-9a-fA-F.:]+)/.exec(text.split('certificate is valid for ', 2)[1] ?? '')?.[1]
     if (from === undefined) continue
-    const holder = [
+    const certificateNames = [
       ...text.matchAll(/(?:ip-addresses|dns-names)":\[([^\]]*)\]|(?:IPAddresses|DNSNames) \[([^\]]*)\]/g),
     ]
       .flatMap(([, json = '', plain = '']) => [...`${json}${plain}`.matchAll(/"([^"]+)"/g)])
       .map(([, name = '']) => name)
-    found.set(`${from} ${holder.join()}`, { from, holder })
+    found.set(`${from} ${certificateNames.join()}`, { from, holder: certificateNames })
   }
   return [...found.values()]
 }

@@ -1,4 +1,4 @@
-/** `--all`: runs one operation for every cluster in the cluster file. */
+/** `--all`: runs one operation for every cluster in the cluster file. Changes go in waves, lowest first. */
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import {
@@ -85,8 +85,8 @@ export const runForAll = async (job: AllJob): Promise<FleetResult> => {
   const forwarded = forwardInputs(job)
   const launcher = openLauncher(ci, forwarded.env)
   // This process asks once for all waves. A backup has its own prompt, so it gets `--yes` only from the user.
-  const approved = runsInWaves(operation) || job.commandLine.yes ? ['--yes'] : []
-  const flags = [...forwarded.flags, `--config=${file.path}`, '--json', ...approved]
+  const yesFlag = runsInWaves(operation) || job.commandLine.yes ? ['--yes'] : []
+  const flags = [...forwarded.flags, `--config=${file.path}`, '--json', ...yesFlag]
   const fleet: Fleet = { job, launcher, flags, summaries: [], reports: new Map(), problems: new Map() }
   const ordered = groupByWave(clusters).flat()
   try {
@@ -99,10 +99,10 @@ export const runForAll = async (job: AllJob): Promise<FleetResult> => {
   const overview = makeOverview(expected, { summaries: fleet.summaries, unreadable: [] }, new Date())
   if (operation === 'status')
     for (const warning of groupedMessages(overview.clusters, 'warnings')) ci.warning(warning)
-  const end = await ci.group('Overview', () => Promise.resolve(printOverview(job, overview)))
+  const result = await ci.group('Overview', () => Promise.resolve(printOverview(job, overview)))
   return {
-    ...end,
-    outputs: { ...end.outputs, changed: String(fleet.summaries.some(({ changed }) => changed)) },
+    ...result,
+    outputs: { ...result.outputs, changed: String(fleet.summaries.some(({ changed }) => changed)) },
     document: { ...overview, reports: Object.fromEntries(fleet.reports) },
     plansChange: isPlanOnly(operation) && fleet.summaries.some(hasWork),
   }
@@ -125,12 +125,14 @@ const changeWaveByWave = async (
   await ci.group('The plans', async () => {
     for (const { name, wave } of clusters) ci.info(`wave ${wave}, ${name}: ${plans.get(name)?.plan?.summary}`)
   })
-  const changing = new Set(fleet.summaries.filter(hasWork).map(({ cluster }) => cluster))
-  const sizes = groupByWave(clusters).map((wave) => wave.filter(({ name }) => changing.has(name)).length)
-  const atOnce = Math.min(Math.max(...sizes), commandLine.parallel)
+  const clustersToChange = new Set(fleet.summaries.filter(hasWork).map(({ cluster }) => cluster))
+  const changesPerWave = groupByWave(clusters).map(
+    (wave) => wave.filter(({ name }) => clustersToChange.has(name)).length,
+  )
+  const atOnce = Math.min(Math.max(...changesPerWave), commandLine.parallel)
   const pace = atOnce > 1 ? `up to ${atOnce} at the same time` : 'wave by wave'
-  const question = `Change ${changing.size} of ${count(clusters.length, 'cluster')}, ${pace}?`
-  if (changing.size > 0 && !commandLine.yes && !(await confirm?.(question)))
+  const question = `Change ${clustersToChange.size} of ${count(clusters.length, 'cluster')}, ${pace}?`
+  if (clustersToChange.size > 0 && !commandLine.yes && !(await confirm?.(question)))
     throw new Failure({ what: `${operation} was not approved`, ...NOTHING_CHANGED })
   // A cluster without work is run too: its health check decides whether the next wave starts.
   const approval = (name: string): readonly string[] => [

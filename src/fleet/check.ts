@@ -60,7 +60,7 @@ export const checkClusters = (
   file: ClustersFile,
   { env, readFile, now, warn }: CheckOptions,
 ): InputProblem[] => {
-  const hostKeys = memoize(hostKeyChecker)
+  const checkerFor = memoize(hostKeyChecker)
   const options = {
     // The inputs of this run must not hide an error in the file.
     env: Object.fromEntries(Object.entries(env).filter(([name]) => NEEDED_VARIABLE.test(name))),
@@ -69,24 +69,25 @@ export const checkClusters = (
     file,
   }
   const owners = new Map<string, ClusterEntry>()
-  const found = new Map<string, { problem: LocatedProblem; clusters: string[] }>()
-  const warned = new Map<string, string[]>()
+  const problemsByText = new Map<string, { problem: LocatedProblem; clusters: string[] }>()
+  const clustersByWarning = new Map<string, string[]>()
   for (const cluster of file.clusters) {
     const operation = cluster.values.get('endpoints')?.text.trim() ? 'health' : 'plan'
     const commandLine = { flags: new Map([['operation', [operation]]]), errors: [] }
     const source = collectInputTexts({ ...options, commandLine, cluster })
     // All clusters often share one known_hosts file. Parsing it for each would take quadratic time.
     const read: ReadInput = (name) => (name === 'ssh-known-hosts' ? '' : source.read(name))
-    const hosts = readHostUsage(read)
+    const usage = readHostUsage(read)
     const knownHosts = source.read('ssh-known-hosts')
     const form = createForm(read, GENERIC_WORDING)
     readDesired(form, env, now)
     for (const warning of [...source.warnings, ...form.warnings])
-      if (warned.get(warning)?.push(cluster.name) === undefined) warned.set(warning, [cluster.name])
+      if (clustersByWarning.get(warning)?.push(cluster.name) === undefined)
+        clustersByWarning.set(warning, [cluster.name])
     const inputProblems = [
       ...form.problems.filter(({ input }) => !isOmittedCredential(input as InputName, read)),
-      ...(knownHosts === '' ? [] : hostKeys(knownHosts)(hosts.verified)),
-      ...claimResources(cluster, hosts.resources, owners),
+      ...(knownHosts === '' ? [] : checkerFor(knownHosts)(usage.verified)),
+      ...claimResources(cluster, usage.resources, owners),
     ].map(({ input, ...problem }) => {
       const line = cluster.values.get(input as InputName)?.line ?? cluster.line
       return { ...problem, input: `${file.path}:${line}: ${input}`, line }
@@ -98,15 +99,15 @@ export const checkClusters = (
     }))
     for (const problem of [
       ...sourceProblems,
-      ...inputProblems.filter((one) => !sourceProblems.some((u) => u.input === one.input)),
+      ...inputProblems.filter((one) => !sourceProblems.some((other) => other.input === one.input)),
     ]) {
       const key = renderProblem(problem)
-      if (found.get(key)?.clusters.push(cluster.name) === undefined)
-        found.set(key, { problem, clusters: [cluster.name] })
+      if (problemsByText.get(key)?.clusters.push(cluster.name) === undefined)
+        problemsByText.set(key, { problem, clusters: [cluster.name] })
     }
   }
-  for (const [warning, clusters] of warned) warn?.(`${formatClusterNames(clusters)}: ${warning}`)
-  return [...found.values()]
+  for (const [warning, clusters] of clustersByWarning) warn?.(`${formatClusterNames(clusters)}: ${warning}`)
+  return [...problemsByText.values()]
     .sort((a, b) => a.problem.line - b.problem.line)
     .map(({ problem: { line, ...problem }, clusters }) => ({
       ...problem,
@@ -148,7 +149,7 @@ const readHostUsage = (
     // Two clusters can use the same port on different addresses of one host.
     return [
       ...perAddress.map((what) => ({ route: `${route} ${address}`, address, what })),
-      ...perHost.map((what) => ({ route: route, address, what })),
+      ...perHost.map((what) => ({ route, address, what })),
     ]
   })
   const isStrict = members.length > 0 && read('ssh-host-key-checking').toLowerCase() !== 'accept-new'
@@ -186,10 +187,10 @@ const hostKeyChecker = (given: string): ((logins: readonly SshTarget[]) => reado
     check(form)
     return form.problems
   }
-  const withText = createForm((name) => (name === 'ssh-known-hosts' ? given : ''))
-  rejectMisplacedSecrets(withText)
-  checkKnownHosts(withText, text, { targets: [], strict: false })
-  if (withText.problems.length > 0) return () => withText.problems
+  const textForm = createForm((name) => (name === 'ssh-known-hosts' ? given : ''))
+  rejectMisplacedSecrets(textForm)
+  checkKnownHosts(textForm, text, { targets: [], strict: false })
+  if (textForm.problems.length > 0) return () => textForm.problems
   const { entries } = parseKnownHosts(text)
   const plainNames = new Set(
     text.split(/[\r\n]+/).flatMap((line) => line.trim().toLowerCase().split(/\s/, 1)[0]!.split(',')),

@@ -85,13 +85,14 @@ export const openLauncher = (log: Log, env: NodeJS.ProcessEnv): Launcher => {
       log: [] as string[],
       started: withResolvers<Started | undefined>(),
     }))
-    const waiting = slots.values()
-    let shown: (typeof slots)[number] | undefined
+    const queue = slots.values()
+    let streamingSlot: (typeof slots)[number] | undefined
     let [finished, hasFailed] = [0, false]
     const runWorker = async (): Promise<void> => {
-      for (const slot of waiting) {
+      for (const slot of queue) {
         const mayStart = !isCancelled && !(stopsAtFailure && hasFailed)
-        const onLine = (line: string): void => void (shown === slot ? log.info(line) : slot.log.push(line))
+        const onLine = (line: string): void =>
+          void (streamingSlot === slot ? log.info(line) : slot.log.push(line))
         const started = mayStart ? { end: start(slot.call, onLine) } : undefined
         slot.started.resolve(started)
         if ((await started?.end)?.exitProblem !== undefined) hasFailed = true
@@ -107,7 +108,7 @@ export const openLauncher = (log: Log, env: NodeJS.ProcessEnv): Launcher => {
       if (started && !isQuiet) {
         await log.group(slot.call.title, () => {
           for (const line of slot.log.splice(0)) log.info(line)
-          shown = slot
+          streamingSlot = slot
           return started.end
         })
       }
@@ -124,6 +125,7 @@ export const openLauncher = (log: Log, env: NodeJS.ProcessEnv): Launcher => {
   }
 }
 
+/** Wraps the promise of a run's end, so that awaiting the start does not also wait for the end. */
 interface Started {
   readonly end: Promise<Omit<ChildResult, 'log'>>
 }

@@ -103,8 +103,8 @@ const evaluateCluster = (
   const versions = newestSinceChange('versions')?.versions
   const size = newestWith('size')?.size
   const days = certificateDaysAt(newestWith('certificateDays'), now)
-  const deployed = reports.find(({ operation }) => operationAndMode(operation).operation === 'deploy')
-  const drift = driftOf(deployed)
+  const lastDeploy = reports.find(({ operation }) => operationAndMode(operation).operation === 'deploy')
+  const drift = driftOf(lastDeploy)
   const backup = newestBackupOf(reports)
   const failures = applicable.flatMap(({ operation, failure }) =>
     failure === undefined ? [] : `${operation} failed: ${failure}`,
@@ -119,7 +119,7 @@ const evaluateCluster = (
   ]
   const concerns = [
     ...when(health === undefined && reports.length > 0, 'no run has checked its health'),
-    ...when(drift === 'changes', `deploy would change it: ${deployed?.plan?.summary}`),
+    ...when(drift === 'changes', `deploy would change it: ${lastDeploy?.plan?.summary}`),
     ...when((versions?.length ?? 0) > 1, 'its members run different releases'),
     ...(days !== undefined && days >= 0 && days < RENEWAL_DUE_DAYS
       ? [`a certificate expires in ${count(days, 'day')}`]
@@ -203,11 +203,12 @@ export const groupedMessages = (
   rows: readonly ClusterRow[],
   kind: 'problems' | 'concerns' | 'warnings',
 ): readonly string[] => {
-  const about = new Map<string, string[]>()
+  const namesBySentence = new Map<string, string[]>()
   for (const row of rows)
     for (const sentence of row[kind])
-      if (about.get(sentence)?.push(row.name) === undefined) about.set(sentence, [row.name])
-  return [...about].map(([sentence, names]) => `${formatClusterNames(names)}: ${sentence}`)
+      if (namesBySentence.get(sentence)?.push(row.name) === undefined)
+        namesBySentence.set(sentence, [row.name])
+  return [...namesBySentence].map(([sentence, names]) => `${formatClusterNames(names)}: ${sentence}`)
 }
 
 const HEAD = ['Cluster', 'Wave', 'Version', 'Health', 'Drift', 'Certificate', 'Backup', 'Size', 'Reported']

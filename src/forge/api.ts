@@ -83,10 +83,10 @@ export const openApi = (settings: ApiSettings): Api => {
         // Gitea has null for some empty lists.
         const { data, link } = await call('GET', `${path}?${search}`)
         if (data !== null && !Array.isArray(data)) throw new ApiFailure(`${path} is not a list`)
-        const known = items.size
+        const sizeBefore = items.size
         for (const item of (data ?? []) as readonly T[]) items.set(item.id, item)
         // Some of Gitea's lists have no Link header, and others ignore the page number.
-        if (isGitea ? items.size === known : !link.includes('rel="next"')) return [...items.values()]
+        if (isGitea ? items.size === sizeBefore : !link.includes('rel="next"')) return [...items.values()]
       }
       throw new ApiFailure(`${path} has more than ${MAX_PAGES} pages`)
     },
@@ -124,19 +124,19 @@ const sendWithinServer = async (
 
 const parseReply = (label: string, reply: Reply): unknown => {
   const { status, text } = reply
-  const answered = `${label} returned ${status}`
+  const outcome = `${label} returned ${status}`
   if (status >= 400) {
     const { message } = jsonFields(text)
     const detail = typeof message === 'string' && message !== '' ? ` (${visibleLine(message)})` : ''
     const waitMs = rateLimitWaitMs(reply)
-    if (waitMs === undefined) throw new ApiFailure(answered + detail, status, status >= 500 ? 0 : undefined)
-    throw new ApiFailure(`${answered}: the rate limit ends in ${formatDuration(waitMs)}`, status, waitMs)
+    if (waitMs === undefined) throw new ApiFailure(outcome + detail, status, status >= 500 ? 0 : undefined)
+    throw new ApiFailure(`${outcome}: the rate limit ends in ${formatDuration(waitMs)}`, status, waitMs)
   }
-  if (status >= 300) throw new ApiFailure(`${answered}, a redirect to another server or in a loop`, status)
+  if (status >= 300) throw new ApiFailure(`${outcome}, a redirect to another server or in a loop`, status)
   try {
     return JSON.parse(text)
   } catch {
-    throw new ApiFailure(`${answered} without JSON`, status)
+    throw new ApiFailure(`${outcome} without JSON`, status)
   }
 }
 

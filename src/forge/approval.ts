@@ -33,6 +33,7 @@ interface ApprovalRequest {
   readonly indexWaitsMs?: readonly number[]
 }
 
+/** `unmet`: a condition for the approval is not met. `unverified`: the API could not be queried. */
 type Refusal = { readonly unmet: FailureFacts } | { readonly unverified: FailureFacts }
 
 /** GitHub lists the pull request of a commit only some seconds, or tens of seconds, after the merge. */
@@ -59,7 +60,7 @@ const resultOrRefusal = async <T>(
   }
 }
 
-/** Returns an approval only if every condition is verified. `unmet.next` is how to avoid a new review. */
+/** Returns an approval only if every condition is verified. `unmet.next` is a fix that needs no review. */
 export const findApproval = (request: ApprovalRequest, access: ApiAccess): Promise<Approval | Refusal> =>
   resultOrRefusal(() => verify(request, access), access)
 
@@ -121,9 +122,9 @@ const findPlannedMerge = async (
   const { env } = access
   const isPush = env['GITHUB_EVENT_NAME'] === 'push'
   const event = isPush && !repository.api.isGitea ? await readEvent(env) : undefined
-  const pushed = ((event?.['commits'] ?? []) as readonly { id: string }[]).map(({ id }) => id)
+  const pushedCommits = ((event?.['commits'] ?? []) as readonly { id: string }[]).map(({ id }) => id)
   let reason: string | undefined
-  for (const commit of new Set([requireVariable(env, 'GITHUB_SHA'), ...pushed.toReversed()])) {
+  for (const commit of new Set([requireVariable(env, 'GITHUB_SHA'), ...pushedCommits.toReversed()])) {
     const pull = await findMergedPull(repository, commit, event ? indexWaitsMs : [], access)
     if (pull === undefined) {
       const branch = requireVariable(env, 'GITHUB_REF').replace(/^refs\/heads\//, '')
@@ -160,8 +161,9 @@ const findMergedPull = async (
 }
 
 /**
- * A git revert makes an old digest valid again, so the approved commit's files must still equal those of the
- * deployed commit and the branch's tip. If they cannot be compared, only a run's first attempt is trusted.
+ * Throws if the cluster's files have changed since the approved commit, in the deployed commit or at the
+ * branch's tip. The digest cannot show that, because a git revert makes an old digest valid again. If the
+ * files cannot be compared, only a run's first attempt is trusted.
  */
 const refuseIfOutdated = async (
   { api, path }: Repository,
@@ -173,19 +175,19 @@ const refuseIfOutdated = async (
     return (await unlessDenied(api.request<{ sha: string }>('GET', url)))?.sha
   }
   const blobsAt = (ref: string) => Promise.all(files.map((file) => blobAt(ref, file)))
-  const later = new Set([requireVariable(env, 'GITHUB_SHA'), tip].filter((each) => each !== commit))
-  if (later.size === 0) return
-  const approved = await blobsAt(commit)
-  for (const ref of later) {
-    const blobs = ref === undefined ? approved : await blobsAt(ref)
-    const changed = files.filter((_, index) => blobs[index] !== approved[index])
+  const laterCommits = new Set([requireVariable(env, 'GITHUB_SHA'), tip].filter((each) => each !== commit))
+  if (laterCommits.size === 0) return
+  const approvedBlobs = await blobsAt(commit)
+  for (const ref of laterCommits) {
+    const blobs = ref === undefined ? approvedBlobs : await blobsAt(ref)
+    const changed = files.filter((_, index) => blobs[index] !== approvedBlobs[index])
     if (ref !== undefined && changed.length > 0)
       throw new NotApproved(
         `the approval is for commit ${shortSha(commit)}, and a later commit has changed ${changed.join(', ')}`,
         { next: `do nothing if the deploy of commit ${shortSha(ref)} succeeds` },
       )
   }
-  if (Number(env['GITHUB_RUN_ATTEMPT']) > 1 && (tip === undefined || approved[0] === undefined))
+  if (Number(env['GITHUB_RUN_ATTEMPT']) > 1 && (tip === undefined || approvedBlobs[0] === undefined))
     throw new NotApproved(
       `this is a re-run of commit ${shortSha(commit)}, and the server does not show whether a later commit has changed the cluster's settings`,
     )

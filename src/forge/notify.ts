@@ -18,7 +18,7 @@ export type Notification = CommentNotification | IssueNotification
 
 interface NotificationBase {
   readonly cluster: string
-  /** The subject for the marker, such as "production plan", then others that earlier runs may have used. */
+  /** What it is about, such as "production plan". Further subjects only find the posts of earlier runs. */
   readonly subjects: readonly [string, ...string[]]
 }
 

@@ -69,12 +69,12 @@ export const findApprover = async (
   pull: PullRequest,
   comment: Post,
 ): Promise<ReviewResult> => {
-  const planned = parsePlanMarker(comment.body ?? '')?.commit
+  const plannedCommit = parsePlanMarker(comment.body ?? '')?.commit
   const objections: string[] = []
   let allowsMerge = false
   for (const [login, review] of await latestReviews(repository, pull.number)) {
     // GitHub may have moved the review to a commit of someone who only updated the branch.
-    const commits = new Set([review.commit_id ?? pull.head.sha, planned ?? pull.head.sha])
+    const commits = new Set([review.commit_id ?? pull.head.sha, plannedCommit ?? pull.head.sha])
     const pushers = await Promise.all([...commits].map((commit) => pusherOf(repository, pull, commit)))
     const isValidForServer = isApproval(review) && (await canWrite(repository, login, review))
     const objection =
@@ -87,7 +87,7 @@ export const findApprover = async (
   return { objections, allowsMerge }
 }
 
-interface Reviewed {
+interface ReviewContext {
   readonly pull: PullRequest
   readonly comment: Post
   readonly pushers: readonly (string | undefined)[]
@@ -95,7 +95,7 @@ interface Reviewed {
 
 const objectionTo = (
   review: Review,
-  { pull, comment, pushers }: Reviewed,
+  { pull, comment, pushers }: ReviewContext,
   tokenLogin: string,
 ): string | undefined => {
   const { user, state } = review

@@ -22,7 +22,7 @@ export interface RaisedAlarm extends AlarmEntry {
  * Lists all alarms of a verdict, including those without a member and those of members that were not checked.
  */
 export const raisedAlarms = ({ endpoints, members, alarms = [] }: HealthVerdict): readonly RaisedAlarm[] => {
-  const own = endpoints.flatMap(({ name, endpoint, memberId, alarms: raised }) =>
+  const ofEndpoints = endpoints.flatMap(({ name, endpoint, memberId, alarms: raised }) =>
     raised.map((alarm) => ({ by: name || endpoint, memberId, alarm })),
   )
   const others = alarms.filter(
@@ -30,7 +30,7 @@ export const raisedAlarms = ({ endpoints, members, alarms = [] }: HealthVerdict)
   )
   const raiserName = ({ memberId }: AlarmEntry): string =>
     memberId === '' ? 'the cluster' : members.find(({ id }) => id === memberId)?.name || memberId
-  return [...own, ...others.map((entry) => ({ by: raiserName(entry), ...entry }))]
+  return [...ofEndpoints, ...others.map((entry) => ({ by: raiserName(entry), ...entry }))]
 }
 
 export interface AdviceContext {
@@ -55,8 +55,8 @@ export const memberToBlame = (verdict: HealthVerdict): string | undefined =>
   memberWithOutdatedRaft(verdict) ?? firstDownEndpoint(verdict)?.name
 
 /**
- * Checks whether authentication errors prevent the health check. Some etcd releases answer the probe without
- * a login, so if an endpoint is healthy, every problem must be an authentication error.
+ * Checks whether authentication errors prevent the health check. A healthy endpoint does not rule that out,
+ * because some etcd releases answer the probe without a login.
  */
 export const isBlockedByAuthentication = ({ endpoints, problems }: HealthVerdict): boolean =>
   endpoints.some(({ healthy }) => healthy)
@@ -130,13 +130,13 @@ export const slownessAdvice = (embed = (clause: string): string => clause): Heal
 const rootCauseAdvice = ({ findings }: HealthVerdict): NextStep => {
   const causes = findings.filter(({ isRootCause }) => isRootCause)
   const firstCauseFor = (member: string) => causes.find(({ members }) => members.includes(member))
-  const first = causes.filter(
+  const firstCauses = causes.filter(
     (cause, index) =>
       index === 0 ||
       cause.members.length === 0 ||
       cause.members.some((member) => firstCauseFor(member) === cause),
   )
-  return joinSteps(first)
+  return joinSteps(firstCauses)
 }
 
 /** Returns advice on the most serious problem of an unhealthy verdict. */

@@ -107,23 +107,23 @@ const outageCauses = (
   ]
 }
 
-/** If every finding in a merged cause is a symptom, the cause takes the next steps of their root causes. */
-const withStepOfRootCause = (merged: Cause, health: readonly HealthFinding[]): Cause => {
-  const parts = merged.members.map((name) =>
-    health.find(
+/** Replaces the advice of a merged cause with that of its root causes, if each of its members has one. */
+const withRootCauseAdvice = (merged: Cause, healthFindings: readonly HealthFinding[]): Cause => {
+  const symptoms = merged.members.map((name) =>
+    healthFindings.find(
       (finding) =>
         diagnosisKind(finding) === merged.kind && finding.members.includes(name) && finding.rootCause,
     ),
   )
-  return parts.length > 0 && parts.every((part) => part !== undefined)
-    ? { ...merged, next: joinSteps(parts.map(asCause)).next }
+  return symptoms.length > 0 && symptoms.every((part) => part !== undefined)
+    ? { ...merged, next: joinSteps(symptoms.map(asCause)).next }
     : merged
 }
 
 const RAISE_QUOTA_ADVICE = 'raise --quota-backend-bytes (docs/defragmentation.md)'
 
 /** Estimates how many bytes of the file are live keys and history. Undefined if no database was read. */
-const estimateSpaceUsage = ({ database, members }: Examination) => {
+const estimateSpaceShares = ({ database, members }: Examination) => {
   const source = members.find(({ name }) => name === database?.member)
   if (database === undefined || source === undefined) return undefined
   const { liveBytes, historyBytes, keys, revisions } = database
@@ -141,7 +141,7 @@ const estimateSpaceUsage = ({ database, members }: Examination) => {
 
 /** If live keys fill the quota, deleting the history is not enough to clear NOSPACE. */
 const adviceWhenFull = (examination: Examination): string => {
-  const shares = estimateSpaceUsage(examination)
+  const shares = estimateSpaceShares(examination)
   return shares && isNearQuota(shares.live, shares.source.quota ?? 0)
     ? `delete keys that are not needed (deletes still work), and only then ${RECOVER_SPACE_ADVICE}; if all are needed, disarm the alarm and ${RAISE_QUOTA_ADVICE}`
     : RECOVER_SPACE_ADVICE
@@ -151,9 +151,9 @@ const adviceWhenFull = (examination: Examination): string => {
 const databaseFullCauses = (examination: Examination, healthCauses: readonly Cause[]): readonly Cause[] => {
   const { members, alarms } = examination
   const hasSpaceAlarm = alarms.includes('NOSPACE')
-  const reported = healthCauses.flatMap((one) => (one.kind === 'database-full' ? one.members : []))
+  const warnedMembers = healthCauses.flatMap((one) => (one.kind === 'database-full' ? one.members : []))
   const full = members.filter(({ name, dbSize = 0, quota = 0 }) =>
-    hasSpaceAlarm ? isNearQuota(dbSize, quota) : reported.includes(name),
+    hasSpaceAlarm ? isNearQuota(dbSize, quota) : warnedMembers.includes(name),
   )
   if (!hasSpaceAlarm && full.length === 0) return []
   const sizes = full.map(
@@ -178,11 +178,11 @@ export const describeCompaction = ({ members, database }: Examination): string =
   const isKnown = members.some(({ autoCompaction }) => autoCompaction !== undefined)
   const agoMs = lastCompactionAgoMs(members)
   const when = agoMs === Infinity ? '' : `, ${formatAge(agoMs)} ago`
-  const last = database?.compactedRevision
+  const lastCompaction = database?.compactedRevision
     ? `the last compaction was at revision ${database.compactedRevision} of ${database.revision}${when}`
     : 'there has been no compaction'
   const automatic = `auto-compaction is ${setting ?? (isKnown ? 'off' : 'unknown')}`
-  return database ? `${automatic}, and ${last}` : automatic
+  return database ? `${automatic}, and ${lastCompaction}` : automatic
 }
 
 const lastCompactionAgoMs = (members: readonly MemberExamined[]): number =>
@@ -215,7 +215,7 @@ const historyCause = (examination: Examination, database: DatabaseContents, nami
 }
 
 const contentCauses = (examination: Examination, naming: ClusterNaming): readonly Cause[] => {
-  const shares = estimateSpaceUsage(examination)
+  const shares = estimateSpaceShares(examination)
   if (shares === undefined) return []
   const { database, source, live, history } = shares
   const { liveBytes } = database
@@ -231,7 +231,7 @@ const contentCauses = (examination: Examination, naming: ClusterNaming): readonl
     )
   const keys = isTopDominant ? `the keys under ${top.prefix}` : 'live keys'
   const usage = source.quota ? `, which uses ${percentOf(source.dbSize, source.quota)} of its quota` : ''
-  const large: Cause = {
+  const largePrefixCause: Cause = {
     kind: 'large-prefix',
     members: [],
     cause: isHalfFull ? `${keys} fill the database` : `${keys} take most of the database${usage}`,
@@ -239,7 +239,7 @@ const contentCauses = (examination: Examination, naming: ClusterNaming): readonl
     next: `${isHalfFull ? '' : 'if that size is expected, do nothing; otherwise '}delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'the defrag operation with recover-space: true' : 'a compaction and the defrag operation'}. If all are needed, keep the database below 80 % of its quota, or ${RAISE_QUOTA_ADVICE}`,
   }
   return [
-    ...((isTopDominant || isHalfFull) && isLargeShare(live, source) ? [large] : []),
+    ...((isTopDominant || isHalfFull) && isLargeShare(live, source) ? [largePrefixCause] : []),
     ...(isLargeShare(history, source) ? [historyCause(examination, database, naming)] : []),
   ]
 }
@@ -308,18 +308,18 @@ const examinationNotes = (
 /** Combines the findings of the health rules with what `diagnose` has measured. Root causes come first. */
 export const findCauses = (
   examination: Examination,
-  health: readonly HealthFinding[],
+  healthFindings: readonly HealthFinding[],
   naming: ClusterNaming = {},
 ): Diagnosis => {
-  const healthCauses = health.map(asCause)
-  const roots = health.filter(({ isRootCause }) => isRootCause).map(asCause)
+  const healthCauses = healthFindings.map(asCause)
+  const rootCauses = healthFindings.filter(({ isRootCause }) => isRootCause).map(asCause)
   const hasRootCause = (name: string): boolean =>
-    roots.some(({ kind, members }) => kind === 'member-down' && members.includes(name))
+    rootCauses.some(({ kind, members }) => kind === 'member-down' && members.includes(name))
   const merged = [
     ...outageCauses(examination, healthCauses, hasRootCause).map((cause) =>
-      withStepOfRootCause(cause, health),
+      withRootCauseAdvice(cause, healthFindings),
     ),
-    ...(roots.some(({ kind }) => kind === 'database-full')
+    ...(rootCauses.some(({ kind }) => kind === 'database-full')
       ? []
       : databaseFullCauses(examination, healthCauses)),
   ]
@@ -327,19 +327,19 @@ export const findCauses = (
     kind === 'member-down' || kind === 'no-leader'
       ? members.length > 0
       : merged.some((one) => one.kind === kind)
-  const others = (severity: HealthFinding['severity']): readonly Cause[] =>
-    health
+  const unmergedCauses = (severity: HealthFinding['severity']): readonly Cause[] =>
+    healthFindings
       .filter((finding) => finding.severity === severity && !finding.isRootCause)
       .map(asCause)
       .filter((cause) => !isMerged(cause))
   return {
     findings: [
-      ...roots,
+      ...rootCauses,
       ...merged,
-      ...others('error'),
+      ...unmergedCauses('error'),
       ...contentCauses(examination, naming),
       ...leaseCauses(examination, naming),
-      ...others('warning'),
+      ...unmergedCauses('warning'),
     ],
     prefixes: examination.database?.prefixes ?? [],
     notes: examinationNotes(examination, healthCauses),
@@ -350,21 +350,21 @@ export const findCauses = (
 /** Returns the health findings under their own kinds, followed by the causes that only `diagnose` found. */
 export const allFindings = (
   { findings, alarms }: Diagnosis,
-  health: readonly HealthFinding[],
+  healthFindings: readonly HealthFinding[],
 ): readonly ReportedFinding[] => {
-  const errors = [
+  const errorKinds = [
     'member-down',
     'no-leader',
     'corrupt',
     ...(alarms.includes('NOSPACE') ? ['database-full'] : []),
   ]
   return [
-    ...health,
+    ...healthFindings,
     ...findings
-      .filter(({ kind }) => !health.some((finding) => diagnosisKind(finding) === kind))
+      .filter(({ kind }) => !healthFindings.some((finding) => diagnosisKind(finding) === kind))
       .map((cause): ReportedFinding => ({
         ...cause,
-        severity: errors.includes(cause.kind) ? 'error' : 'warning',
+        severity: errorKinds.includes(cause.kind) ? 'error' : 'warning',
       })),
   ]
 }

@@ -47,16 +47,16 @@ export const expiryProblem = (
   if (first === undefined) return undefined
   const days = daysUntil(first.notAfter, now)
   if (days * DAY_MS >= renewBeforeMs) return undefined
-  const expires =
+  const expiryClause =
     days < 0 ? `expired at ${formatTimestamp(first.notAfter)}` : `expires in ${count(days, 'day')}`
   const directory = pems.find(({ selfMadeIn }) => selfMadeIn)?.selfMadeIn
   if (directory !== undefined)
     return {
-      cause: `a certificate that etcd has made itself ${expires}, and etcd does not renew it`,
+      cause: `a certificate that etcd has made itself ${expiryClause}, and etcd does not renew it`,
       next: `on one member at a time, delete ${directory} and restart etcd`,
     }
-  const ca = first.ca && daysUntil(first.ca.notAfter, now) <= days ? first.ca : undefined
-  const description = `${ca ? 'the CA of the members' : 'a certificate'} ${expires}`
+  const expiringCa = first.ca && daysUntil(first.ca.notAfter, now) <= days ? first.ca : undefined
+  const description = `${expiringCa ? 'the CA of the members' : 'a certificate'} ${expiryClause}`
   if (pems.some(({ isInContainer }) => isInContainer))
     return { cause: description, next: 'renew it with the tool that set up the containers' }
   if (caChange?.step === 'trust')
@@ -64,19 +64,19 @@ export const expiryProblem = (
       cause: description,
       next: 'finish the CA rotation before that (ca-rotation: finish), or the members will reject each other',
     }
-  if (ca === undefined || caChange)
+  if (expiringCa === undefined || caChange)
     return { cause: description, next: 'deploy with ca-cert and ca-key renews it' }
-  const hasSuccessor =
-    latestReissue(ca, certificatesIn(caPem), now) !== ca ||
+  const hasNewCaInInputs =
+    latestReissue(expiringCa, certificatesIn(caPem), now) !== expiringCa ||
     (issuerPem !== '' &&
       issuerIn(first.certificate, issuerPem) === undefined &&
-      !bundleContains(caPem, ca.pem))
+      !bundleContains(caPem, expiringCa.pem))
   if (days < 0)
     return {
       cause: description,
       next: 'run plan with a valid CA in ca-cert to get the recovery steps (docs/ca-rotation.md)',
     }
-  return hasSuccessor
+  return hasNewCaInInputs
     ? {
         cause: `${description}, and they do not use the CA certificate in ca-cert yet`,
         next: 'run deploy, which installs it or lists the manual steps (docs/ca-rotation.md)',

@@ -22,8 +22,8 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
   })
   // A permanent alert would hide new alerts, so advice about the cluster's setup is only a note.
   const isNote = ({ isAdvice }: HealthFinding): boolean => isAdvice === true && !input.reportsPast
-  const all = results.flatMap((result) => result.findings)
-  const unranked = all.filter((finding) => !isNote(finding))
+  const allFindings = results.flatMap((result) => result.findings)
+  const unranked = allFindings.filter((finding) => !isNote(finding))
   const gaps = results.flatMap((result) => result.gaps)
   const findings = rankFindings([...unranked, ...uncheckedWarnings(gaps, unranked.filter(isError))])
   const errors = findings.filter(isError)
@@ -36,7 +36,7 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
   const notes = [
     ...(answers && !expected.members ? membershipNotes(answers) : []),
     ...(mixedVersions === undefined ? [] : [mixedVersions]),
-    ...all.filter(isNote).map(findingMessage),
+    ...allFindings.filter(isNote).map(findingMessage),
   ]
   return {
     healthy: errors.length === 0,
@@ -82,6 +82,8 @@ export const evaluateAnswers = (answers: ClusterAnswers, expected: Expectations)
   evaluateHealth({ answers, expected, from: expected.members ? 'hosts' : 'endpoints', atOdds: [] })
 
 export const withSkippedChecks = (verdict: HealthVerdict, texts: readonly string[] = []): HealthVerdict => {
-  const more = texts.map((text): Unchecked => ({ kind: 'during-run', text }))
-  return more.length === 0 ? verdict : { ...verdict, unchecked: [...(verdict.unchecked ?? []), ...more] }
+  const skipped = texts.map((text): Unchecked => ({ kind: 'during-run', text }))
+  return skipped.length === 0
+    ? verdict
+    : { ...verdict, unchecked: [...(verdict.unchecked ?? []), ...skipped] }
 }

@@ -26,22 +26,22 @@ const explains = (cause: HealthFinding, symptom: HealthFinding): boolean => {
 }
 
 /**
- * Moves each cause in front of its symptoms, and gives them its next step. `all` must be sorted by
- * seriousness, because a symptom with two causes takes the first. Symptoms are kept because alerts match
- * their kind, unless the cause has the same kind.
+ * Moves each cause in front of its symptoms, and gives the symptoms the cause's next step. `all` must be
+ * sorted by seriousness, because a symptom with two causes takes the first. A symptom stays in the list,
+ * because alerts match its kind; it is dropped only if its cause has the same kind.
  */
 export const rankFindings = (all: readonly HealthFinding[]): readonly HealthFinding[] => {
-  const findings = all.filter((one) => !all.some((cause) => cause.kind === one.kind && explains(cause, one)))
+  const distinct = all.filter((one) => !all.some((cause) => cause.kind === one.kind && explains(cause, one)))
   const causeChain = (finding: HealthFinding, seen: readonly HealthFinding[] = []): HealthFinding[] => {
-    const cause = findings.find((one) => !seen.includes(one) && explains(one, finding))
+    const cause = distinct.find((one) => !seen.includes(one) && explains(one, finding))
     return [...(cause ? causeChain(cause, [...seen, finding]) : []), finding]
   }
-  return [...new Set(findings.flatMap((finding) => causeChain(finding)))].map((finding) => {
+  return [...new Set(distinct.flatMap((finding) => causeChain(finding)))].map((finding) => {
     const root = causeChain(finding)[0]!
     if (root !== finding) return asSymptomOf(root, finding)
     const isRootCause =
       finding.explains !== undefined &&
-      findings.some((one) => one.severity === 'error' && (one === finding || explains(finding, one)))
+      distinct.some((one) => one.severity === 'error' && (one === finding || explains(finding, one)))
     return isRootCause ? { ...finding, isRootCause } : finding
   })
 }

@@ -60,7 +60,7 @@ export interface DetailSignals {
   /** The timed reads, in the same order. They are repeated while one exceeds `max-latency`. */
   readonly reads?: readonly (ReadLatency | undefined)[] | undefined
   readonly data?: DataCompared | undefined
-  /** The members whose raft configuration differs from the member list. */
+  /** The members whose raft configuration is at odds with (differs from) the member list. */
   readonly atOdds?: readonly RaftMismatch[] | undefined
   /** The members whose raft configuration could not be read. */
   readonly raftUnknown?: readonly string[] | undefined
@@ -86,7 +86,7 @@ export interface RuleContext {
   readonly knowsListeners?: boolean
   /** The run may have just changed the etcd version. The cluster version follows within seconds. */
   readonly changesRelease?: boolean
-  /** Also report setup advice and past slowness, which a scheduled check would repeat for months. */
+  /** For `diagnose`: also report setup advice and past slowness, which a scheduled check would repeat. */
   readonly reportsPast?: boolean
   /** The cluster's name in etcd-clusters.yml, for the commands in advice. */
   readonly clusterName?: string | undefined

@@ -51,8 +51,8 @@ const toEndpointHealth = (
   alarms: readonly AlarmEntry[],
 ): EndpointHealth => {
   const { endpoint, name, health, status } = answers
-  const entry = health.ok ? health.value : undefined
-  const facts = status.ok ? status.value : undefined
+  const healthEntry = health.ok ? health.value : undefined
+  const statusEntry = status.ok ? status.value : undefined
   const memberId = responderIds(answers)?.memberId ?? ''
   const error = healthError(health, alarms)
   return {
@@ -60,15 +60,15 @@ const toEndpointHealth = (
     name: name || (listed.find(({ id }) => id === memberId)?.name ?? ''),
     memberId,
     healthy: error === '',
-    took: entry?.took ?? '',
-    tookMs: entry?.tookMs,
-    isLeader: memberId !== '' && facts?.leader === memberId,
-    isLearner: facts?.isLearner ?? false,
-    version: facts?.version ?? '',
-    dbSize: facts?.dbSize ?? 0,
-    dbSizeQuota: facts?.dbSizeQuota,
-    raftTerm: facts?.raftTerm ?? '',
-    raftIndex: facts?.raftIndex ?? '',
+    took: healthEntry?.took ?? '',
+    tookMs: healthEntry?.tookMs,
+    isLeader: memberId !== '' && statusEntry?.leader === memberId,
+    isLearner: statusEntry?.isLearner ?? false,
+    version: statusEntry?.version ?? '',
+    dbSize: statusEntry?.dbSize ?? 0,
+    dbSizeQuota: statusEntry?.dbSizeQuota,
+    raftTerm: statusEntry?.raftTerm ?? '',
+    raftIndex: statusEntry?.raftIndex ?? '',
     alarms: alarms
       .filter((alarm) => memberId !== '' && alarm.memberId === memberId)
       .map(({ alarm }) => alarm),

@@ -1,4 +1,4 @@
-/** Decides whether a check waits for another reading of the metrics, so that healthy clusters skip it. */
+/** Decides whether the metrics hint at a problem. Only then does a check wait for a second reading. */
 import { hasFrequentFailures, hasTooFewSlowRequests } from './rules/requests.js'
 import { hasSlowSyncsInWindow, slowSyncsNow, slowSyncsSinceStart } from './rules/slow-disk.js'
 import { slowRoundTrips } from './rules/slow-link.js'
@@ -36,7 +36,8 @@ export const needsLongerWindow = (signal: MetricsSignal, all: readonly MetricsSi
     hasSlowSyncsInWindow(signal) ||
     hasTooFewSlowRequests(signal))
 
-/** etcd records a sync only when it ends, and every member syncs every write. */
+/** Infers a sync in progress: this member has finished none, although the cluster has writes to sync. */
 const isSyncing = (signal: MetricsSignal, all: readonly MetricsSignal[]): boolean =>
+  // etcd records a sync only when it ends, and every member syncs every write.
   signal.speed.logSyncs.window.samples === 0 &&
   all.some(({ pendingProposals, speed }) => pendingProposals > 0 || speed.logSyncs.window.samples > 0)

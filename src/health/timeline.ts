@@ -21,7 +21,7 @@ export interface JournalEvent {
 export interface MemberJournal {
   /** The start of the last hour. */
   readonly since: number
-  /** How far back etcd's own lines were read, at most to `since`. Undefined if the journal has none. */
+  /** The time back to which etcd's log lines were read, at most `since`. Undefined if there are none. */
   readonly loggedSince: number | undefined
   /** Oldest first. Events of systemd and etcd-deploy may be older than `since`. */
   readonly events: readonly JournalEvent[]
@@ -42,7 +42,7 @@ export interface Downtime extends Span {
   readonly isByDeploy?: boolean
 }
 
-/** Returns the events since a new member first had a leader, or all of them for an older member. */
+/** Returns the events, without those from before a newly created member first had a leader. */
 export const eventsSinceJoin = ({ events }: MemberJournal): readonly JournalEvent[] => {
   const created = events.findLastIndex(({ type }) => type === 'created')
   if (created < 0) return events
@@ -57,37 +57,42 @@ const CLEAN_STOP_REASONS: readonly Downtime['reason'][] = ['stop', 'reboot', 'un
 
 /** Returns the downtimes that lasted into the last hour, oldest first. */
 export const findDowntimes = (journal: MemberJournal): readonly Downtime[] => {
-  const all: Downtime[] = []
-  const openReason = () => (all.at(-1)?.to === Infinity ? all.at(-1)!.reason : undefined)
-  const updateLast = (change: Partial<Downtime>): void => void all.push({ ...all.pop()!, ...change })
+  const downtimes: Downtime[] = []
+  const ongoingReason = () => (downtimes.at(-1)?.to === Infinity ? downtimes.at(-1)!.reason : undefined)
+  const updateLast = (change: Partial<Downtime>): void =>
+    void downtimes.push({ ...downtimes.pop()!, ...change })
   const begin = (reason: Downtime['reason'], from: number, earliest?: number): void => {
-    if (openReason() === 'no-leader') updateLast({ to: earliest ?? from })
-    if (!openReason()) all.push({ reason, from, to: Infinity, earliest })
+    if (ongoingReason() === 'no-leader') updateLast({ to: earliest ?? from })
+    if (!ongoingReason()) downtimes.push({ reason, from, to: Infinity, earliest })
   }
   // etcd-deploy's entries can be older than the unit's first start.
   const firstStart = journal.events.find(({ type }) => type === 'started')?.at ?? Infinity
   const firstRaftEvent = journal.events.find(({ type }) => /^(?:created|loaded|\w+-leader)$/.test(type))
   for (const event of eventsSinceJoin(journal)) {
     const { type, at, aliveAt } = event
-    const [open, waitsForLeader] = [openReason(), ['no-leader', 'unknown'].includes(openReason() ?? '')]
+    const [ongoing, waitsForLeader] = [
+      ongoingReason(),
+      ['no-leader', 'unknown'].includes(ongoingReason() ?? ''),
+    ]
     if (type === 'stopping') begin('stop', at)
     else if (type === 'crashed') begin('crash', at)
-    else if (type === 'booted' && open === 'stop') updateLast({ reason: 'reboot' })
+    else if (type === 'booted' && ongoing === 'stop') updateLast({ reason: 'reboot' })
     else if (type === 'booted' && firstStart < at) begin('power-loss', at, aliveAt)
-    else if (type === 'started' && open && !waitsForLeader) updateLast({ to: at })
-    else if (type === 'loaded' && !open) begin(all.length === 0 ? 'unknown' : 'no-leader', at)
-    else if (type === 'lost-leader' && !open) begin('no-leader', at)
+    else if (type === 'started' && ongoing && !waitsForLeader) updateLast({ to: at })
+    else if (type === 'loaded' && !ongoing) begin(downtimes.length === 0 ? 'unknown' : 'no-leader', at)
+    else if (type === 'lost-leader' && !ongoing) begin('no-leader', at)
     else if (type === 'found-leader' && waitsForLeader) updateLast({ to: at })
     // raft logs this only after a period without a leader, so that period began before the oldest line.
-    else if (type === 'found-leader' && !open && event === firstRaftEvent)
-      all.push({ reason: 'no-leader', from: journal.loggedSince ?? at, to: at })
+    else if (type === 'found-leader' && !ongoing && event === firstRaftEvent)
+      downtimes.push({ reason: 'no-leader', from: journal.loggedSince ?? at, to: at })
     else if (type === 'changed' || type === 'rolled-back')
-      for (const stop of all
+      for (const stop of downtimes
         .filter(({ reason }) => reason !== 'no-leader')
         .slice(type === 'changed' ? -1 : -2))
-        if (CLEAN_STOP_REASONS.includes(stop.reason)) all[all.indexOf(stop)] = { ...stop, isByDeploy: true }
+        if (CLEAN_STOP_REASONS.includes(stop.reason))
+          downtimes[downtimes.indexOf(stop)] = { ...stop, isByDeploy: true }
   }
-  return all.filter(({ to }) => to >= journal.since)
+  return downtimes.filter(({ to }) => to >= journal.since)
 }
 
 export const overlaps = (a: Span, b: Span): boolean => a.from < b.to && b.from < a.to

@@ -16,6 +16,7 @@ export const uncheckedWarnings = (
     if (unexpected === undefined) return []
     const { members, reason } = unexpected
     const names = members.filter((member) => !hasError(member)).map(({ name }) => name)
+    // An empty name stands for the whole cluster, which gets a warning only if there is no error at all.
     return (members.length + errors.length === 0 ? [''] : names).map((name) => ({ name, subject, reason }))
   })
   return groupBy(unexplained, ({ name }) => name).map((group) => {

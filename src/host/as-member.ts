@@ -1,6 +1,6 @@
 /**
- * Commands of etcdctl and etcdutl are built once, and may then run on any host. Each host has its own
- * binaries and TLS files, so this module adds them just before a command is sent.
+ * Adapts an etcdctl or etcdutl command to the host that runs it, by adding that host's binaries, TLS files
+ * and login. For an etcd that another tool installed, the command runs with that process's permissions.
  */
 import { urlHost } from '../cluster/addresses.js'
 import { type EtcdLogin, withTimeToLogIn } from '../cluster/auth/access.js'
@@ -39,6 +39,7 @@ export const asMemberPrefix = ({ process, tls }: ClientTools, snapshotDir = ''):
  */
 export const tlsPaths = ({ process, tls }: ClientTools): ClientFiles => {
   if (tls === undefined) return { ca: '', certificate: '', key: '' }
+  // For root in a container, as-member.sh opens the files and passes them as descriptors.
   return process.container !== '' && process.uid === 0 && !tls.isUnverified
     ? { ca: '/proc/self/fd/3', certificate: '/proc/self/fd/4', key: '/proc/self/fd/5' }
     : tls
@@ -87,7 +88,7 @@ export const withClientFiles = (
       )
     : argv
 
-/** Rewrites an `--endpoints=…` argument to the addresses at which this host reaches those endpoints. */
+/** Rewrites `--endpoints=…` for detours: other addresses (`via`) at which this host reaches a member. */
 const withDetours = (detours: NonNullable<Site['detours']>, arg: string): string =>
   arg.startsWith('--endpoints=')
     ? detours.reduce((text, { to, via }) => text.replaceAll(`//${urlHost(to)}:`, `//${urlHost(via)}:`), arg)
@@ -112,9 +113,9 @@ export const restoreRequestedEndpoint = (
  */
 export const toolCommand = (
   { layout, discovery, detours }: Site,
-  [name, ...given]: readonly string[],
+  [name, ...originalArgs]: readonly string[],
 ): readonly string[] => {
-  const args = given.map((arg, index) => (index === 0 && detours ? withDetours(detours, arg) : arg))
+  const args = originalArgs.map((arg, index) => (index === 0 && detours ? withDetours(detours, arg) : arg))
   const tool = name === 'etcdutl' ? name : 'etcdctl'
   if (discovery === undefined) return [toolPath(layout, tool), ...args]
   const { toolkit: tools } = discovery

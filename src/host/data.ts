@@ -17,7 +17,7 @@ export interface ForceNewClusterOptions {
   /** Time limit for each start of the member. */
   readonly timeoutMs: number
   /**
-   * Only for etcd 3.6: whether the newest raft snapshot has the correct or an outdated member list. If set,
+   * Only for etcd 3.6: whether the member list in the newest raft snapshot is correct or outdated. If set,
    * the member is not restarted after the forced start, because it must save a new raft snapshot first.
    */
   readonly members?: 'right' | 'old' | undefined
@@ -38,7 +38,7 @@ export const forceNewCluster = async (
   { id, at, timeoutMs, members, mark }: ForceNewClusterOptions,
 ): Promise<readonly string[]> => {
   const { serviceName, serviceUser, dataDir, ...layout } = site.layout
-  const afterStart = {
+  const failureAfterStart = {
     state: 'its data is still there, with a copy from before this attempt next to it',
     next: 'fix the error that etcd reports, then run again with the same inputs',
     nextRun: {},
@@ -69,13 +69,13 @@ export const forceNewCluster = async (
       },
       24: {
         why: 'its log has changed since it was read, or cannot be written',
-        ...afterStart,
+        ...failureAfterStart,
         ...RETRY,
       },
-      22: { why: 'etcd did not start as a single-member cluster', ...afterStart },
+      22: { why: 'etcd did not start as a single-member cluster', ...failureAfterStart },
       23: {
         why: `the single-member cluster was not ready within ${formatDuration(timeoutMs)} (health-timeout)`,
-        ...afterStart,
+        ...failureAfterStart,
       },
     }),
   })
@@ -93,7 +93,7 @@ export const stopSurvivor = (site: Site): Promise<unknown> =>
 
 /** Raw excerpts of a member's WAL and database. */
 export interface DataExcerpts {
-  /** The first bytes of the newest WAL file, and in `end` the last bytes written. Empty without a WAL. */
+  /** The first (`head`) and the last written bytes (`end`) of the newest WAL file. Empty without a WAL. */
   readonly head: Buffer
   readonly end: Buffer
   /** The offset of `end` in that file. */
@@ -187,13 +187,13 @@ const MAX_SECONDS = 2
 export const measureSyncTimes = async (site: Site, markerDir = MARKER_DIR): Promise<readonly number[]> => {
   const { layout } = site
   const { serviceUser, dataDir, walDir } = layout
-  const amount = [String(ENOUGH_WRITES), String(MAX_SECONDS)]
+  const limits = [String(ENOUGH_WRITES), String(MAX_SECONDS)]
   const result = await site.run({
     label: 'check how fast its disk is',
     script: sh['sync-times'],
     args: hasForeignDirectories(layout)
-      ? [serviceUser, parentOf(walDirFlag(layout)) || dataDir, ...amount, 'adopted', markerDir]
-      : [serviceUser, walDir || dataDir, ...amount, '', markerDir],
+      ? [serviceUser, parentOf(walDirFlag(layout)) || dataDir, ...limits, 'adopted', markerDir]
+      : [serviceUser, walDir || dataDir, ...limits, '', markerDir],
     timeoutMs: 30_000,
   })
   const times = parseSyncTimes(result.stdout)

@@ -107,8 +107,8 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
     isLogInWalDir,
   } = site.layout
   // Another tool's directories stay as they are.
-  const shared = [binDir, adopted ? parentOf(overridePaths({ serviceName }).dropIn) : caDir]
-  const own = (adopted ? [] : [dataDir, walDir])
+  const rootDirs = [binDir, adopted ? parentOf(overridePaths({ serviceName }).dropIn) : caDir]
+  const dataDirs = (adopted ? [] : [dataDir, walDir])
     .filter((path) => path !== '')
     .sort((a, b) => a.length - b.length)
   const { stdout } = await runScript(site, {
@@ -116,10 +116,10 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
     script: sh.directories,
     args: [
       serviceUser,
-      ...shared.flatMap((path) => ['shared', '755', 'root', path]),
+      ...rootDirs.flatMap((path) => ['shared', '755', 'root', path]),
       // etcd creates its first WAL next to the WAL directory.
       ...(isLogInWalDir && parentOf(walDir) !== '' ? ['parent', '700', serviceUser, parentOf(walDir)] : []),
-      ...own.flatMap((path) => [inheritsDirectories ? 'inherited' : 'own', '700', serviceUser, path]),
+      ...dataDirs.flatMap((path) => [inheritsDirectories ? 'inherited' : 'own', '700', serviceUser, path]),
     ],
     timeoutMs: 30_000,
     what: 'cannot create the directories',

@@ -58,11 +58,11 @@ const rowsByKey = (text: string) => {
  * be listed a second time, for its unit or static pod manifest.
  */
 export const parseCandidates = (text: string): readonly EtcdCandidate[] => {
-  const all = rowsByKey(text)
-  const rootCgroup = fromBase64(all('first')[0]?.[0])
+  const rows = rowsByKey(text)
+  const rootCgroup = fromBase64(rows('first')[0]?.[0])
   return [
-    ...all('running').flatMap((row) => parseRunning(row, rootCgroup)),
-    ...parseEtcds(all).dormantEtcd.map(({ kind, name, ...start }) => ({
+    ...rows('running').flatMap((row) => parseRunning(row, rootCgroup)),
+    ...parseEtcds(rows).dormantEtcd.map(({ kind, name, ...start }) => ({
       ...start,
       ...(kind === 'unit'
         ? ownedByUnit(name)
@@ -169,14 +169,14 @@ export const readService = async (
  * undefined if it has no unit file.
  */
 export const parseService = (serviceName: string, text: string): DiscoveredService | undefined => {
-  const all = rowsByKey(text)
-  const [user, group = '', uid, gid, groups = ''] = all('rights')[0] ?? []
+  const rows = rowsByKey(text)
+  const [user, group = '', uid, gid, groups = ''] = rows('rights')[0] ?? []
   if (user === undefined) return undefined
-  const startedAt = Number(all('born')[0]?.[0])
+  const startedAt = Number(rows('born')[0]?.[0])
   return {
     serviceName,
-    units: all('unit').map(([path = '', text]) => ({ path, unitText: fromBase64(text) })),
-    environment: parseEnvironment(all('env')),
+    units: rows('unit').map(([path = '', text]) => ({ path, unitText: fromBase64(text) })),
+    environment: parseEnvironment(rows('env')),
     user,
     group,
     // A user that does not exist has no ID. Its name is kept instead, so that running a command as it fails.

@@ -50,16 +50,16 @@ type Rows = readonly (readonly string[])[]
  * finished or unfinished restore, old data directories, and logins that were not verified.
  */
 export const parseHostHistory = (serviceName: string, all: (key: string) => Rows): HostHistory => {
-  const members = all('destroyed').flatMap(([encoded, unit]): readonly DestroyedFact[] => {
+  const destroyedMembers = all('destroyed').flatMap(([encoded, unit]): readonly DestroyedFact[] => {
     const json = fromBase64(encoded)
-    const [serviceName, dataDir] = [jsonStringField(json, 'serviceName'), jsonStringField(json, 'dataDir')]
+    const [name, dataDir] = [jsonStringField(json, 'serviceName'), jsonStringField(json, 'dataDir')]
     return markerClusterId(json)
-      ? [{ serviceName, clusterId: markerClusterId(json), dataDir, unitText: fromBase64(unit) }]
+      ? [{ serviceName: name, clusterId: markerClusterId(json), dataDir, unitText: fromBase64(unit) }]
       : []
   })
-  const destroyed = members.find((member) => member.serviceName === serviceName)
-  const destroyedOthers = members.filter((member) => member !== destroyed)
-  const record = fromBase64(all('restored')[0]?.[0])
+  const destroyed = destroyedMembers.find((member) => member.serviceName === serviceName)
+  const destroyedOthers = destroyedMembers.filter((member) => member !== destroyed)
+  const restoredJson = fromBase64(all('restored')[0]?.[0])
   const unfinished = tryParseRestoreRecord(fromBase64(all('restoring')[0]?.[0]))
   const oldData = all('aside').flatMap(([path = '']) => (oldDataTime(path) === '' ? [] : path))
   const unprovenSwitch = /^[0-9a-f]{1,16}$/m.exec(fromBase64(all('switched')[0]?.[0]))?.[0]
@@ -71,8 +71,11 @@ export const parseHostHistory = (serviceName: string, all: (key: string) => Rows
     ...(oldData.length > 0 && { oldData }),
     ...(destroyed && { destroyed }),
     ...(destroyedOthers.length > 0 && { destroyedOthers }),
-    ...(markerClusterId(record) && {
-      restored: { clusterId: markerClusterId(record), oldClusterId: markerClusterId(record, 'oldClusterId') },
+    ...(markerClusterId(restoredJson) && {
+      restored: {
+        clusterId: markerClusterId(restoredJson),
+        oldClusterId: markerClusterId(restoredJson, 'oldClusterId'),
+      },
     }),
   }
 }
@@ -95,13 +98,13 @@ export const readOldRevisionSources = async (
     maxBytes: 4 * 1024 * 1024,
   })
   const [markers = '', ...pages] = nonEmptyLines(stdout)
-  const [, json = '', record = ''] = markers.split('\t').map(fromBase64)
+  const [, destroyedJson = '', restoredJson = ''] = markers.split('\t').map(fromBase64)
   const restored = {
-    revision: markerRevision(record, 'revision'),
-    oldRevision: markerRevision(record, 'oldRevision'),
+    revision: markerRevision(restoredJson, 'revision'),
+    oldRevision: markerRevision(restoredJson, 'oldRevision'),
   }
   const recorded = highestKnownRevision([
-    markerRevision(json, 'revision'),
+    markerRevision(destroyedJson, 'revision'),
     restored.revision && revisionAfterRestore(restored),
   ])
   return { recorded, pages }
@@ -119,24 +122,24 @@ export const readTimeSinceRestore = async (
   const label = 'read the time of the last restore'
   const args = [`${stateDir}/${serviceName}/restored`, snapshotDir, clusterId]
   const { stdout } = await runScript(session, { label, script: sh['since-restore'], args, timeoutMs: 30_000 })
-  const [seconds, later] = nonEmptyLines(stdout)
-  return { ms: (Number(seconds) || 0) * 1000, hasBackup: later !== undefined }
+  const [seconds, laterSnapshot] = nonEmptyLines(stdout)
+  return { ms: (Number(seconds) || 0) * 1000, hasBackup: laterSnapshot !== undefined }
 }
 
 /**
- * Ignores a package's unit that became visible only because `destroy` removed ours, provided that it has no
- * data and destroy's drop-in keeps it from starting. That package no longer managed the cluster, so the host
- * counts as having no service, and our next unit overrides the package's unit again.
+ * Treats the service as absent if its unit is a package's unit that our unit overrode until `destroy` removed
+ * ours. The package's unit must have no data, and destroy's drop-in must keep it from starting. The package
+ * no longer managed the cluster, so our next unit may override its unit again.
  */
-export const withoutUncoveredUnit = (host: HostObserved): HostObserved => {
+export const withoutLeftoverUnit = (host: HostObserved): HostObserved => {
   const { destroyed, service, process, dormantEtcd = [] } = host
   if (!destroyed?.unitText || service.loadState !== 'loaded' || service.unit || process) return host
-  const isFenced = service.dropIns?.some((path) => path.endsWith('/etcd-deploy-destroyed.conf'))
-  const uncovered = dormantEtcd.find(({ name }) => name === `${destroyed.serviceName}.service`)
-  if (!isFenced || uncovered?.dataIn.length) return host
+  const isStartBlocked = service.dropIns?.some((path) => path.endsWith('/etcd-deploy-destroyed.conf'))
+  const packageUnit = dormantEtcd.find(({ name }) => name === `${destroyed.serviceName}.service`)
+  if (!isStartBlocked || packageUnit?.dataIn.length) return host
   return {
     ...host,
     service: { ...service, loadState: 'not-found' },
-    dormantEtcd: dormantEtcd.filter((etcd) => etcd !== uncovered),
+    dormantEtcd: dormantEtcd.filter((etcd) => etcd !== packageUnit),
   }
 }

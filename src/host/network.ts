@@ -178,7 +178,7 @@ export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
   return parseRunningFacts(site, stdout)
 }
 
-/** The paths of the files that show other runs on a host. A file whose path is absent is not read. */
+/** The lock file and the turn marker, which show other runs on a host. An absent path is not read. */
 export interface RunFiles {
   readonly lock?: string
   readonly turn?: string

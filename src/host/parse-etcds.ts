@@ -1,4 +1,4 @@
-/** Parses the results of searching a host for other etcds: processes, units, static pods and containers. */
+/** Parses the search of a host for other etcds: running ("foreign") and stopped ("dormant") ones. */
 
 import { parseEnvironmentFile } from '../cluster/facts/environment-file.js'
 import {
@@ -106,13 +106,13 @@ export const parseEtcds = (all: RowsByKey): EtcdsFound => {
 const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
   const states = parseUnitStates(all('unit-show'))
   const startDetails = startDetailsLookup(all)
-  const root = fromBase64(all('first')[0]?.[0])
+  const rootCgroup = fromBase64(all('first')[0]?.[0])
   const etcdUnits = new Map(all('dormant').map(([name = '', , text]) => [name, fromBase64(text)]))
   // An exiting process no longer has a command line.
   const rows = all('foreign').filter(([, , line]) => line)
   return rows
     .map(([pid = '', cgroup, line]): ForeignEtcdFact => {
-      const owner = cgroupOwner(fromBase64(cgroup), root)
+      const owner = cgroupOwner(fromBase64(cgroup), rootCgroup)
       const state = states.get(owner.unit)
       const startedByUnit = etcdUnits.has(owner.unit) || state?.mainPid === pid
       const byHand = owner.container === undefined && state !== undefined && !startedByUnit
@@ -140,8 +140,8 @@ const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): r
   const states = parseUnitStates(all('unit-show'))
   const startDetails = startDetailsLookup(all)
   const units = all('dormant').map(([name = '', , text]) => ({ name, unitText: fromBase64(text) }))
-  const holds = all('holds')
-  const dataDirsOf = (key: string) => holds.filter(([owner]) => owner === key).map(([, dir = '']) => dir)
+  const dataRows = all('holds')
+  const dataDirsOf = (key: string) => dataRows.filter(([owner]) => owner === key).map(([, dir = '']) => dir)
   const stopped = units
     .filter(({ name }) => !runningUnits.has(name))
     .map(({ name, unitText }): DormantEtcdFact => {

@@ -9,7 +9,7 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import { tlsFilePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/paths.js'
 import { visibleLine } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
-import { parseHostHistory, withoutUncoveredUnit } from './history.js'
+import { parseHostHistory, withoutLeftoverUnit } from './history.js'
 import { parseEtcds } from './parse-etcds.js'
 import { parseStorage } from './parse-storage.js'
 import { parseServiceState } from './service.js'
@@ -36,7 +36,7 @@ const ANNOTATION_KINDS = ['reset', 'unset', 'start', 'missing', 'specifier'] as 
  * may contain tabs. Skips unknown kinds.
  */
 export const parseEnvironment = (rows: readonly (readonly string[])[]): EnvironmentFact => {
-  const known = rows.flatMap(([label = '', file = '', line = '', by = '', ...text]): EnvironmentRow[] => {
+  const parsed = rows.flatMap(([label = '', file = '', line = '', by = '', ...text]): EnvironmentRow[] => {
     const hidden = label.endsWith('-hidden')
     const kind = [...VARIABLE_SOURCES, ...ANNOTATION_KINDS].find(
       (one) => one === label.replace(/-hidden$/, ''),
@@ -45,11 +45,11 @@ export const parseEnvironment = (rows: readonly (readonly string[])[]): Environm
     const location = file === '' ? {} : { file, line: Number(line) || 0 }
     return [{ kind, ...location, ...(by === '' ? {} : { by }), text: text.join('\t'), hidden }]
   })
-  const process = known.filter(({ kind }) => kind === 'process')
+  const processRows = parsed.filter(({ kind }) => kind === 'process')
   return {
-    given: known.filter(({ kind }) => kind !== 'process'),
+    given: parsed.filter(({ kind }) => kind !== 'process'),
     // The first row only marks that the process could be read.
-    ...(process.length === 0 ? {} : { process: process.slice(1) }),
+    ...(processRows.length === 0 ? {} : { process: processRows.slice(1) }),
   }
 }
 
@@ -143,11 +143,11 @@ export const parseFacts = (input: FactsText): HostObserved => {
   const [deleted, rewritable] = first('deleted') ?? []
   const hasStoppedUnit = process === undefined && output.texts.has('unit')
   const unitHolds = all('holds').flatMap(([unit, dir = '']) => (unit === unitName(layout) ? [dir] : []))
-  return withoutUncoveredUnit({
+  return withoutLeftoverUnit({
     member,
     init: first('init')?.[0] ?? '',
     machine: first('machine')?.[0] ?? '',
-    offers: parseOffers(all('offer')),
+    offers: parseCapabilities(all('offer')),
     ...estimateClockSkew(values('clock'), trip),
     service: {
       ...parseServiceState(values('show')),
@@ -378,17 +378,17 @@ const parseListeners = (rows: Rows): readonly ListenerFact[] => {
 }
 
 /** Parses the rows of sh/facts/prerequisites.sh, each a kind and its values. Skips unknown kinds. */
-export const parseOffers = (rows: readonly (readonly string[])[]): HostCapabilities => {
+export const parseCapabilities = (rows: readonly (readonly string[])[]): HostCapabilities => {
   const all = (kind: string) => rows.filter(([rowKind]) => rowKind === kind).map((row) => row.slice(1))
   const values = (kind: string) => all(kind).flatMap(([value]) => value || [])
-  const closed = (of: InaccessibleDirectory['of']) =>
+  const inaccessible = (of: InaccessibleDirectory['of']) =>
     all(`closed-${of}`).map(([path = '', how = '']) => ({ of, path, how }))
   const systemd = Number(values('systemd')[0])
   const [selinuxType] = values('selinux')
   const [binDir, nearest] = all('fapolicyd')[0] ?? []
   return {
     lacks: values('lacks'),
-    closed: [...closed('bin'), ...closed('other')],
+    closed: [...inaccessible('bin'), ...inaccessible('other')],
     ...(Number.isSafeInteger(systemd) && { systemd }),
     ...(selinuxType && { selinuxType }),
     ...(binDir && nearest && { fapolicyd: { binDir, nearest, allowed: values('allowed') } }),

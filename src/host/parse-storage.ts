@@ -27,7 +27,7 @@ type Space = Partial<Pick<DirectoryFact, 'availableInodes' | 'availableBytes'>>
  * its label. Leaves out malformed values, and all free space unless each label has its row.
  */
 export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): Storage => {
-  const known = new Map(
+  const mountsById = new Map(
     lines.flatMap(([line = '']) => {
       const mount = parseMountLine(line)
       return mount === undefined ? [] : [mount]
@@ -37,7 +37,7 @@ export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): S
   const hasAllRows = storage.length === labels.length
   return new Map(
     labels.map((label, index) => {
-      const mount = known.get(mountIds.get(label) ?? '')
+      const mount = mountsById.get(mountIds.get(label) ?? '')
       const free = hasAllRows ? parseFreeSpace(storage[index]?.[0] ?? '') : {}
       return [label, { ...free, ...(mount === undefined ? {} : { mount }) }]
     }),

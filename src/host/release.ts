@@ -1,8 +1,8 @@
 /**
- * The release store of a host. An archive is hashed while it arrives, and checked before it is unpacked. Its
- * etcd must print the right version before the directory gets the name `<bin-dir>/.etcd/vX.Y.Z-DIGEST`.
- * `etcd`, `etcdctl` and `etcdutl` are links, switched by rename. A manifest of sizes and times saves hashing
- * 60 MB in every run.
+ * Installs etcd releases into a host's release store, `<bin-dir>/.etcd/vX.Y.Z-DIGEST`. An archive is hashed
+ * while it arrives, and checked before it is unpacked. Its directory gets that name only after its etcd has
+ * printed the right version. `etcd`, `etcdctl` and `etcdutl` are links, switched by rename. A manifest of
+ * sizes and times saves hashing 60 MB in every run.
  */
 import { randomBytes } from 'node:crypto'
 import { createReadStream, type ReadStream } from 'node:fs'
@@ -81,18 +81,18 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
   const { version, sha256, size, timeoutMs } = release
   const store = `${release.binDir}/${RELEASE_STORE}`
   const uploadDir = `${store}/.upload-${randomBytes(6).toString('hex')}`
-  const starts = partOffsets(size)
+  const offsets = partOffsets(size)
   // A part that is sent again replaces its earlier stream, so that it counts once.
   const files: ReadStream[] = []
   const readPart = (index: number): ReadStream => {
-    const range = { start: starts[index]!, end: (starts[index + 1] ?? Infinity) - 1 }
+    const range = { start: offsets[index]!, end: (offsets[index + 1] ?? Infinity) - 1 }
     return (files[index] = createReadStream(release.archive, { ...range, highWaterMark: 1 << 19 }))
   }
   const timer = setInterval(
     () => release.onBytes?.(files.reduce((sum, file) => sum + file.bytesRead, 0)),
     1000,
   )
-  const others: HasArrived[] = []
+  const laterParts: HasArrived[] = []
   const sending = runScript(session, {
     label: `send etcd ${version}`,
     script: sh['upload-release'],
@@ -106,15 +106,16 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
       uploadDir,
       release.markerDir ?? '',
     ],
-    stdin: Readable.from(mainStream(readPart, others), { objectMode: false }),
+    stdin: Readable.from(mainStream(readPart, laterParts), { objectMode: false }),
     timeoutMs,
     what: `cannot install etcd ${version}`,
     state: 'the release that was there is untouched',
     failures: ({ stderr }) => uploadFailures(release, stderr.trim().split('\n').at(-1) ?? ''),
   })
   // The other parts request their sessions last, because the host may allow only one session.
-  for (const [index, start] of starts.entries())
-    if (index > 0) others.push(sendPart(session, release, { uploadDir, start, read: () => readPart(index) }))
+  for (const [index, start] of offsets.entries())
+    if (index > 0)
+      laterParts.push(sendPart(session, release, { uploadDir, start, read: () => readPart(index) }))
   await sending.finally(() => clearInterval(timer))
 }
 

@@ -1,6 +1,6 @@
 /**
- * The work of `restart` and `reboot` on a host. sh/lib/restart-progress.sh describes the marker file of a
- * member's turn.
+ * The work of `restart` and `reboot` on a host. Each host keeps a restart marker, a file from which a later
+ * run learns whether the member has been restarted already (sh/lib/restart-progress.sh).
  */
 import type { RestartOperation } from '../cluster/operations.js'
 import { logDirectory, STATE_DIR } from '../cluster/paths.js'
@@ -15,19 +15,18 @@ import { type AuditEntry, auditLine } from './service.js'
 import type { Site } from './site.js'
 
 /** Only tests set `root`, a directory that stands for the host's root directory. */
-type BootSite = Site & { readonly root?: string }
+type RestartSite = Site & { readonly root?: string }
 
-const bootArguments = ({ layout: { serviceName }, root = '' }: BootSite, operation: RestartOperation) => [
-  `${root}${STATE_DIR}/${serviceName}`,
-  serviceName,
-  operation,
-]
+const restartArguments = (
+  { layout: { serviceName }, root = '' }: RestartSite,
+  operation: RestartOperation,
+) => [`${root}${STATE_DIR}/${serviceName}`, serviceName, operation]
 
 /** Splits a script's output into rows of fields, with control characters escaped for use in messages. */
 const sanitizedRows = (stdout: string): readonly (readonly string[])[] =>
   nonEmptyLines(stdout).map((line) => line.split('\t').map((field) => visibleLine(field)))
 
-const NEED_ANSWERS = ['yes', 'no'] as const
+const REBOOT_NEEDED_ANSWERS = ['yes', 'no'] as const
 const START_MODES: readonly RunningService['start'][] = ['manual', 'transient']
 const NON_PERSISTENT_KINDS: readonly NonPersistentPath['kind'][] = [
   'memory',
@@ -40,7 +39,7 @@ const NON_PERSISTENT_KINDS: readonly NonPersistentPath['kind'][] = [
 
 /** Reads whether a member would start again. `paths` are the files that etcd needs. Throws Failure. */
 export const readBootFacts = async (
-  site: BootSite,
+  site: RestartSite,
   operation: RestartOperation,
   paths: readonly string[],
 ): Promise<BootFacts> => {
@@ -48,7 +47,7 @@ export const readBootFacts = async (
     label: `read what a ${operation} needs`,
     script: sh['restart-facts'],
     args: [
-      ...bootArguments(site, operation),
+      ...restartArguments(site, operation),
       site.root ?? '',
       databasePath(site.layout),
       logDirectory(site.layout),
@@ -59,13 +58,13 @@ export const readBootFacts = async (
   const rows = sanitizedRows(stdout)
   const all = (key: string) => rows.flatMap(([first, ...fields]) => (first === key ? [fields] : []))
   const [[bootId = '', system] = []] = all('boot')
-  const [[note], [need], [route]] = [all('note'), all('need'), all('route')]
+  const [[marker], [rebootNeeded], [sshRoute]] = [all('note'), all('need'), all('route')]
   return {
     member: site.member,
     bootId,
     isShuttingDown: system === 'stopping',
-    ...(note && {
-      note: { ageMs: Number(note[0]) * 1000, hadEffect: note[1] === 'yes', isOpen: note[2] === 'open' },
+    ...(marker && {
+      note: { ageMs: Number(marker[0]) * 1000, hadEffect: marker[1] === 'yes', isOpen: marker[2] === 'open' },
     }),
     ...(all('down').length > 0 && {
       stillDown: all('down').map(([unit = '', state = '']) => ({ unit, state })),
@@ -73,8 +72,11 @@ export const readBootFacts = async (
     missing: all('missing').map(([path = '']) => path),
     ...(all('holds').length > 0 && { holdsData: true }),
     ...(all('writing').length > 0 && { isWritingDatabase: true }),
-    ...(need && {
-      need: { answer: NEED_ANSWERS.find((one) => one === need[0]) ?? 'unknown', reason: need[1] ?? '' },
+    ...(rebootNeeded && {
+      need: {
+        answer: REBOOT_NEEDED_ANSWERS.find((one) => one === rebootNeeded[0]) ?? 'unknown',
+        reason: rebootNeeded[1] ?? '',
+      },
     }),
     fleeting: all('fleeting').map(([kind, path = '', place = '']) => ({
       kind: NON_PERSISTENT_KINDS.find((one) => one === kind) ?? 'unknown',
@@ -85,19 +87,16 @@ export const readBootFacts = async (
       unit,
       start: START_MODES.find((one) => one === start) ?? 'boot',
     })),
-    ...(route && { route: { from: route[0] ?? '', to: route[1] ?? '' } }),
+    ...(sshRoute && { route: { from: sshRoute[0] ?? '', to: sshRoute[1] ?? '' } }),
   }
 }
 
-/**
- * Makes systemd reload an edited unit, records the start of the member's turn, and returns the boot ID.
- * Throws Failure.
- */
-export const openTurn = async (site: BootSite, operation: RestartOperation): Promise<string> => {
+/** Reloads an edited unit, writes the restart marker, and returns the boot ID. Throws Failure. */
+export const beginRestart = async (site: RestartSite, operation: RestartOperation): Promise<string> => {
   const { stdout } = await runScript(site, {
     label: `record the ${operation}`,
     script: sh['begin-restart'],
-    args: bootArguments(site, operation),
+    args: restartArguments(site, operation),
     timeoutMs: 30_000,
   })
   return stdout.trim()
@@ -110,8 +109,8 @@ const NOT_REBOOTING = 24
  * Reboots the host if its boot ID is still `bootId`. Throws Failure only if the host refuses. The connection
  * may close or hang before the answer, so only a later boot ID shows the outcome.
  */
-export const requestReboot = async (site: BootSite, bootId: string, entry: AuditEntry): Promise<void> => {
-  const args = [...bootArguments(site, 'reboot'), bootId, auditLine(site, entry)]
+export const requestReboot = async (site: RestartSite, bootId: string, entry: AuditEntry): Promise<void> => {
+  const args = [...restartArguments(site, 'reboot'), bootId, auditLine(site, entry)]
   const result = await site
     .run({ label: 'reboot the host', script: sh.reboot, args, timeoutMs: 15_000 })
     .catch(() => undefined)
@@ -125,11 +124,11 @@ export interface BootState {
 }
 
 /** Throws Failure, also if the host does not answer within five seconds. */
-export const readBootState = async (site: BootSite): Promise<BootState> => {
+export const readBootState = async (site: RestartSite): Promise<BootState> => {
   const { stdout } = await runScript(site, {
     label: 'read the boot ID',
     script: sh['boot-state'],
-    args: bootArguments(site, 'reboot'),
+    args: restartArguments(site, 'reboot'),
     timeoutMs: 5000,
   })
   const [bootId = '', system = '', service] = stdout.split('\n')
@@ -137,29 +136,29 @@ export const readBootState = async (site: BootSite): Promise<BootState> => {
 }
 
 /**
- * Waits up to `timeoutMs` for the services that ran before a reboot, and records that the member's turn is
- * over. Returns the services that do not run; the state `ended` is not an error. Throws Failure.
+ * Waits up to `timeoutMs` for the services that ran before a reboot, and then marks the restart as finished.
+ * Returns the services that do not run. Those in the state `ended` are not expected to. Throws Failure.
  */
-export const closeTurn = async (
-  site: BootSite,
+export const finishRestart = async (
+  site: RestartSite,
   operation: RestartOperation,
   timeoutMs: number,
 ): Promise<readonly UnitState[]> => {
   const { stdout } = await runScript(site, {
     label: `record the end of the ${operation}`,
     script: sh['finish-restart'],
-    args: [...bootArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
+    args: [...restartArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
     timeoutMs: timeoutMs + 60_000,
   })
   return sanitizedRows(stdout).map(([unit = '', state = '']) => ({ unit, state }))
 }
 
-/** Deletes the marker file of the member's turn, so that the next run starts over. Throws Failure. */
-export const deleteRestartMarker = async (site: BootSite, operation: RestartOperation): Promise<void> => {
+/** Deletes the restart marker, so that the next run starts over. Throws Failure. */
+export const deleteRestartMarker = async (site: RestartSite, operation: RestartOperation): Promise<void> => {
   await runScript(site, {
     label: `delete the marker file of the ${operation}`,
     script: sh['remove-restart-progress'],
-    args: bootArguments(site, operation),
+    args: restartArguments(site, operation),
     timeoutMs: 30_000,
   })
 }

@@ -155,20 +155,17 @@ export const buildRestoredData = (
   })
 
 /**
- * Records on a host that a restore has begun, and keeps the service from starting, also after a reboot, until
- * `activateRestoredData` or `rollBackRestore`. A running member continues to serve. Throws Failure.
+ * Records on a host that a restore has begun, and blocks the service from starting, also after a reboot,
+ * until `activateRestoredData` or `rollBackRestore`. A running member continues to serve. Throws Failure.
  */
-export const fenceForRestore = (site: Site, record: RestoreRecord): Promise<unknown> =>
+export const blockStartForRestore = (site: Site, record: RestoreRecord): Promise<unknown> =>
   runRestoreScript(site, {
     label: 'record the restore as begun',
     script: sh['restore-block-start'],
     args: [JSON.stringify(record)],
   })
 
-/**
- * Stops the service after `fenceForRestore`. With `kill`, an etcd that has not ended after a second is
- * killed. Throws Failure.
- */
+/** Stops the service. With `kill`, an etcd that has not ended after a second is killed. Throws Failure. */
 export const stopForRestore = (site: Site, ifSlow: 'kill' | 'wait'): Promise<unknown> =>
   runRestoreScript(site, { label: 'stop the old member', script: sh['restore-stop'], args: [ifSlow] })
 

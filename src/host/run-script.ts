@@ -55,14 +55,14 @@ const KNOWN_ERRORS: readonly (readonly [RegExp, string, NextStep])[] = [
 const stderrTail = (stderr: string): string => stderr.trim().split('\n').slice(-3).join(' / ').slice(0, 500)
 
 /**
- * Builds the Failure for a non-zero exit code from stderr. An entry for that code in `known` overrides it,
+ * Builds the Failure for a non-zero exit code from stderr. An entry for that code in `failures` overrides it,
  * except for EXIT_UNSAFE_PATH, which has fixed advice.
  */
 export const commandFailure = (
   session: HostSession,
   what: string,
   { code, stderr }: CommandResult,
-  known: FailuresByExitCode = {},
+  failures: FailuresByExitCode = {},
   state?: string,
 ): Failure => {
   const lastLines = stderrTail(stderr)
@@ -78,7 +78,7 @@ export const commandFailure = (
   const reason = explainStderr(stderr)
   const why = reason ? `${reason.why} (${lastLines})` : lastLines || `exit status ${code}`
   return new Failure(
-    replaceFacts({ what, where: describeHost(session), why, state, ...reason?.step }, known[code]),
+    replaceFacts({ what, where: describeHost(session), why, state, ...reason?.step }, failures[code]),
   )
 }
 
@@ -114,8 +114,8 @@ export const runScript = async (session: HostSession, script: Script): Promise<C
   const { what = `cannot ${script.label}`, state, failures, requiredRows = {}, ...command } = script
   const result = await session.run(command)
   if (result.code !== 0) {
-    const known = typeof failures === 'function' ? failures(result) : failures
-    throw commandFailure(session, what, result, known, state)
+    const byExitCode = typeof failures === 'function' ? failures(result) : failures
+    throw commandFailure(session, what, result, byExitCode, state)
   }
   const missing = Object.entries(requiredRows).flatMap(([start, subject]) =>
     `\n${result.stdout}`.includes(`\n${start}`) ? [] : subject,

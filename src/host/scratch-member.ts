@@ -204,8 +204,8 @@ const CONNECTION_FLAGS = [
 ]
 
 /**
- * Returns the command that restores a snapshot into a temporary etcd in `dir`, with its key and
- * certificate on stdin. Also returns the start of an etcdctl command line for that etcd.
+ * Returns the command that restores a snapshot into a temporary etcd in `folder`, and as `client` the start
+ * of an etcdctl command line for that etcd. `stepS` is the time limit for each step, in seconds.
  */
 const scratchCommands = (
   { path, clientTools: { process, programs }, pair, bump = '0', skipHash }: ScratchRequest,

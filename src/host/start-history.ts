@@ -59,32 +59,36 @@ export const parseMemberHistory = (
   const agoMs = (index: number): number =>
     Math.max(0, nowMs - Number(entries[index]?.get('__REALTIME_TIMESTAMP')) / 1000) || 0
   const exits = unexpectedExits(entries)
-  const counter = /^\d+$/.test(header?.get('NRestarts') ?? '') ? Number(header?.get('NRestarts')) : undefined
-  const countedBySystemd = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : []
+  const restartCount = /^\d+$/.test(header?.get('NRestarts') ?? '')
+    ? Number(header?.get('NRestarts'))
+    : undefined
+  const countedBySystemd = restartCount
+    ? exits.filter(({ isRestarted }) => isRestarted).slice(-restartCount)
+    : []
   const isCrash = ({ isFailedStart }: Exit): boolean => !isFailedStart
   const crashesAfter = (start: number): number =>
     Math.max(
-      (counter ?? 0) - countedBySystemd.filter((exit) => !isCrash(exit)).length,
+      (restartCount ?? 0) - countedBySystemd.filter((exit) => !isCrash(exit)).length,
       exits.filter((exit) => exit.index > start && isCrash(exit)).length,
     )
   const historyOf = ({ changedAt, start, isPartial }: CrashWindow): MemberHistory => {
     const crashes = crashesAfter(start)
-    const last = exits.findLast((exit) => exit.index > start && isCrash(exit))
+    const lastCrash = exits.findLast((exit) => exit.index > start && isCrash(exit))
     return {
       member,
       version,
       ...(changedAt !== undefined && { upgradedAgoMs: agoMs(changedAt) }),
-      ...((counter !== undefined || crashes > 0) && { crashes }),
-      ...(last && { lastCrash: { agoMs: agoMs(last.index), result: last.result } }),
+      ...((restartCount !== undefined || crashes > 0) && { crashes }),
+      ...(lastCrash && { lastCrash: { agoMs: agoMs(lastCrash.index), result: lastCrash.result } }),
       ...(isPartial && { isPartial }),
     }
   }
-  const own = ownEntries(entries, member, service)
-  const [release, settings] = [releaseWindow(own, version), settingsWindow(own)]
+  const auditEntries = memberAuditEntries(entries, member, service)
+  const [release, settings] = [releaseWindow(auditEntries, version), settingsWindow(auditEntries)]
   return {
     release: { ...historyOf(release), version: release.version },
     settings: { ...historyOf(settings), state: settings.state },
-    hasCrashedSinceRestart: crashesAfter(lastRestart(own)) > 0,
+    hasCrashedSinceRestart: crashesAfter(lastRestart(auditEntries)) > 0,
   }
 }
 
@@ -100,14 +104,18 @@ const parseFields = (text: string): Fields =>
  * Returns the audit entries of this member. Members of two clusters on one host can have the same name.
  * Entries from before 1.3.0 have no service name, so they count only until the first entry for this service.
  */
-const ownEntries = (entries: readonly Fields[], member: string, service: string): readonly AuditEntry[] => {
-  const named = entries.flatMap((fields, index) => {
+const memberAuditEntries = (
+  entries: readonly Fields[],
+  member: string,
+  service: string,
+): readonly AuditEntry[] => {
+  const ofMember = entries.flatMap((fields, index) => {
     const line = parseAuditLine(fields.get('MESSAGE') ?? '')
     return line?.member === member ? { ...line, index } : []
   })
-  const first = named.find((entry) => entry.service === service)?.index ?? Infinity
-  return named.filter((entry) =>
-    entry.service === undefined ? entry.index < first : entry.service === service,
+  const firstWithService = ofMember.find((entry) => entry.service === service)?.index ?? Infinity
+  return ofMember.filter((entry) =>
+    entry.service === undefined ? entry.index < firstWithService : entry.service === service,
   )
 }
 

@@ -1,4 +1,7 @@
-/** Reads and writes the marker file from which a later run learns which steps of a member's turn remain. */
+/**
+ * Reads and writes the marker file from which a later run learns which steps of a member's turn remain. A
+ * turn is one member's part of a rolling operation: hooks, the change, and a soak (staying healthy a while).
+ */
 import { STATE_DIR } from '../cluster/paths.js'
 import { TURN_ACTIONS, type TurnMarker } from '../cluster/roll/turn.js'
 import type { HostSession } from '../ssh/host-session.js'

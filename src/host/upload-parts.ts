@@ -29,10 +29,10 @@ export type HasArrived = () => Promise<boolean>
  */
 export async function* mainStream(
   readPart: (index: number) => Readable,
-  others: readonly HasArrived[],
+  laterParts: readonly HasArrived[],
 ): AsyncGenerator<Buffer> {
   yield* readPart(0)
-  const arrived = [true, ...(await Promise.all(others.map((hasArrived) => hasArrived())))]
+  const arrived = [true, ...(await Promise.all(laterParts.map((hasArrived) => hasArrived())))]
   for (let index = 1; index <= arrived.lastIndexOf(false); index++) yield* readPart(index)
 }
 

@@ -41,6 +41,7 @@ const STDIN = '/proc/self/fd/0'
 
 /** Encodes a call as a line for sh/etcdctl/etcdctl-calls.sh. */
 const encodeCall = (site: Site, endpoint: string, call: EtcdctlCall): string => {
+  // By default no error is tolerated, because no error text contains the control character U+0001.
   const { args, input = '', pair, toleratedError = '\u0001' } = call
   const login = pair ? undefined : (call.login ?? site.login)
   const files = { ...clientFiles(site), ...(pair && { certificate: STDIN, key: STDIN }) }

@@ -66,12 +66,16 @@ const withEntry = (text: string, name: string, entry: object): string => {
   const columnOf = ({ range: [start] }: ParsedNode): number =>
     text.slice(lineStart(start), start).replace('\uFEFF', '').length
   const margin = pairs[0] ? columnOf(pairs[0].key) : 0
-  const first = isMap(clusters) ? clusters.items[0] : undefined
-  const indent = first ? columnOf(first.key) - margin : 2
-  const next = index < 0 ? undefined : pairs[index + 1]
-  const limit = next ? lineStart(next.key.range[0]) : (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length)
+  const firstCluster = isMap(clusters) ? clusters.items[0] : undefined
+  const indent = firstCluster ? columnOf(firstCluster.key) - margin : 2
+  const nextPair = index < 0 ? undefined : pairs[index + 1]
+  const sectionEnd = nextPair
+    ? lineStart(nextPair.key.range[0])
+    : (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length)
   const head =
-    index < 0 ? text.slice(0, limit) : withoutTrailingComments(text.slice(0, limit), margin + indent)
+    index < 0
+      ? text.slice(0, sectionEnd)
+      : withoutTrailingComments(text.slice(0, sectionEnd), margin + indent)
   const lineEnd = text.includes('\r\n') ? '\r\n' : '\n'
   const lines = stringify({ clusters: { [name]: entry } }, { indent, lineWidth: 0, singleQuote: true })
     .split('\n')

@@ -1,6 +1,6 @@
 /**
- * Derives the inputs that describe an existing cluster, except those that a cluster keeps when they are
- * omitted. `init` verifies the result afterwards, by planning with these inputs.
+ * Derives the inputs that describe an existing cluster. Inputs that keep the cluster's value when omitted are
+ * not needed. `init` verifies the result afterwards, by planning with these inputs.
  */
 import { type Addressing, formatAddressOptions, isLoopbackAddress } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
@@ -53,13 +53,13 @@ export const inputsForMembers = (
   hosts: readonly HostObserved[],
   login: Omit<Member['ssh'], 'host'>,
 ): Description => {
-  const found = desired.members.flatMap((member, index) => {
+  const described = desired.members.flatMap((member, index) => {
     const host = hosts[index]
     const settings = host && serviceSettings(host)
     return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : []
   })
-  const gaps = [...new Set(found.flatMap((member) => member.gaps))].map((gap) => {
-    const names = found.filter((member) => member.gaps.includes(gap)).map(({ name }) => name)
+  const gaps = [...new Set(described.flatMap((member) => member.gaps))].map((gap) => {
+    const names = described.filter((member) => member.gaps.includes(gap)).map(({ name }) => name)
     return `${names.join(', ')}: ${gap}`
   })
   const inputs: Partial<Record<InputName, string>> = {
@@ -67,15 +67,16 @@ export const inputsForMembers = (
     'allow-even-members': String(desired.members.length % 2 === 0),
   }
   for (const input of INPUT_NAMES) {
-    const values = found.flatMap((member) => member.inputs[input] ?? [])
+    const values = described.flatMap((member) => member.inputs[input] ?? [])
     const frequency = (value: string): number => values.filter((other) => other === value).length
     const [common] = values.toSorted((a, b) => frequency(b) - frequency(a))
     if (common === undefined) continue
     inputs[input] = common
-    const others = found
+    const differing = described
       .filter((member) => (member.inputs[input] ?? common) !== common)
       .map(({ name }) => name)
-    if (others.length > 0) gaps.push(`${others.join(', ')}: ${input} differs from that of the other members`)
+    if (differing.length > 0)
+      gaps.push(`${differing.join(', ')}: ${input} differs from that of the other members`)
   }
   return { inputs, gaps }
 }
@@ -90,8 +91,8 @@ const hostLine = (
   login: Omit<Member['ssh'], 'host'>,
 ): string => {
   const settings = (host && serviceSettings(host)) ?? resolveSettings({ argv: [] })
-  const found = addressingOf(member, host ? unitTextOf(host) : '', settings)
-  const { address } = found
+  const addressing = addressingOf(member, host ? unitTextOf(host) : '', settings)
+  const { address } = addressing
   const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0]
   const name = member.name === defaultMemberName(member.address) ? (foundName ?? member.name) : member.name
   const target = formatTarget(member.ssh)
@@ -99,7 +100,7 @@ const hostLine = (
     address,
     ...(name === defaultMemberName(address) ? [] : [`name=${name}`]),
     ...(target === formatTarget({ ...login, host: address }) ? [] : [`ssh=${target}`]),
-    ...(formatAddressOptions(found) === '' ? [] : [formatAddressOptions(found)]),
+    ...(formatAddressOptions(addressing) === '' ? [] : [formatAddressOptions(addressing)]),
   ].join(' ')
 }
 
@@ -116,8 +117,8 @@ const addressingOf = (member: Member, unit: string, settings: Settings): Address
 }
 
 /**
- * Returns the inputs that describe one member, and in `gaps` what no input can express. An adopted member
- * keeps all its settings, so it yields only `ca-cert`.
+ * Returns the inputs that describe one member. An adopted member, which another tool installed, keeps all its
+ * settings without inputs, so it yields only `ca-cert`.
  */
 const inputsForMember = (
   desired: Desired,
@@ -141,27 +142,27 @@ const inputsForMember = (
 }
 
 /**
- * Returns a member's `etcd-args`: only `--config-file` if it has one, else the flags that no other input
- * sets, and changed tuning values. Flags that may hold a secret or are rejected go to `gaps`.
+ * Returns a member's `etcd-args`: the flags that no other input sets, and changed tuning values. A member
+ * with a config file gets only `--config-file`. Flags that may hold a secret or are rejected go to `gaps`.
  */
 const etcdArgsInput = (desired: Desired, member: Member, settings: Settings): Description => {
-  const plain = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } }
-  const standard = new Set([TOKEN_FLAG, ...memberFlags(plain, member).map(({ name }) => name)])
+  const withoutArgs = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } }
+  const standardNames = new Set([TOKEN_FLAG, ...memberFlags(withoutArgs, member).map(({ name }) => name)])
   const flags = settings.configFile
     ? [{ name: 'config-file', value: settings.configFile.path }]
     : settings.known.filter(({ name }) => settings.get(name).from === 'flag')
-  const extra = flags.filter(
+  const extraFlags = flags.filter(
     ({ name, value }) =>
-      !standard.has(name) ||
+      !standardNames.has(name) ||
       (!desired.etcd.inherited && TUNING.some((flag) => flag.name === name && flag.value !== value)),
   )
   const lines: string[] = []
   const gaps: string[] = []
-  for (const flag of extra) {
+  for (const flag of extraFlags) {
     const name = `--${flag.name}`
     const line = `${name}=${flag.value}`
     if (redactValue(name, flag.value) !== flag.value) gaps.push(`${name} may contain a secret`)
-    else if (/\p{Cc}/u.test(line) || checkFlag('', flag, extra)?.verdict === 'refused')
+    else if (/\p{Cc}/u.test(line) || checkFlag('', flag, extraFlags)?.verdict === 'refused')
       gaps.push(`etcd-args does not accept ${name}`)
     else lines.push(line)
   }

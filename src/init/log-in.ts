@@ -96,8 +96,8 @@ const askSudoPassword = (dialog: Dialog): Promise<string> =>
   })
 
 const unknownKeysIn = (error: unknown): readonly UnknownKey[] =>
-  connectProblems(error).flatMap((trouble) =>
-    trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : [],
+  connectProblems(error).flatMap((problem) =>
+    problem.kind === 'host-key' && problem.verdict.kind === 'unknown' ? [problem] : [],
   )
 
 const SHOW_FINGERPRINTS = shell`cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`

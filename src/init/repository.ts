@@ -36,13 +36,13 @@ export interface Remotes {
 
 /** Runs git instead of reading `.git`, which is only a file in a linked worktree or a submodule. */
 export const readRemotes = async (root: string, print: (line: string) => void): Promise<Remotes> => {
-  const usual = ['main', 'master']
+  const usualBranches = ['main', 'master']
   const urls = repositoryRoot(root) === undefined ? '' : await queryGit(root, 'remote', '--verbose')
   if (urls === undefined)
     print(`Warning: git cannot read ${root}, so init assumes that its default branch is main or master`)
   const head = urls === undefined ? '' : await queryGit(root, 'symbolic-ref', `${ORIGIN}HEAD`)
   return {
-    branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usual,
+    branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usualBranches,
     host: !urls ? 'none' : /\bgithub\.com[:/]/i.test(urls) ? 'github.com' : 'other',
   }
 }

@@ -70,9 +70,8 @@ export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =
   })
 
 /**
- * Parses inputs for a first observation, without `client-certificates` or a `ca-key` that lacks `ca-cert`.
- * Sets `health` and `accept-new` only so that the parser needs no CA or host keys: the login still checks the
- * host keys strictly.
+ * Parses inputs for the first observation, when the CA and the host keys may still be unknown. `health` and
+ * `accept-new` only keep the parser from requiring them: the login still checks the host keys strictly.
  */
 export const parseForSurvey = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
   parseInputs(
@@ -121,7 +120,7 @@ export const readInitRequest = async (
     flagInputs['ssh-private-key'] || !dialog.prompt
       ? undefined
       : await askKeyFile(environment, memberHops.at(-1)?.identityFiles)
-  const answered = { ...flagInputs, hosts, 'ssh-user': user }
+  const withAnswers = { ...flagInputs, hosts, 'ssh-user': user }
   // `ssh-user` takes precedence over ~/.ssh/config, so the default must not replace each host's own user.
   const keepsUsers =
     otherUsers.length > 0 && user === defaultOf('ssh-user') && !{ ...inherited, ...flagInputs }['ssh-user']
@@ -129,26 +128,28 @@ export const readInitRequest = async (
   const read = inputReaderFor({
     ...inherited,
     'ssh-known-hosts': '',
-    ...answered,
+    ...withAnswers,
     ...(keepsUsers && { 'ssh-user': '' }),
   })
   const login = await environment.findLogin?.(read, keyFile, { ...environment, prompt: dialog.prompt })
   for (const warning of login?.warnings ?? []) dialog.print(`Warning: ${warning}`)
   // A runner has no ~/.ssh/config, so the route must be written to the cluster file.
-  const routed = (['hosts', 'ssh-jump', 'ssh-proxy-command'] as const).filter((name) => login?.texts[name])
-  if (routed.length > 0) dialog.print(`${routed.join(' and ')}: as in ~/.ssh/config.`)
-  const given: InputTexts = { ...answered, ...login?.texts }
+  const routeInputs = (['hosts', 'ssh-jump', 'ssh-proxy-command'] as const).filter(
+    (name) => login?.texts[name],
+  )
+  if (routeInputs.length > 0) dialog.print(`${routeInputs.join(' and ')}: as in ~/.ssh/config.`)
+  const given: InputTexts = { ...withAnswers, ...login?.texts }
   secretTexts((name) => given[name] ?? '').forEach(environment.keepSecret)
-  const [first] = parseForSurvey(withInheritedLogin(given, inherited), env).desired.members
+  const [firstMember] = parseForSurvey(withInheritedLogin(given, inherited), env).desired.members
   const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
     value.startsWith('@') && more.length === 0
       ? [[name, resolve(cwd, expandTilde(value.slice(1), env))] as const]
       : [],
   )
-  const others = existingClusters(location.configPath)
-  const wave = await askWave(commandLine, others, dialog)
+  const otherClusters = existingClusters(location.configPath)
+  const wave = await askWave(commandLine, otherClusters, dialog)
   const remotes = await readRemotes(location.root, dialog.print)
-  const jobs = await askJobSettings(commandLine, { ...location, remotes, others }, dialog)
+  const jobs = await askJobSettings(commandLine, { ...location, remotes, others: otherClusters }, dialog)
   return {
     given,
     login,
@@ -158,7 +159,11 @@ export const readInitRequest = async (
     branches: remotes.branches,
     wave,
     ...jobs,
-    ...(await askPaths(commandLine, { ...location, ...jobs, address: first?.address ?? '' }, environment)),
+    ...(await askPaths(
+      commandLine,
+      { ...location, ...jobs, address: firstMember?.address ?? '' },
+      environment,
+    )),
   }
 }
 
@@ -233,29 +238,31 @@ const readGivenInputs = (
     readFile: readTextFile,
   })
   secretTexts(source.read).forEach(keepSecret)
-  const isChanged = (name: InputName): boolean =>
+  const isNonDefault = (name: InputName): boolean =>
     (source.read(name) || (NEW_CLUSTER_DEFAULTS[name] ?? '')) !== defaultOf(name)
-  const unusable = [
+  const unsupported = [
     ['--json', commandLine.json, 'it makes no report'],
     ['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
     ['--yes', commandLine.yes, 'without a terminal it asks nothing, and host keys are never accepted unseen'],
     ['--exit-code', commandLine.exitCode, 'use plan for that'],
-    ['operation', isChanged('operation'), 'it writes a workflow for each'],
+    ['operation', isNonDefault('operation'), 'it writes a workflow for each'],
     [
       'ssh-host-key-checking',
-      isChanged('ssh-host-key-checking'),
+      isNonDefault('ssh-host-key-checking'),
       'every host key must be known or confirmed',
     ],
   ] as const
   const problems = [
     ...source.problems,
-    ...unusable.flatMap(([input, isSet, why]) =>
+    ...unsupported.flatMap(([input, isSet, why]) =>
       isSet ? [{ input, value: '', rule: `does not apply to init: ${why}`, example: '' }] : [],
     ),
   ]
   if (problems.length > 0) throw inputFailure(problems)
   for (const warning of source.warnings) dialog.print(`Warning: ${warning}`)
-  const names = INPUT_NAMES.filter((name) => flags.has(name) || name in source.variables || isChanged(name))
+  const names = INPUT_NAMES.filter(
+    (name) => flags.has(name) || name in source.variables || isNonDefault(name),
+  )
   const isForOneRun = (name: InputName): boolean =>
     !isFileKey(name) && !MASKED_INPUTS.has(name) && !['operation', 'cluster', 'config'].includes(name)
   for (const name of names.filter(isForOneRun))
@@ -389,13 +396,13 @@ const askPaths = async (
   if (ci !== 'none' && realPath(dirname(workflowPath)) !== realPath(dirname(defaultPath)))
     dialog.print(`Warning: the server looks for this repository's workflows only in ${directory}`)
   const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', environment)
-  const keys = await askQuestion(dialog, {
+  const keysAnswer = await askQuestion(dialog, {
     text: 'Directory for keys, outside the repository',
     given: flags.get('keys-dir')?.at(-1),
     suggested: firstUnused(join(configDir, 'etcd-deploy', address)),
     check: (path) => checkKeysDir(absolutePath(path, environment), workflowPath),
   })
-  return { workflowPath, keysDir: absolutePath(keys, environment) }
+  return { workflowPath, keysDir: absolutePath(keysAnswer, environment) }
 }
 
 /** Throws Failure if the key directory is in a Git work tree or the workflow's project. */

@@ -205,10 +205,10 @@ const authorizeKey = (
   { desired, inputs }: SurveyResult,
 ): readonly string[] => {
   const { jumps } = desired.ssh
-  const ownKey = inputFiles['ssh-private-key']
+  const userKey = inputFiles['ssh-private-key']
   const proxy = inputs['ssh-proxy-command']
-  // A proxy command may be a script in the repository, so avoid `cd` and use absolute paths. That is unsafe
-  // if the path has these characters, because ssh-copy-id passes it through `eval`.
+  // The commands normally `cd` to the key directory. That would break a proxy command that is a script in the
+  // repository, so use absolute paths then, unless ssh-copy-id's `eval` would misread their characters.
   const usesAbsolutePaths = Boolean(proxy) && !/[$`"\\]/.test(keysDir)
   const keyFile = (name: string): string => (usesAbsolutePaths ? join(keysDir, name) : name)
   const hopAt = (target: SshTarget) =>
@@ -218,7 +218,7 @@ const authorizeKey = (
     formatTarget({ ...target, host: hopAt(target)?.alias ?? target.host })
   const command = (target: SshTarget, through: readonly SshTarget[]): string => {
     const { user, host, port } = target
-    const keys = new Set([...(ownKey ? [resolve(ownKey)] : []), ...(hopAt(target)?.identityFiles ?? [])])
+    const keys = new Set([...(userKey ? [resolve(userKey)] : []), ...(hopAt(target)?.identityFiles ?? [])])
     const route =
       through.length > 0 ? `ProxyJump=${through.map(jumpTo).join(',')}` : proxy && `ProxyCommand=${proxy}`
     const options = [
@@ -231,12 +231,12 @@ const authorizeKey = (
     // Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
     return shell`ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`
   }
-  const copies = [
+  const copyCommands = [
     ...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
     ...desired.members.map(({ ssh }) => command(ssh, jumps)),
   ]
   return [
     shell`mkdir -p ~/.ssh`,
-    ...(usesAbsolutePaths ? copies : [`cd ${shellPath(keysDir, home)}`, ...copies, 'cd -']),
+    ...(usesAbsolutePaths ? copyCommands : [`cd ${shellPath(keysDir, home)}`, ...copyCommands, 'cd -']),
   ]
 }

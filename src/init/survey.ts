@@ -46,9 +46,9 @@ export const NEW_CLUSTER: InputTexts = {
  * Returns the directories of NEW_CLUSTER to omit because another cluster on the hosts uses them, so that the
  * planner chooses free ones. A directory that the user has set is never omitted.
  */
-export const directoriesToOmit = (plan: Plan, wanted: InputTexts): readonly InputName[] =>
+export const directoriesToOmit = (plan: Plan, userInputs: InputTexts): readonly InputName[] =>
   plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
-    ? (['bin-dir', 'ca-dir'] as const).filter((name) => wanted[name] === undefined)
+    ? (['bin-dir', 'ca-dir'] as const).filter((name) => userInputs[name] === undefined)
     : []
 
 /** If inherited from `defaults`, these inputs could change a running cluster. Omitting them is safe. */
@@ -71,34 +71,43 @@ export const surveyHosts = async (
     const plan = makePlan(desired, observed, { now: new Date() })
     return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' }
   }
-  const found = await detectClusterInputs(
+  const detected = await detectClusterInputs(
     { ...withInheritedLogin(given, inherited), ...given },
     sessions,
     environment,
   )
-  const wanted = { ...inherited, ...given }
-  const preferred = found.isRunning
-    ? { ...inherited, ...(found.version && { version: found.version }), ...found.inputs }
-    : { ...NEW_CLUSTER, ...wanted, ...(await caForNewCluster(wanted, environment)), ...found.inputs }
-  let result = await planWith(preferred)
+  const userInputs = { ...inherited, ...given }
+  const firstChoice = detected.isRunning
+    ? { ...inherited, ...(detected.version && { version: detected.version }), ...detected.inputs }
+    : {
+        ...NEW_CLUSTER,
+        ...userInputs,
+        ...(await caForNewCluster(userInputs, environment)),
+        ...detected.inputs,
+      }
+  let result = await planWith(firstChoice)
   const planWithout = (names: readonly InputName[]) =>
     planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) })
-  const taken = found.isRunning ? [] : directoriesToOmit(result.plan, wanted)
-  if (taken.length > 0) result = await planWithout(taken)
+  const takenDirs = detected.isRunning ? [] : directoriesToOmit(result.plan, userInputs)
+  if (takenDirs.length > 0) result = await planWithout(takenDirs)
   // Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
   // empty: `init` must not change a running cluster.
-  for (const names of found.isRunning ? [RECONFIGURING_INPUTS, ['version'] as const] : []) {
-    const implicit = names.filter((name) => preferred[name] && !(name in found.inputs))
-    const isEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0
-    if (!isEmpty && implicit.length > 0) result = await planWithout(implicit)
+  for (const names of detected.isRunning ? [RECONFIGURING_INPUTS, ['version'] as const] : []) {
+    const droppable = names.filter((name) => firstChoice[name] && !(name in detected.inputs))
+    const isPlanEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0
+    if (!isPlanEmpty && droppable.length > 0) result = await planWithout(droppable)
   }
   const { inputs, desired, plan, warnings, clusterId } = result
   if (plan.kind === 'blocked') throw blockedFailure(plan, { state: 'a deploy would be refused' })
   for (const warning of new Set([...warnings, ...(plan.warnings ?? []).map(renderMessage)]))
     dialog.print(`Warning: ${warning}`)
   return {
-    isNewCluster: !found.isRunning,
-    inputs: { 'expect-cluster-id': clusterId, ...(!found.isRunning && { version: RECOMMENDED }), ...inputs },
+    isNewCluster: !detected.isRunning,
+    inputs: {
+      'expect-cluster-id': clusterId,
+      ...(!detected.isRunning && { version: RECOMMENDED }),
+      ...inputs,
+    },
     desired,
     plan,
   }
@@ -123,10 +132,9 @@ const caForNewCluster = async (given: InputTexts, { keepSecret }: InitEnvironmen
 }
 
 /**
- * Returns the inputs that describe the existing cluster, merged with `given`, and the version if all members
- * run the same one. If no host has etcd, returns only `hosts`. Asks if the hosts have several etcd services.
- * Prints what it found, and what no input can describe. Throws Failure if the cluster uses a CA whose
- * certificate is neither found nor given.
+ * Returns the inputs that describe the existing cluster, merged with `given`, or only `hosts` if there is no
+ * etcd. `version` is set if all members run the same one. Asks if the hosts have several etcd services.
+ * Throws Failure if the cluster uses a CA whose certificate is neither found nor given.
  */
 const detectClusterInputs = async (
   given: InputTexts,
@@ -139,28 +147,33 @@ const detectClusterInputs = async (
     port: Number(given['ssh-port'] ?? defaultOf('ssh-port')),
   }
   const requested = parseAfterLogin(() => parseForSurvey(given, env)).desired
-  const request = { ports: [requested.etcd.clientPort, requested.etcd.peerPort] }
+  const factsRequest = { ports: [requested.etcd.clientPort, requested.etcd.peerPort] }
   const observe = (serviceOn: (host: number) => string | undefined) =>
     Promise.all(
       sessions.map(async (session, index) => {
         const layout = { ...requested.layout, serviceName: serviceOn(index) ?? requested.layout.serviceName }
-        return (await readFacts(makeSite(session, { ...requested, layout }), request)).host
+        return (await readFacts(makeSite(session, { ...requested, layout }), factsRequest)).host
       }),
     )
-  const first = await observe(() => undefined)
-  const [services, byHost] = [etcdServicesOn(first), first.map((host) => etcdServicesOn([host]))]
+  // Observe the default service first, to learn which etcd services the hosts have.
+  const initialFacts = await observe(() => undefined)
+  const [services, servicesByHost] = [
+    etcdServicesOn(initialFacts),
+    initialFacts.map((host) => etcdServicesOn([host])),
+  ]
   // Some tools name the service after its member. With one on each host, there is nothing to choose.
-  const isNamedByHost = services.length > 1 && byHost.every((names) => names.length <= 1)
+  const isNamedByHost = services.length > 1 && servicesByHost.every((names) => names.length <= 1)
   const service =
     given['service-name'] ??
-    (isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, first), dialog))
+    (isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, initialFacts), dialog))
   const serviceInputs = {
-    ...(service && (SERVICE_NAME.test(service) ? { 'service-name': service } : portInputs(service, first))),
+    ...(service &&
+      (SERVICE_NAME.test(service) ? { 'service-name': service } : portInputs(service, initialFacts))),
     ...given,
   }
-  const running = await observe((index) => service ?? byHost[index]?.[0])
+  const serviceFacts = await observe((index) => service ?? servicesByHost[index]?.[0])
   const hostsInput = (members: Desired['members']): string =>
-    inputsForMembers({ ...requested, members }, running, login).inputs.hosts ?? ''
+    inputsForMembers({ ...requested, members }, serviceFacts, login).inputs.hosts ?? ''
   const { desired, sites, observed } = await observeAsDeploy(
     parseAfterLogin(() => parseForSurvey({ ...serviceInputs, hosts: hostsInput(requested.members) }, env)),
     sessions,
@@ -171,16 +184,18 @@ const detectClusterInputs = async (
     hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, requested.members, environment),
   )
   const hosts = hostsInput(await Promise.all(advertised))
-  const member = observed.hosts.find(hasEtcd)
-  if (member === undefined) return { isRunning: false, inputs: { hosts } }
+  const etcdHost = observed.hosts.find(hasEtcd)
+  if (etcdHost === undefined) return { isRunning: false, inputs: { hosts } }
   const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login)
-  dialog.print(`Found etcd as ${member.runBy ?? unitName(sites[observed.hosts.indexOf(member)]!.layout)}.`)
+  dialog.print(
+    `Found etcd as ${etcdHost.runBy ?? unitName(sites[observed.hosts.indexOf(etcdHost)]!.layout)}.`,
+  )
   if (gaps.length > 0) dialog.print(['No input can describe this:', ...gaps].join('\n  - '))
   const merged = { ...inputs, ...(services.length > 1 ? serviceInputs : given), hosts }
-  const [version = '', ...others] = new Set(
+  const [version = '', ...otherVersions] = new Set(
     observed.hosts.map((host) => servedVersion(host, observed.cluster)),
   )
-  const isOneVersion = others.length === 0 && version !== '' && parseVersionInput(version).ok
+  const isOneVersion = otherVersions.length === 0 && version !== '' && parseVersionInput(version).ok
   if (merged['ca-cert'] || runsWithoutCa(observed.hosts))
     return { isRunning: true, inputs: merged, ...(isOneVersion && { version }) }
   throw new Failure({

@@ -117,7 +117,10 @@ const checkSecretPrefix = (prefix: string, others: readonly ClusterEntry[]): voi
 /** .github/workflows/fleet.yml refuses to deploy a file with more waves. */
 const FLEET_WAVES = 5
 
-/** Asks for the new cluster's wave. Returns undefined for the first cluster, unless `--wave` is given. */
+/**
+ * Asks for the new cluster's wave: its position in the order of `deploy --all`. Returns undefined for
+ * the first cluster, unless `--wave` is given.
+ */
 export const askWave = async (
   { flags }: CommandLine,
   others: readonly ClusterEntry[],

@@ -92,16 +92,18 @@ const environmentLines = ({ environment, server }: WorkflowSettings, { id }: Job
     : [`environment: { name: ${name}, deployment: false }`]
 }
 
-const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): string => {
+const renderJob = (settings: WorkflowSettings, clusterInputs: InputTexts, spec: JobSpec): string => {
   const { cluster, runsOn, uses } = settings
   const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec
-  const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'read-only')
+  const secrets = secretInputs(clusterInputs, id === 'deploy' ? 'changes' : 'read-only')
   const inputs = {
     operation: id,
     cluster,
     ...spec.inputs,
     // Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
-    ...Object.fromEntries(COMMAND_INPUTS.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
+    ...Object.fromEntries(
+      COMMAND_INPUTS.flatMap((name) => (clusterInputs[name] ? [[name, clusterInputs[name]]] : [])),
+    ),
     ...Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${secretName(settings, name)} }}`])),
   }
   const inputLines = toYaml(inputs, 'block')
@@ -349,11 +351,11 @@ export const renderWorkflows = (
       '',
     ].join('\n')
   // An input of the step would override the user's own limit in the cluster file.
-  const age = inputs['max-snapshot-age'] ? {} : { 'max-snapshot-age': MAX_SNAPSHOT_AGE }
+  const ageInput = inputs['max-snapshot-age'] ? {} : { 'max-snapshot-age': MAX_SNAPSHOT_AGE }
   return {
     deploy: render('deploy', deployWorkflow(settings)),
     plan: render('plan', planWorkflow(settings)),
-    health: render('health', scheduledWorkflow(settings, 'health', age)),
+    health: render('health', scheduledWorkflow(settings, 'health', ageInput)),
     backup: render('backup', scheduledWorkflow(settings, 'backup', {})),
   }
 }

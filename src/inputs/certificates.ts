@@ -50,19 +50,19 @@ export const readClientCertificateRequests = (
   )
     reject('', 'needs ca-key or ca-sign-command to sign with')
   if (form.text('ca-cert').trim() === '') reject('', 'needs ca-cert, the CA that signs')
-  const published = [
+  const exposedDirs = [
     ...workspacesOf(env).map((folder) => ({ folder, is: "the CI system's workspace" })),
     { folder: form.text('snapshot-download'), is: 'snapshot-download' },
   ].filter(({ folder }) => folder !== '')
   clients.forEach(({ name, folder }, index) => {
     rejectShellVariable(form, 'client-certificates', folder)
-    const exposedBy = published.find((place) => isWithin(folder, resolve(place.folder)))
+    const exposedBy = exposedDirs.find((dir) => isWithin(folder, resolve(dir.folder)))
     if (exposedBy !== undefined) {
       const rule = `is inside ${exposedBy.is}, from which CI systems upload files and show them to others`
       reject(`${name}=${folder}`, `${rule}; choose a directory outside it`, EXAMPLE)
     }
-    const before = clients.slice(0, index)
-    if (before.some((other) => other.folder === folder))
+    const earlier = clients.slice(0, index)
+    if (earlier.some((other) => other.folder === folder))
       reject(`${name}=${folder}`, 'has the same directory as another client', EXAMPLE)
   })
   return clients
@@ -148,17 +148,18 @@ export const readCertificateInputs = (form: Form, context: CertificateContext): 
     renewBeforeMs,
   })
   const signer = authority ?? issuer
-  const more = {
+  const optional = {
     ...(signer === undefined ? {} : { issuerPem: signer.issuer.pem }),
     ...(clients.length === 0 ? {} : { clients }),
   }
-  return { certificates: certificates && { ...certificates, ...more }, authority, issuer, client }
+  return { certificates: certificates && { ...certificates, ...optional }, authority, issuer, client }
 }
 
 const distinct = (items: readonly string[] | undefined): readonly string[] | undefined =>
   items && [...new Set(items)]
 
 interface Ca {
+  /** Empty if the run has no CA and needs none. Undefined if `ca-cert` is invalid, or needed but missing. */
   readonly caPem: string | undefined
   readonly authority?: Authority
   readonly issuer?: Issuer
@@ -172,10 +173,10 @@ const readCa = (form: Form, { requested, tlsEndpoints, now }: CertificateContext
   const signCommand = form.text('ca-sign-command').trim()
   const inputsNeedCa = signCommand !== '' || form.isSet('layout') || form.isSet('tls')
   const isRequired = (usesCa && inputsNeedCa) || tlsEndpoints
-  const certNeeded = isRequired || (usesCa && key !== '')
+  const needsCert = isRequired || (usesCa && key !== '')
   const because = isRequired ? '' : ', although ca-key is set (omit ca-key if the cluster has no CA)'
-  if (cert === '' && key !== '' && !certNeeded) form.warnUnused('ca-key', 'ca-cert is not set')
-  if (cert === '' && certNeeded) form.reject('ca-cert', emptySecretError(form.secrets, 'ca-cert', because))
+  if (cert === '' && key !== '' && !needsCert) form.warnUnused('ca-key', 'ca-cert is not set')
+  if (cert === '' && needsCert) form.reject('ca-cert', emptySecretError(form.secrets, 'ca-cert', because))
   // An adopted cluster may have no CA, which is known only after observation (run/deploy/requirements.ts).
   else if (cert === '' && usesCa) form.suspect('ca-cert', emptySecretError(form.secrets, 'ca-cert'))
   if (key !== '' && signCommand !== '') {
@@ -185,7 +186,7 @@ const readCa = (form: Form, { requested, tlsEndpoints, now }: CertificateContext
   // An adopted cluster needs the key only for a new certificate, so run/deploy/requirements.ts decides.
   if (key === '' && signCommand === '' && usesCa && requested?.mode === 'do')
     form.suspect('ca-key', emptySecretError(form.secrets, 'ca-key'))
-  if (cert === '') return { caPem: certNeeded ? undefined : '' }
+  if (cert === '') return { caPem: needsCert ? undefined : '' }
   const checkWithoutKey = signCommand === '' ? checkCaBundle : checkIssuer
   const check = key === '' ? checkWithoutKey(cert, now) : checkAuthority(cert, key, now)
   reportPemProblems(form, check.problems)
@@ -262,12 +263,12 @@ export const checkCaNames = (form: Form, { requested, members, certificates, now
   if (certificates.caPem === '' || members.length === 0) return
   const requests = members.map((member) => memberCertificateRequest({ member, members, certificates }).sans)
   const sans = splitSansByKind(requests.flatMap(({ dns, ips }) => [...dns, ...ips]))
-  const extra = splitSansByKind(certificates.sans)
-  const needed = splitSansByKind(members.flatMap(allAddressesOf).concat('127.0.0.1', 'localhost'))
+  const userSans = splitSansByKind(certificates.sans)
+  const requiredSans = splitSansByKind(members.flatMap(allAddressesOf).concat('127.0.0.1', 'localhost'))
   for (const { forbidden } of violatedConstraints(certificates, sans, now)) {
     if (forbidden === undefined) continue
     const { names, by, limit } = forbidden
-    const avoidable = names.filter((name) => isAmongSans(extra, name) && !isAmongSans(needed, name))
+    const avoidable = names.filter((name) => isAmongSans(userSans, name) && !isAmongSans(requiredSans, name))
     form.reject('ca-cert', {
       value: form.text('ca-cert'),
       rule:

@@ -34,31 +34,33 @@ const MISNAMED = 'etcd-clusters.yaml'
  */
 export const openClustersFile = (request: ClusterFileOptions): ClustersFile | undefined => {
   const { config, cluster, hasHosts, isTerminal, env, readFile } = request
-  const found = config === '' && isTerminal && (cluster !== '' || !hasHosts) ? findUpwards() : undefined
-  const isWanted = config === '' && (cluster !== '' || (isTerminal && !hasHosts))
-  const isMisnamed = isWanted && !existsSync(found ?? CLUSTERS_FILE) && existsSync(MISNAMED)
-  if (config === '' && cluster === '' && found === undefined && !isMisnamed) return undefined
-  const path = config || (found ?? CLUSTERS_FILE)
-  const unusable = (rule: string): ClustersFile => ({
+  const foundPath = config === '' && isTerminal && (cluster !== '' || !hasHosts) ? findUpwards() : undefined
+  const usesDefaultPath = config === '' && (cluster !== '' || (isTerminal && !hasHosts))
+  const isMisnamed = usesDefaultPath && !existsSync(foundPath ?? CLUSTERS_FILE) && existsSync(MISNAMED)
+  if (config === '' && cluster === '' && foundPath === undefined && !isMisnamed) return undefined
+  const path = config || (foundPath ?? CLUSTERS_FILE)
+  const withProblem = (rule: string): ClustersFile => ({
     path,
     clusters: [],
     problems: [{ input: looksSecret(path) ? 'config' : path, value: '', rule, example: '' }],
   })
-  if (isMisnamed) return unusable(`does not exist; rename ${MISNAMED} to that, or set config to it`)
-  if (found?.startsWith('..') && isOwnedByAnotherUser(found, env))
-    return unusable('belongs to another user, and could run commands; if you trust it, pass it with --config')
+  if (isMisnamed) return withProblem(`does not exist; rename ${MISNAMED} to that, or set config to it`)
+  if (foundPath?.startsWith('..') && isOwnedByAnotherUser(foundPath, env))
+    return withProblem(
+      'belongs to another user, and could run commands; if you trust it, pass it with --config',
+    )
   // The workflow chooses the path, but the author of a pull request could make it a link.
   if (isForPullRequest(env) && !relative('.', path).startsWith('..') && leavesCheckout(path))
-    return unusable('is a link that leaves the checkout, which is not allowed in a pull request')
+    return withProblem('is a link that leaves the checkout, which is not allowed in a pull request')
   let text: string
   try {
     text = readFile(path)
   } catch (error) {
     const { code = String(error) } = error as NodeJS.ErrnoException
-    if (code !== 'ENOENT') return unusable(`cannot be read: ${code}`)
+    if (code !== 'ENOENT') return withProblem(`cannot be read: ${code}`)
     if (!isTerminal)
-      return unusable('does not exist; check out the repository first, or set config to its path')
-    return unusable(
+      return withProblem('does not exist; check out the repository first, or set config to its path')
+    return withProblem(
       config
         ? 'does not exist'
         : `was not found in this directory or its parents; to create it, run ${shell`etcd-deploy init`}`,

@@ -30,7 +30,7 @@ import { archiveDigestParser, ambiguousReleases, parseVersionInput } from './par
 import { parseBoolean, choiceParser, portParser, parseEtcdFlag, parseClusterToken } from './parse.js'
 import { bad, good } from './table.js'
 
-const INPUT = 'metrics-urls'
+const METRICS_INPUT = 'metrics-urls'
 const METRICS_URL_EXAMPLE = `http://${OWN_ADDRESS}:2381`
 
 /**
@@ -38,23 +38,23 @@ const METRICS_URL_EXAMPLE = `http://${OWN_ADDRESS}:2381`
  * empty list for `none`, and if the only URL is the default, METRICS_URL.
  */
 export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Member[]): readonly string[] => {
-  if (isSetToNone(form, INPUT)) return []
+  if (isSetToNone(form, METRICS_INPUT)) return []
   const reject = (value: string, rule: string): void =>
-    form.reject(INPUT, { value, rule, example: METRICS_URL_EXAMPLE })
-  const { values, errors } = parseList(form.parse(INPUT, good) ?? '', parseMetricsUrl)
-  for (const one of errors) form.reject(INPUT, one)
+    form.reject(METRICS_INPUT, { value, rule, example: METRICS_URL_EXAMPLE })
+  const { values, errors } = parseList(form.parse(METRICS_INPUT, good) ?? '', parseMetricsUrl)
+  for (const one of errors) form.reject(METRICS_INPUT, one)
   const urls = [...new Set(values)]
   const memberWithDnsName = members.find((member) => isIP(localAddress(member)) === 0)
   const accepted = urls.flatMap((url) => {
-    const read = readMetricsUrl(url)
-    if (read === undefined) return []
+    const parts = readMetricsUrl(url)
+    if (parts === undefined) return []
     // `readPorts` reports a clash with the default URL.
     const problem =
       url === METRICS_URL
         ? undefined
-        : (whyCannotListen(read, ports, memberWithDnsName) ?? whyNotForAllMembers(read, members))
+        : (whyCannotListen(parts, ports, memberWithDnsName) ?? whyNotForAllMembers(parts, members))
     if (problem !== undefined) reject(url, problem)
-    return problem === undefined ? [{ ...read, url }] : []
+    return problem === undefined ? [{ ...parts, url }] : []
   })
   for (const one of accepted.filter(isWildcardUrl)) {
     const clashing = accepted.find(({ url, port }) => port === one.port && url !== one.url)
@@ -170,12 +170,11 @@ export const readEtcdInputs = (
   return etcd && metricsUrls.length > 0 ? { ...etcd, metricsUrls } : etcd
 }
 
-const EXAMPLE = '--heartbeat-interval=200'
+const FLAG_EXAMPLE = '--heartbeat-interval=200'
 
 /**
  * Reads `etcd-args`, and returns undefined after reporting an invalid or repeated flag. With `writesUnits`,
- * it also checks each flag for `version` (empty if unknown), which may add warnings and possible problems. A
- * comma separates flags only before `--`.
+ * it also checks that etcd `version` (empty if unknown) accepts each flag.
  */
 const readEtcdArgs = (
   form: Form,
@@ -186,30 +185,30 @@ const readEtcdArgs = (
   const values = allowsDowngrade ? given.flatMap((flag) => argsForOlderMinor(form, version, flag)) : given
   for (const error of errors) form.reject('etcd-args', error)
   const names = new Set<string>()
-  const refused = new Set<string>()
-  const invalid = values.flatMap((flag) => {
+  const refusedNames = new Set<string>()
+  const flagErrors = values.flatMap((flag) => {
     const check = writesUnits ? checkFlag(version, flag, values) : undefined
     // The plan warns about insecure flags itself, for each member that will have them.
     if (check?.verdict === 'warned' && weaknessOf(flag) === undefined)
       form.warn(`etcd-args: ${check.flag} ${check.clause}`)
     if (check?.verdict === 'refused') {
-      refused.add(flag.name)
+      refusedNames.add(flag.name)
       return [{ value: check.flag, rule: check.clause }]
     }
     if (check?.verdict === 'kept') {
       const rule = `${clauseWithFix(check)}; only a cluster that runs with it already keeps it`
-      form.suspect('etcd-args', { value: check.flag, rule, example: EXAMPLE })
+      form.suspect('etcd-args', { value: check.flag, rule, example: FLAG_EXAMPLE })
     }
     const isRepeated = names.has(flag.name)
     names.add(flag.name)
     return isRepeated ? [{ value: `--${flag.name}`, rule: 'is set more than once' }] : []
   })
-  for (const error of invalid) form.reject('etcd-args', { ...error, example: EXAMPLE })
-  const allowed = writesUnits ? values.filter(({ name }) => !refused.has(name)) : []
+  for (const error of flagErrors) form.reject('etcd-args', { ...error, example: FLAG_EXAMPLE })
+  const allowed = writesUnits ? values.filter(({ name }) => !refusedNames.has(name)) : []
   const rejected = rejectedArgs(version, allowed)
   for (const { shown, problem, next } of rejected)
     form.reject('etcd-args', { value: shown, rule: `${problem}; ${next}`, example: '' })
-  return errors.length + invalid.length + rejected.length === 0 ? values : undefined
+  return errors.length + flagErrors.length + rejected.length === 0 ? values : undefined
 }
 
 /**
@@ -247,17 +246,17 @@ const ETCD_CHANGELOGS = 'https://github.com/etcd-io/etcd/tree/main/CHANGELOG'
  * release whose digests are known, if that has any of them. Returns none for the recommended release, or the
  * best known patch of a later minor.
  */
-export const releaseWarning = (text: string): string | undefined => {
-  const minor = minorOf(text)
+export const releaseWarning = (version: string): string | undefined => {
+  const minor = minorOf(version)
   if (minor === '3.4') {
     return 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'
   }
   const best = BEST_PATCH[minor]
   // No better release has a pinned digest, so only the plan that installs this one warns (release-advice.ts).
-  if (best === undefined || (text === best && compareMinors(text, RECOMMENDED) >= 0)) return undefined
-  return missingFixes(text).every((fix) => missingFixes(best).includes(fix))
-    ? describeMissingFixes(text)
-    : `etcd ${text} lacks fixes for security or data safety; use ${best} or later: ${ETCD_CHANGELOGS}`
+  if (best === undefined || (version === best && compareMinors(version, RECOMMENDED) >= 0)) return undefined
+  return missingFixes(version).every((fix) => missingFixes(best).includes(fix))
+    ? describeMissingFixes(version)
+    : `etcd ${version} lacks fixes for security or data safety; use ${best} or later: ${ETCD_CHANGELOGS}`
 }
 
 export const describeMissingFixes = (version: string): string | undefined => {

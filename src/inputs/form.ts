@@ -39,7 +39,7 @@ export interface Form {
   parseList<T>(input: InputName, parse: Parser<T>): readonly T[] | undefined
   /** Records a problem with an input or a part of it. A secret in `value` is never kept. */
   reject(input: InputName, error: ParseError): void
-  /** Records a possible problem that depends on the hosts. It is shown only if others stop the run. */
+  /** Records a problem that only the hosts can confirm. It is shown only if other problems stop the run. */
   suspect(input: InputName, error: ParseError): void
   /** Records a warning. The run continues. */
   warn(warning: string): void
@@ -65,8 +65,8 @@ export const createForm = (
   const warnings: string[] = []
 
   const givenText = (input: InputName): string => {
-    const known = texts.get(input)
-    if (known !== undefined) return known
+    const cached = texts.get(input)
+    if (cached !== undefined) return cached
     const fresh = read(input)
     texts.set(input, fresh)
     return fresh

@@ -115,7 +115,7 @@ export const readLayout = (form: Form, requested: OperationAndMode | undefined):
   })
 }
 
-/** Users need the word `none` because an empty input keeps the cluster's value. */
+/** An empty input keeps the cluster's value, so users write `none` to clear it. */
 export const isSetToNone = (form: Form, input: KeptInput): boolean =>
   form.text(input).toLowerCase() === 'none'
 

@@ -16,7 +16,7 @@ interface CommentContext<T> {
   readonly isOnlyLine: boolean
   /** The items outside of comments. */
   readonly items: ReadonlySet<string>
-  /** The result of `itemPrefixes`. */
+  /** Each item without its last character, to recognize similar names (see `itemPrefixes`). */
   readonly prefixes: ReadonlySet<string>
   readonly parse: Parser<T>
 }
@@ -35,16 +35,16 @@ export const findItemInComment = <T>(
   // `# 10.0.0.9` is an item that was commented out on purpose.
   const isCommentedOut = line.startsWith('#') && before === '' && words.length === 1
   if (isCommentedOut) return undefined
-  const at = words.findIndex(
+  const itemIndex = words.findIndex(
     (word, index) =>
       (prefixes.has(word.slice(0, -1)) && !items.has(word)) ||
       [word, `${word} ${words[index + 1] ?? ''}`].some((text) => looksLikeItem(text) && parse(text).ok),
   )
   // If the lines were joined into one, the word before a second `#` was the item of the next line.
   const beforeSecondHash = isOnlyLine ? words.indexOf('#', 1) - 1 : -1
-  const word = words[at] ?? words[beforeSecondHash]
-  const joined = isOnlyLine || words.slice(at).some((later) => /^#(?!\d)/.test(later))
-  return word === undefined || !joined ? undefined : { value: word, rule: ITEM_IN_COMMENT, example: '' }
+  const word = words[itemIndex] ?? words[beforeSecondHash]
+  const wasJoined = isOnlyLine || words.slice(itemIndex).some((next) => /^#(?!\d)/.test(next))
+  return word === undefined || !wasJoined ? undefined : { value: word, rule: ITEM_IN_COMMENT, example: '' }
 }
 
 const ITEM_IN_COMMENT =
@@ -186,15 +186,15 @@ export const findTitle = <T>(
 export const findNameColumn = (rows: readonly (readonly string[])[]): ParseError | undefined => {
   const [head = [], ...below] = rows
   const table = TITLE.test(head[0] ?? '') ? below : rows
-  const named = table.flatMap((row) => {
+  const namedRows = table.flatMap((row) => {
     const [ip, ...more] = row.filter((cell) => isIP(cell) !== 0)
     // A full name may stand next to its short form: db-1.example.com, db-1.
     const address = ip ?? row.find((whole) => row.some((short) => whole.startsWith(`${short}.`)))
     const name = row.find((cell) => cell !== address && isIP(cell) === 0)
     return address === undefined || name === undefined || more.length > 0 ? [] : [{ address, name, row }]
   })
-  const [first] = named
-  return rows.length < 2 || first === undefined || named.length < table.length
+  const [first] = namedRows
+  return rows.length < 2 || first === undefined || namedRows.length < table.length
     ? undefined
     : {
         value: first.row.join(),
@@ -268,18 +268,22 @@ const parseItems = <T>(text: string, parse: Parser<T>, between: RegExp): ParsedL
     prefixes: itemPrefixes(items),
     parse,
   }
-  const hidden = lines.flatMap((line) => findItemInComment(line, context) ?? [])
+  const commentErrors = lines.flatMap((line) => findItemInComment(line, context) ?? [])
   const wrongComments = lines.flatMap((line) => findWrongCommentSign(line) ?? [])
   if (wrongComments.length > 0) return { values: [], errors: wrongComments, count: 0 }
   const title = findTitle(rows, parse)
   const parsed = items.slice(title?.length ?? 0).map(parse)
   const values = parsed.flatMap((one) => (one.ok ? [one.value] : []))
-  const errors = [...hidden, ...(title?.errors ?? []), ...parsed.flatMap((one) => (one.ok ? [] : one.errors))]
-  const invalid = parsed.length - values.length
-  if (invalid < MANY_INVALID_ITEMS || invalid <= values.length)
+  const errors = [
+    ...commentErrors,
+    ...(title?.errors ?? []),
+    ...parsed.flatMap((one) => (one.ok ? [] : one.errors)),
+  ]
+  const invalidCount = parsed.length - values.length
+  if (invalidCount < MANY_INVALID_ITEMS || invalidCount <= values.length)
     return { values, errors, count: parsed.length }
   const first = errors[0]!
-  const rule = `${first.rule}; ${invalid} of ${parsed.length} items are invalid, so this may be the wrong value`
+  const rule = `${first.rule}; ${invalidCount} of ${parsed.length} items are invalid, so this may be the wrong value`
   return { values: [], errors: [{ ...first, rule }], count: 0 }
 }
 
@@ -316,11 +320,11 @@ export const itemsWithEmpty = (text: string, between: RegExp = BETWEEN_ITEMS): r
     .map(withoutComment)
     .filter((line) => line !== '')
     .map((line) => (QUOTED_LINE.exec(line)?.[2] ?? line).split(between).map(withoutPaddingAndQuotes))
-  const filled = rows.map((cells) => cells.filter((cell) => cell !== ''))
-  const counts = filled.map(({ length }) => length).filter((length) => length > 0)
+  const filledCells = rows.map((cells) => cells.filter((cell) => cell !== ''))
+  const counts = filledCells.map(({ length }) => length).filter((length) => length > 0)
   const isColumn = counts.length > 1 && counts.every((length) => length === 1)
   return rows.flatMap((cells, row) => {
-    if (isColumn && filled[row]!.length > 0) return filled[row]!
+    if (isColumn && filledCells[row]!.length > 0) return filledCells[row]!
     if (cells.length === 1) return cells
     const hasLeadingSeparator = row > 0 && cells[0] === '' && cells[1] !== ''
     const hasTrailingSeparator = cells.at(-1) === '' && (cells.at(-2) !== '' || row < rows.length - 1)

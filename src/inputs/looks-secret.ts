@@ -51,11 +51,11 @@ export const containsPem = (text: string): boolean =>
  */
 const matchesAnyLayer = (text: string, matches: (inside: string) => boolean, layers: number): boolean => {
   if (matches(text)) return true
-  const whole = joinAndPercentDecode(text)
+  const joined = joinAndPercentDecode(text)
   return (
-    matches(whole) ||
+    matches(joined) ||
     (layers > 0 &&
-      possibleDecodings(text, whole).some((inside) => matchesAnyLayer(inside, matches, layers - 1)))
+      possibleDecodings(text, joined).some((inside) => matchesAnyLayer(inside, matches, layers - 1)))
   )
 }
 
@@ -68,11 +68,11 @@ const joinAndPercentDecode = (given: string): string =>
 
 /**
  * Returns the decoded text (Latin-1) of each stretch of base64 or hex in `text` that is long enough for a
- * key. `whole` is `text` after `joinAndPercentDecode`.
+ * key. `joined` is `text` after `joinAndPercentDecode`.
  */
-const possibleDecodings = (text: string, whole: string): readonly string[] => {
+const possibleDecodings = (text: string, joined: string): readonly string[] => {
   // A blank may also be what separates the encoded text from a word before it.
-  const texts = [whole, decodePercentEscapes(text)]
+  const texts = [joined, decodePercentEscapes(text)]
   const runs = [...new Set(texts.flatMap((each) => each.match(/[A-Za-z0-9+/_=-]{32,}/g) ?? []))]
   return runs.flatMap((run) => [
     ...base64Candidates(run).map((code) => Buffer.from(code, 'base64').toString('latin1')),

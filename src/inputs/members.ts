@@ -30,10 +30,10 @@ export const readMembers = (
   ssh: SshDefaults,
   ports: Ports,
 ): ParsedHosts | undefined => {
-  const evenAllowed = form.parse('allow-even-members', parseBoolean)
-  const table = findNameColumn(listRows(form.text('hosts')))
-  if (table !== undefined) {
-    form.reject('hosts', table)
+  const allowsEven = form.parse('allow-even-members', parseBoolean)
+  const tableError = findNameColumn(listRows(form.text('hosts')))
+  if (tableError !== undefined) {
+    form.reject('hosts', tableError)
     return undefined
   }
   const { values: lines, errors, count } = parseList(form.text('hosts'), parseHostLine)
@@ -48,7 +48,7 @@ export const readMembers = (
   ].every(Boolean)
   const changesMembers = operationNeeds(requested)?.configuresMembers !== false
   const staying = lines.filter(({ leaves }) => !leaves)
-  if (changesMembers && evenAllowed === false)
+  if (changesMembers && allowsEven === false)
     reportEvenMemberCount(form, count - (lines.length - staying.length))
   if (lines.length > 0 && staying.length + errors.length === 0) {
     const rule = 'has leave on every line, and the last member cannot be removed'
@@ -124,7 +124,7 @@ const checkClashes = (form: Form, lines: readonly HostLine[], defaults: SshDefau
       return `${hostForUrl(host)}:${port ?? defaults.port ?? 'ssh-port'}`
     }),
   )
-  const loginsOnly = logins.filter(
+  const sshClashes = logins.filter(
     (login) => !addresses.some((address) => login.startsWith(`${hostForUrl(address)}:`)),
   )
   const loopback = lines.length > 1 ? lines.filter((line) => line.loopback) : []
@@ -132,12 +132,12 @@ const checkClashes = (form: Form, lines: readonly HostLine[], defaults: SshDefau
     values.forEach((value) => form.reject('hosts', { value, rule, example: EXAMPLE }))
   reject(addresses, 'is the address of more than one member')
   reject(names, 'is the name of more than one member')
-  reject(loginsOnly, 'is the SSH login of more than one member, but each member needs its own host')
+  reject(sshClashes, 'is the SSH login of more than one member, but each member needs its own host')
   reject(
     loopback.map(({ address }) => address),
     'is a loopback address, so the other members cannot reach it',
   )
-  return addresses.length + names.length + loginsOnly.length + loopback.length === 0
+  return addresses.length + names.length + sshClashes.length + loopback.length === 0
 }
 
 /** Reports each `peer=` that is loopback or also another member's address. Returns true if all are valid. */
@@ -168,11 +168,11 @@ const checkListenLists = (form: Form): boolean => {
       const word = row[index]!.split(/\s/).at(-1) ?? ''
       const key = ['listen=', 'peer='].find((one) => word.startsWith(one))
       if (key === undefined || next.includes(key)) return []
-      const [orJoin, example] =
+      const [joinAdvice, example] =
         key === 'listen='
           ? [', or join the addresses of one member with +', '192.168.1.1 listen=192.168.1.1+10.0.0.1']
           : ['', '192.168.1.1 peer=10.0.0.1,192.168.1.2 peer=10.0.0.2']
-      const rule = `has a comma after ${key}, where a second address would be taken for another member; give that member a line or a ${key} of its own${orJoin}`
+      const rule = `has a comma after ${key}, where a second address would be taken for another member; give that member a line or a ${key} of its own${joinAdvice}`
       return { value: `${word},${next}`, rule, example }
     }),
   )

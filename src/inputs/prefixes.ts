@@ -49,16 +49,16 @@ const startsWithSlash = (prefix: string): boolean => prefix.startsWith('/')
 const endsWithSlash = (prefix: string): boolean => prefix.endsWith('/')
 
 /**
- * Rates how likely a line is a list of key prefixes, like `/a/, /b/`, rather than one prefix, like
- * `/cn=a,ou=b/`. `pieces` is the line split at its separators; `prefixes` are the non-empty pieces without
- * blanks and quotes.
+ * Rates whether a line is a list of key prefixes (`/a/, /b/`) rather than one prefix (`/cn=a,ou=b/`).
+ * The rating is `plain` (clearly a list), `possible` or `unlikely`. `pieces` is the line split at its
+ * separators; `prefixes` are the non-empty pieces without blanks and quotes.
  */
 const rateAsList = (pieces: readonly string[], prefixes: readonly string[]): LineReading['fit'] => {
-  const [first = '', ...later] = prefixes
+  const [first = '', ...rest] = prefixes
   if (pieces.map(trimBlanksAndInvisibles).every((piece) => piece === '' || ONLY_QUOTED.test(piece)))
     return 'plain'
   if (pieces.length > 1 && prefixes.includes('/')) return 'unlikely'
-  if (later.length === 0)
+  if (rest.length === 0)
     return endsWithSlash(first) || (pieces.length === 1 && first.includes('/')) ? 'plain' : 'unlikely'
   if (
     prefixes.every(endsWithSlash) &&
@@ -67,12 +67,12 @@ const rateAsList = (pieces: readonly string[], prefixes: readonly string[]): Lin
     return 'plain'
   if (prefixes.slice(0, -1).every(endsWithSlash) || pieces.slice(1).every((piece) => /^(?:\s|$)/.test(piece)))
     return prefixes.every(startsWithSlash) ? 'plain' : 'possible'
-  const haveSameStyle = later.every(
+  const haveSameStyle = rest.every(
     (prefix) => startsWithSlash(prefix) === startsWithSlash(first) && !first.startsWith(prefix),
   )
   if (!haveSameStyle) return 'unlikely'
   // `/k,/j` is a list, but `/k,/j/` may be one directory with a comma in its path.
-  return startsWithSlash(first) && !endsWithSlash(later.at(-1)!) ? 'plain' : 'possible'
+  return startsWithSlash(first) && !endsWithSlash(rest.at(-1)!) ? 'plain' : 'possible'
 }
 
 /**
@@ -89,7 +89,10 @@ const readAsPrefixList = (text: string): LineReading => {
   return { prefixes, fit: rateAsList(pieces, prefixes) }
 }
 
-/** Estimates whether a `#` begins a comment, as in `/a/ # lost`, or is part of a key, as in `/team #1/`. */
+/**
+ * Guesses whether a `#` begins a comment (`/a/ # lost`) or is part of a key (`/team #1/`). A comment has two
+ * of three signs: a blank after the `#`, a slash or quote before it, and text that does not look like a key.
+ */
 const looksLikeComment = (before: string, comment: string): boolean =>
   [/^#(?:\s|$)/.test(comment), /[/"'`”’\]]$/.test(before), !/^#\d|\//.test(comment)].filter(Boolean).length >
   1
@@ -110,11 +113,13 @@ const otherReadingsOf = (line: string): readonly LineReading[] | undefined => {
   const { body, comment } = splitOffComment(line)
   const list = readAsPrefixList(body)
   if (list.prefixes.length === 0) return undefined
-  const bare: LineReading = { prefixes: [withoutEnclosingQuotes(body)], fit: 'plain' }
-  const isBare = list.prefixes.length === 1 && list.prefixes[0] === withoutEnclosingQuotes(body)
-  return [...(withoutEnclosingQuotes(body) === line ? [] : [bare]), ...(isBare ? [] : [list])].map(
-    (reading) =>
-      comment === '' || looksLikeComment(body, comment) ? reading : { ...reading, fit: 'unlikely' },
+  const asOnePrefix: LineReading = { prefixes: [withoutEnclosingQuotes(body)], fit: 'plain' }
+  const isOnePrefix = list.prefixes.length === 1 && list.prefixes[0] === withoutEnclosingQuotes(body)
+  return [
+    ...(withoutEnclosingQuotes(body) === line ? [] : [asOnePrefix]),
+    ...(isOnePrefix ? [] : [list]),
+  ].map((reading) =>
+    comment === '' || looksLikeComment(body, comment) ? reading : { ...reading, fit: 'unlikely' },
   )
 }
 
@@ -138,18 +143,16 @@ const contentLines = (text: string): readonly string[] =>
 export const ENDS_WITH_STAR =
   'ends with a star; remove the star, or use a JSON list if it is part of the keys'
 
-/**
- * Parses `restore-keys` to key prefixes as written (maybe none), other readings of ambiguous lines, and
- * prefixes hidden in the comment of a single line. Rejects a final `*` outside of JSON.
- */
+/** Parses `restore-keys`. The list may be empty. Rejects a prefix that ends in `*`, except in a JSON list. */
 export const parsePrefixes = (text: string): Parsed<PrefixList> => {
-  const all = contentLines(text)
-  const given = all.filter((line) => !line.startsWith('#'))
-  const whole = given.join('\n')
+  const allLines = contentLines(text)
+  const uncommented = allLines.filter((line) => !line.startsWith('#'))
+  const whole = uncommented.join('\n')
   const unpacked = unpackList(whole)
   if (!unpacked.ok)
     return { ok: false, errors: unpacked.errors.map((error) => ({ ...error, example: '["/a/", "/b/"]' })) }
-  const lines = given.length > 1 && !jsonStrings(whole) ? contentLines(inBrackets(whole) ?? whole) : [whole]
+  const lines =
+    uncommented.length > 1 && !jsonStrings(whole) ? contentLines(inBrackets(whole) ?? whole) : [whole]
   const entries = [...new Set(lines)].flatMap((line): readonly AmbiguousLine[] => {
     const strings = jsonStrings(line)
     if (strings) return strings.filter((one) => one !== '').map((one) => ({ line: one, readings: [] }))
@@ -166,6 +169,6 @@ export const parsePrefixes = (text: string): Parsed<PrefixList> => {
   return good({
     keys: [...new Set(entries.map(({ line }) => line))],
     unclear: entries.filter(({ readings }) => readings.length > 0),
-    hidden: all.length === 1 ? (plainLines[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
+    hidden: allLines.length === 1 ? (plainLines[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
   })
 }

@@ -318,10 +318,10 @@ const readOptionalSettings = (
   }
 }
 
-const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshContext, now: Date) => {
-  const ssh = readSsh(form, defaults, needs)
+const readSshAccess = (form: Form, defaults: SshDefaults, context: SshContext, now: Date) => {
+  const ssh = readSsh(form, defaults, context)
   checkSshCertificate(form, now)
-  const sshProxy = readProxyCommand(form, ssh?.jumps ?? [], needs.targets)
+  const sshProxy = readProxyCommand(form, ssh?.jumps ?? [], context.targets)
   return { ssh, sshProxy, waitMs: form.parse('wait-for-hosts', durationUpTo(HOUR_MS, '5m', 0)) ?? 0 }
 }
 
@@ -342,8 +342,8 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
   checkHostsOrEndpoints(form, requested)
   const viaSsh = form.text('hosts') !== ''
   const targets = (hosts ? stayingAndLeavingMembers(hosts) : []).map((member) => member.ssh)
-  const sshNeeds = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK, hasKeyring }
-  const { ssh, ...connection } = readSshAccess(form, sshDefaults, sshNeeds, now)
+  const sshContext = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK, hasKeyring }
+  const { ssh, ...connection } = readSshAccess(form, sshDefaults, sshContext, now)
   const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'))
   const tlsEndpoints = operationNeeds(requested)?.endpoints === true && !viaSsh && hasHttps
   const { declared: users, request } = readUserInputs(form, requested)
@@ -384,7 +384,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
     ...specific,
     ...readForgeInputs(form, requested, env),
   })
-  // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
+  // Only validate `summary` here. `wantsSummary` reads it, even if other inputs are invalid.
   form.parse('summary', parseBoolean)
   checkSnapshotDownload(form, requested, env)
   rejectMisplacedSecrets(form)

@@ -13,18 +13,18 @@ interface InputSources {
 
 /** Returns the Failure that lists every input problem once, with where the input was set. */
 export const invalidInputsFailure = (form: Form, { problems, from, origins }: InputSources): Failure => {
-  // `hosts` without any CA input may be a cluster without TLS, so a missing CA is not reported. But if the
-  // SSH key is missing too, the job probably received none of its secrets.
-  const lacksKey = [...form.problems, ...form.suspected].some(
+  // A cluster without TLS needs no CA, so a missing CA is usually not reported. It is reported if the SSH key
+  // is missing too, because the job then probably received none of its secrets.
+  const lacksSshKey = [...form.problems, ...form.suspected].some(
     ({ input, value }) => input === 'ssh-private-key' && value === '',
   )
   const mayHaveNoCa =
-    form.isSet('hosts') && !lacksKey && form.suspected.some(({ input }) => input === 'ca-cert')
+    form.isSet('hosts') && !lacksSshKey && form.suspected.some(({ input }) => input === 'ca-cert')
   const suspected = form.suspected.filter(
     ({ input }) => !mayHaveNoCa || !['ca-cert', 'ca-key'].includes(input),
   )
   // An input whose flag or key has an error is empty only because of that error.
-  const found = [...form.problems, ...suspected].filter(
+  const formProblems = [...form.problems, ...suspected].filter(
     ({ input, value }) =>
       value !== '' ||
       !problems.some(
@@ -33,7 +33,7 @@ export const invalidInputsFailure = (form: Form, { problems, from, origins }: In
   )
   const hasNoSource = !form.isSet('hosts') && problems.length === 0 && Object.keys(origins).length === 0
   return inputFailure(
-    [...problems, ...found].map(({ input, rule, ...problem }) => {
+    [...problems, ...formProblems].map(({ input, rule, ...problem }) => {
       const located = origins[input] === undefined ? input : `${origins[input]}: ${input}`
       return {
         ...problem,

@@ -26,8 +26,10 @@ const withNumericDate = (given: string): string => {
   const text = given.replace(WEEKDAY, '')
   const parts = WITH_MONTH_NAME.map((form) => form.exec(text)?.groups).find(Boolean)
   const { year, month = '', day = '', clock } = parts ?? {}
-  const number = String(MONTHS.indexOf(month.toLowerCase()) + 1)
-  return year === undefined ? text : `${year}-${number.padStart(2, '0')}-${day.padStart(2, '0')} ${clock}`
+  const monthNumber = String(MONTHS.indexOf(month.toLowerCase()) + 1)
+  return year === undefined
+    ? text
+    : `${year}-${monthNumber.padStart(2, '0')}-${day.padStart(2, '0')} ${clock}`
 }
 
 /** Times that depend on the current time, the time zone or the locale. */

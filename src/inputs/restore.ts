@@ -156,7 +156,7 @@ const SAME_INPUTS_AS: Partial<Record<Operation, Operation>> = { 'restore-keys': 
 const warnOfUnusedInputs = (form: Form, operation: Operation): void => {
   for (const input of inputsWhere(({ warnIfUnused }) => warnIfUnused)) {
     const { type, usedBy } = specOf(input)
-    if (usedBy.some((user) => (SAME_INPUTS_AS[user] ?? user) === operation)) continue
+    if (usedBy.some((other) => (SAME_INPUTS_AS[other] ?? other) === operation)) continue
     const isSet =
       type === 'boolean'
         ? form.parse(input, parseBoolean)

@@ -142,10 +142,10 @@ export const collectInputTexts = (options: SourceOptions): Source => {
   })
   problems.push(...hosts.problems)
   explicit.hosts = hosts.text
-  const known = { read: inputReaderFor(explicit), cluster }
+  const knownInputs = { read: inputReaderFor(explicit), cluster }
   const from: Partial<Record<string, string>> = {}
   const fallbackText = (name: InputName): string | undefined => {
-    const found = fallbacks[name]?.(known)
+    const found = fallbacks[name]?.(knownInputs)
     if (found !== undefined) from[name] = found.path
     return found?.text
   }
@@ -215,7 +215,7 @@ const createCollector = ({ commandLine, readFile }: SourceOptions): Collector =>
 /**
  * Returns the inputs that the invocation sets: on the command line, else in INPUT_NAME (GitHub, Gitea,
  * Forgejo), PLUGIN_NAME (Woodpecker, Drone) or ETCD_DEPLOY_NAME. An empty variable is treated as not set.
- * A runner sets every INPUT_NAME, so the other variables are not read even if INPUT_NAME is empty.
+ * A runner sets INPUT_NAME for every input, so even an empty INPUT_NAME hides the other two variables.
  */
 const readInvocationTexts = ({ env, commandLine, plugin }: SourceOptions, collector: Collector) => {
   const { problems, blanks, hostsParts, readInputFile } = collector
@@ -240,7 +240,8 @@ const readInvocationTexts = ({ env, commandLine, plugin }: SourceOptions, collec
   }
   const variables: Partial<Record<string, string>> = {}
   const etcdDeployVariable = (name: InputName): string | undefined => {
-    // In a hook, this variable describes the member, and must not upgrade a cluster that the hook works on.
+    // Hooks receive ETCD_DEPLOY_VERSION as the member's version. An etcd-deploy run inside a hook must not
+    // take it as a request to upgrade.
     if (name === 'version' && env['ETCD_DEPLOY_STEP']) return undefined
     const text = variableText(name)
     if (text) variables[name] = variableOf(name)
@@ -262,11 +263,11 @@ const readInvocationTexts = ({ env, commandLine, plugin }: SourceOptions, collec
 }
 
 const loadFileAndCluster = (
-  { env, readFile, where, ...chosen }: SourceOptions,
+  { env, readFile, where, ...preselected }: SourceOptions,
   read: ReadInput,
   problems: InputProblem[],
 ): Pick<Source, 'file' | 'cluster'> => {
-  if (chosen.cluster !== undefined) return { file: chosen.file, cluster: chosen.cluster }
+  if (preselected.cluster !== undefined) return { file: preselected.file, cluster: preselected.cluster }
   if (isFleetOperation(read('operation'))) return { file: undefined, cluster: undefined }
   const request = {
     config: expandTilde(read('config'), env),
@@ -346,9 +347,9 @@ const unknownFlagsAndSettings = ({ env, commandLine, plugin }: SourceOptions): r
 const unknownVariables = (
   env: NodeJS.ProcessEnv,
   prefix: string,
-  spell: (name: InputName) => string | readonly string[],
+  variablesOf: (name: InputName) => string | readonly string[],
 ): readonly string[] => {
-  const known = INPUT_NAMES.flatMap((name) => spell(name))
+  const known = INPUT_NAMES.flatMap((name) => variablesOf(name))
   return Object.keys(env).filter((name) => name.startsWith(prefix) && !known.includes(name))
 }
 

@@ -27,20 +27,20 @@ import { emptySecretError } from './table.js'
  */
 export const cleanKnownHosts = (given: string): string => {
   if (isUsableKnownHosts(given) && !hasJoinedLines(given)) return given
-  const inside = decodeLayers(given, hasHostKey).at(-1) ?? given
-  const lines = splitJoinedLines(trimMatching(inside, /[\s"'\ufeff]/))
+  const decoded = decodeLayers(given, hasHostKey).at(-1) ?? given
+  const lines = splitJoinedLines(trimMatching(decoded, /[\s"'\ufeff]/))
   if (isUsableKnownHosts(lines)) return lines
-  const listed = splitJoinedLines(
-    listLines(inside)
+  const fromList = splitJoinedLines(
+    listLines(decoded)
       .map((line) => line.replace(/\s+/g, ' '))
       .join('\n'),
   )
-  return isUsableKnownHosts(listed) ? listed : given
+  return isUsableKnownHosts(fromList) ? fromList : given
 }
 
-const KEY = /(?:^|\s)(?:ssh-|ecdsa-sha2-|sk-)[\w@.-]{1,60}\s{1,8}AAAA/
+const HOST_KEY = /(?:^|\s)(?:ssh-|ecdsa-sha2-|sk-)[\w@.-]{1,60}\s{1,8}AAAA/
 
-const hasHostKey = (text: string): boolean => KEY.test(text)
+const hasHostKey = (text: string): boolean => HOST_KEY.test(text)
 
 const isUsableKnownHosts = (text: string): boolean => {
   const { entries, problems } = parseKnownHosts(text)
@@ -49,7 +49,7 @@ const isUsableKnownHosts = (text: string): boolean => {
 
 /** Returns false for a text with `@` or `#`, because markers and comments make it unsafe to split. */
 const hasJoinedLines = (text: string): boolean =>
-  !/[\n\r@#]/.test(text.trim()) && (text.match(new RegExp(KEY, 'g')) ?? []).length > 1
+  !/[\n\r@#]/.test(text.trim()) && (text.match(new RegExp(HOST_KEY, 'g')) ?? []).length > 1
 
 const splitJoinedLines = (text: string): string =>
   hasJoinedLines(text)
@@ -82,8 +82,8 @@ export const readSshDefaults = (form: Form): SshDefaults => ({
  */
 export const readSsh = (form: Form, defaults: SshDefaults, context: SshContext): DesiredSsh | undefined => {
   const hostKeyChecking = form.parse('ssh-host-key-checking', choiceParser('ssh-host-key-checking'))
-  const partial = form.parseList('ssh-jump', parseSshTarget)
-  const jumps = partial?.map((jump) => resolveTarget(jump, defaults)).filter((jump) => jump !== undefined)
+  const givenJumps = form.parseList('ssh-jump', parseSshTarget)
+  const jumps = givenJumps?.map((jump) => resolveTarget(jump, defaults)).filter((jump) => jump !== undefined)
   if (jumps !== undefined) reportRepeatedJumpHost(form, jumps)
   checkLoginKey(form, context)
   checkSudoPassword(form)
@@ -193,12 +193,12 @@ const FINGERPRINT = /SHA256:[A-Za-z0-9+/]{43}|(?:[0-9a-f]{2}:){15}[0-9a-f]{2}/
 const describeInvalidLines = (
   text: string,
   problems: readonly KnownHostsProblem[],
-  valid: number,
+  validCount: number,
 ): string[] => {
   const lines = text.split(/\r\n|\n|\r/)
   if (problems.length > 0 && problems.every(({ line }) => FINGERPRINT.test(lines[line - 1] ?? '')))
     return ['contains fingerprints instead of keys; use the lines of known_hosts, as ssh-keyscan prints them']
-  if (valid === 0 && problems.length > 3)
+  if (validCount === 0 && problems.length > 3)
     return [`has no host key in any of its ${problems.length} lines: ${problems[0]!.problem}`]
   return problems.map(({ line, problem }) => `has a line ${line} that cannot be read: ${problem}`)
 }
@@ -207,8 +207,8 @@ const distinctHosts = (targets: readonly SshTarget[]): readonly SshTarget[] => [
   ...new Map(targets.map((target) => [knownHostsName(target.host, target.port), target])).values(),
 ]
 
-const INPUT = 'ssh-proxy-command'
-const EXAMPLE = 'ssh -W %h:%p gateway.example.com'
+const PROXY_INPUT = 'ssh-proxy-command'
+const PROXY_EXAMPLE = 'ssh -W %h:%p gateway.example.com'
 
 /**
  * Returns `ssh-proxy-command`, the command that makes the first connection, or an empty string if it is not
@@ -220,20 +220,21 @@ export const readProxyCommand = (
   jumps: readonly SshTarget[],
   targets: readonly SshTarget[],
 ): string => {
-  const command = form.text(INPUT).trim()
-  const reject = (value: string, rule: string): void => form.reject(INPUT, { value, rule, example: EXAMPLE })
+  const command = form.text(PROXY_INPUT).trim()
+  const reject = (value: string, rule: string): void =>
+    form.reject(PROXY_INPUT, { value, rule, example: PROXY_EXAMPLE })
   const unknown = unknownTokens(command)
   for (const token of unknown) {
     reject(token, 'is unknown: use %h (host), %p (port), %r (login), and %% for a percent sign')
   }
   if (command === '' || unknown.length > 0) return command
   // All hosts after the first jump host are reached through it.
-  const reached = jumps.length > 0 ? jumps.slice(0, 1) : targets
-  const unsafe = [...new Set(reached.flatMap((target) => unsafeTokenValues(command, target)))]
+  const firstHops = jumps.length > 0 ? jumps.slice(0, 1) : targets
+  const unsafe = [...new Set(firstHops.flatMap((target) => unsafeTokenValues(command, target)))]
   for (const word of unsafe) reject(word, 'cannot be filled in: a shell could read it as more than one word')
   if (unsafe.length > 0) return command
-  const hostCount = new Set(reached.map(({ host, port }) => `${host} ${port}`)).size
-  if (new Set(reached.map((target) => proxyCommandFor(command, target))).size < hostCount) {
+  const hostCount = new Set(firstHops.map(({ host, port }) => `${host} ${port}`)).size
+  if (new Set(firstHops.map((target) => proxyCommandFor(command, target))).size < hostCount) {
     reject(
       command,
       `is the same for several of the ${hostCount} hosts, and would reach the wrong one: add %h, and %p if the ports differ`,

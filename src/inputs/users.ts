@@ -55,8 +55,8 @@ export const parseUsers = (text: string): Parsed<readonly DeclaredUser[]> => {
 }
 
 /** Parses one user. The result is valid only if nothing was rejected. */
-const parseUser = ({ key: name, value }: TreeEntry, rejectAny: Reject): DeclaredUser => {
-  const reject = (rule: string, example = ''): void => rejectAny(name, rule, example)
+const parseUser = ({ key: name, value }: TreeEntry, rejectValue: Reject): DeclaredUser => {
+  const reject = (rule: string, example = ''): void => rejectValue(name, rule, example)
   const entries = value.kind === 'mapping' ? value.entries : []
   if (!USER_NAME.test(name) || name !== name.trim())
     reject('is not a valid user name: up to 64 visible characters without =, and no - or # first', 'app')
@@ -74,18 +74,18 @@ const parseUser = ({ key: name, value }: TreeEntry, rejectAny: Reject): Declared
   if (usesPassword && name.includes(':')) reject('has a colon, so etcdctl cannot give it a password')
   if (!root.ok) reject('has a root that is neither true nor false')
   else if (name === ROOT && !isRoot) reject('must have root: true, as etcd requires')
-  const lists = entries.filter(({ key }) => PERMISSION_TYPES.includes(key as PermissionType))
+  const prefixLists = entries.filter(({ key }) => PERMISSION_TYPES.includes(key as PermissionType))
   const grants = mergeGrants(
-    lists.flatMap(({ key, value: list }) =>
+    prefixLists.flatMap(({ key, value: list }) =>
       parseGrantPrefixes(list, (rule, example) => reject(`has in ${key} ${rule}`, example)).map((prefix) => ({
         right: key as PermissionType,
         prefix,
       })),
     ),
   )
-  if (isRoot && lists.length > 0)
+  if (isRoot && prefixLists.length > 0)
     reject('has root: true, which allows everything; remove that or its prefixes')
-  if (!isRoot && lists.length === 0 && name !== ROOT && root.ok)
+  if (!isRoot && prefixLists.length === 0 && name !== ROOT && root.ok)
     reject('has no permissions: it needs read, write, readwrite or root below it', USERS_EXAMPLE)
   if (grants.length > MAX_PREFIXES)
     reject(`has ${grants.length} prefixes, and at most ${MAX_PREFIXES} are allowed`)
@@ -103,9 +103,9 @@ const mergeGrants = (grants: readonly Grant[]): readonly Grant[] => {
   return [...permissions].sort(([a], [b]) => (a < b ? -1 : 1)).map(([prefix, right]) => ({ right, prefix }))
 }
 
-const AS_LIST = '[/a/, /b/]'
+const LIST_EXAMPLE = '[/a/, /b/]'
 
-/** YAML consumes an unquoted JSON list, so only a quoted one marks its prefixes as literal. */
+/** Only a quoted JSON list keeps its prefixes literal, because YAML itself parses an unquoted list. */
 const STAR_IN_YAML = `ends with a star; remove the star, because a prefix already matches every key that starts with it; if the star is part of the keys, write '["PREFIX*"]', including the single quotes`
 
 /** Parses a prefix or a list of prefixes. `*` becomes the empty prefix; an empty value is an error. */
@@ -114,32 +114,32 @@ const parseGrantPrefixes = (
   reject: (rule: string, example?: string) => void,
 ): readonly string[] => {
   const refuse = (rule: string, example = ''): readonly string[] => (reject(rule, example), [])
-  if (tree.kind === 'mapping') return refuse('a mapping instead of prefixes', AS_LIST)
+  if (tree.kind === 'mapping') return refuse('a mapping instead of prefixes', LIST_EXAMPLE)
   if (tree.kind === 'list' && tree.items.length > MAX_PREFIXES)
     return refuse(`more than ${MAX_PREFIXES} prefixes`)
   if (tree.kind === 'list' && tree.items.length > 0) {
     return tree.items.flatMap((item) =>
-      item.kind === 'list' ? refuse('a list inside a list', AS_LIST) : parseGrantPrefixes(item, reject),
+      item.kind === 'list' ? refuse('a list inside a list', LIST_EXAMPLE) : parseGrantPrefixes(item, reject),
     )
   }
   const text = tree.kind === 'text' ? tree.text : ''
   if (text === '*') return ['']
-  if (text.length > MAX_CHARACTERS / 8) return refuse('a text that is too long', AS_LIST)
+  if (text.length > MAX_CHARACTERS / 8) return refuse('a text that is too long', LIST_EXAMPLE)
   const parsed = parsePrefixes(text)
   if (!parsed.ok) {
     const rule = parsed.errors[0]?.rule
     return refuse(`a prefix that ${rule === ENDS_WITH_STAR ? STAR_IN_YAML : rule}`)
   }
   const { keys, unclear, hidden } = parsed.value
-  if (keys.length === 0) return refuse("an empty prefix or none; for all keys write '*'", AS_LIST)
-  // Unlike `restore-keys`, there are no keys to resolve the ambiguity, and a guess could grant too much.
+  if (keys.length === 0) return refuse("an empty prefix or none; for all keys write '*'", LIST_EXAMPLE)
+  // `restore-keys` resolves such an ambiguity with the snapshot's keys. Here, a guess could grant too much.
   const isUnclear =
     hidden.length > 0 ||
     unclear.some(({ readings }) => readings.some(({ fit }) => fit === 'possible')) ||
     (!text.startsWith('[') && keys.some((key) => /[^\s,;]\s\s?\//.test(key)))
   if (isUnclear) {
     const next = `make each an item of a list; if it is one, write it as '["PREFIX"]'`
-    return refuse(`a value that may be one prefix or several: ${next}`, AS_LIST)
+    return refuse(`a value that may be one prefix or several: ${next}`, LIST_EXAMPLE)
   }
   const { prefixes } = resolvePrefixes(keys, unclear, () => false)
   return prefixes.some((prefix) => /\p{C}/u.test(prefix) || Buffer.byteLength(prefix) > MAX_PREFIX_BYTES)

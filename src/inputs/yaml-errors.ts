@@ -68,15 +68,15 @@ export const explainYamlErrors = (
   const typingErrors = errorsByPattern(text, TYPING_ERRORS)
   if (typingErrors.length > 0) return typingErrors
   const rules = new Map<number, string>()
-  let first: YAMLError | undefined
+  let firstError: YAMLError | undefined
   for (const error of yamlErrors) {
     const rule = VALUE_RULES[error.code]
     if (rule !== undefined) rules.set(lineAt(error.pos[0]), rule)
-    else if (first === undefined || lineAt(error.pos[0]) < lineAt(first.pos[0])) first = error
+    else if (firstError === undefined || lineAt(error.pos[0]) < lineAt(firstError.pos[0])) firstError = error
   }
   const errors = [...rules].map(([line, rule]) => ({ line, rule }))
-  if (first !== undefined && !rules.has(lineAt(first.pos[0])))
-    errors.push(structureError(text, first, yamlErrors, lineAt))
+  if (firstError !== undefined && !rules.has(lineAt(firstError.pos[0])))
+    errors.push(structureError(text, firstError, yamlErrors, lineAt))
   return errors.sort((a, b) => a.line - b.line)
 }
 
@@ -97,7 +97,7 @@ const structureError = (
       rule: `is indented more than line ${line}, which already has a value; align the two lines`,
     }
   // The parser reports a misaligned key at the blank lines and comments before it.
-  const skipped =
+  const skippedLines =
     code === 'BAD_INDENT'
       ? text
           .split('\n')
@@ -105,7 +105,7 @@ const structureError = (
           .findIndex((each) => /^ *[^ #]/.test(each))
       : 0
   return {
-    line: line + Math.max(skipped, 0),
+    line: line + Math.max(skippedLines, 0),
     rule:
       STRUCTURE_RULES[code] ??
       `is not valid YAML: ${message.replace(/: [^]*/, '')}; check the indentation, quotes and brackets`,

@@ -7,9 +7,9 @@ import { isHostOf, type ObservedMember } from './links.js'
 import type { MemberMetrics } from './metrics-client.js'
 
 /**
- * Returns the cluster version (X.Y.0) if a member does not answer, because nothing else shows whether that
- * member was the last on an older minor version. Prefers the metrics. The databases are read only if a member
- * has lost its data, because otherwise its host shows its version. Never throws.
+ * Returns the cluster version (X.Y.0), or undefined if all members answer. It shows whether a silent member
+ * was the last on an older minor version. The version comes from the metrics, or else from the databases.
+ * Those are read only if a member's data is lost, since its host shows its version otherwise. Never throws.
  */
 export const observeClusterVersion = async (
   hosts: readonly ObservedMember[],
@@ -25,7 +25,7 @@ export const observeClusterVersion = async (
   const withData = hosts.filter(({ host, site }) => host.hasMemberData && hasLayout(site))
   const reported = newestAgreed(metrics.map((one) => one?.clusterVersion ?? ''))
   const doAllHaveData = cluster?.members.every(
-    (row) => row.name === '' || withData.some((seen) => isHostOf(seen, row)),
+    (row) => row.name === '' || withData.some((observed) => isHostOf(observed, row)),
   )
   return reported ?? (doAllHaveData ? undefined : newestAgreed(await Promise.all(withData.map(fromDatabase))))
 }

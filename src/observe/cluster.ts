@@ -92,17 +92,17 @@ export const observeCluster = (hosts: readonly HostWithResults[]): ClusterObserv
     const timedOut = !status.ok && isUnexplainedTimeout(status.reason) && { statusTimedOut: true as const }
     return failed?.ok === false ? [{ member, reason: failed.reason, ...timedOut }] : []
   })
-  const answered = replies.flatMap(({ member, answer }) => (answer.ok ? [{ member, ...answer.value }] : []))
-  const ids = answered.map(({ clusterId }) => clusterId)
+  const lists = replies.flatMap(({ member, answer }) => (answer.ok ? [{ member, ...answer.value }] : []))
+  const ids = lists.map(({ clusterId }) => clusterId)
   const votes = (id: string): number => ids.filter((other) => other === id).length
   // The first in the order of `hosts` wins a tie.
   const clusterId = ids.reduce<string | undefined>(
     (best, id) => (best === undefined || votes(id) > votes(best) ? id : best),
     undefined,
   )
-  const reply = mostCompleteList(answered.filter((candidate) => candidate.clusterId === clusterId))
+  const reply = mostCompleteList(lists.filter((candidate) => candidate.clusterId === clusterId))
   if (!reply) return { cluster: undefined, silent, serving: [] }
-  const elsewhere = answered
+  const elsewhere = lists
     .filter((candidate) => candidate.clusterId !== clusterId)
     .map(({ member, clusterId: other }) => ({ member, clusterId: other }))
   const withStatus = replies.flatMap(({ seen, answer, status }) =>
@@ -114,8 +114,7 @@ export const observeCluster = (hosts: readonly HostWithResults[]): ClusterObserv
     clusterId: reply.clusterId,
     members: reply.members,
     ...(elsewhere.length > 0 ? { elsewhere } : {}),
-    // An empty list would suggest that all members are down, but authentication may just have refused the
-    // call.
+    // Omitted if empty: that would suggest that all members are down, but etcd may only have denied the call.
     ...(statuses.length > 0 ? { statuses } : {}),
     ...(alarms.length > 0 ? { alarms } : {}),
   }
@@ -141,8 +140,8 @@ export const observeMembersOutsideHosts = async (
   const others = (cluster?.members ?? []).filter(
     (row) => row.clientUrls.length > 0 && !hosts.some((seen) => isHostOf(seen, row)),
   )
-  const found = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])))
-  return found.flat()
+  const respondingIds = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])))
+  return respondingIds.flat()
 }
 
 /**

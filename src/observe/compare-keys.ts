@@ -1,4 +1,4 @@
-/** Compares the keys of a snapshot with those of a cluster, and counts the clients that they belong to. */
+/** Compares the keys of a snapshot (`saved`) with those of a running cluster (`live`). */
 import { createHash, type Hash } from 'node:crypto'
 import type { RestoreRequest } from '../cluster/data/snapshots.js'
 import type { ClientCounter } from '../cluster/keys/clients.js'
@@ -83,15 +83,15 @@ export const countSnapshotClients = async (
   counter: ClientCounter,
 ): Promise<void> => {
   const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes)
-  // Since 3.7 etcd takes keys without values from its index, which knows no leases, unless it must sort them
-  // by value (server/etcdserver/txn/range.go, FastKeysOnly). So each page is read once more in that way.
+  // Since 3.7, a keys-only read comes from etcd's index, which has no leases. Sorting by value bypasses the
+  // index (server/etcdserver/txn/range.go, FastKeysOnly), so each page is read again with that order.
   const hidesLeases = compareMinors(version, '3.7.0') >= 0
   const withLeases = async (page: readonly StoredKey[]): Promise<readonly StoredKey[]> => {
     if (!hidesLeases || page.length === 0) return page
     const range = { from: page[0]!.key, to: `${page.at(-1)!.key}\0` }
-    const read = await readPages(keys, [range], { limit: page.length, withValues: false, isByValue: true })
-    if (read === undefined) throw valueTooLargeFailure(keys)
-    return read.pages[0]!.keys
+    const reply = await readPages(keys, [range], { limit: page.length, withValues: false, isByValue: true })
+    if (reply === undefined) throw valueTooLargeFailure(keys)
+    return reply.pages[0]!.keys
   }
   const page: StoredKey[] = []
   const countPage = async (): Promise<void> => {
@@ -118,7 +118,7 @@ export const countRestoreLoss = async (
     const [status, total] = await Promise.all([readStoreStatus(cluster), countKeys(cluster)])
     const liveBytes = status.dbSizeInUse || status.dbSize
     const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES
-    const read = (store: KeyStore, keyCount: number, bytes: number) =>
+    const scanAll = (store: KeyStore, keyCount: number, bytes: number) =>
       scanKeys(store, { ranges: [ALL_KEYS], withValues, maxKeys: keysPerPage(keyCount, bytes) })
     const isSame = (a: StoredKey, b: StoredKey): boolean =>
       withValues
@@ -126,8 +126,8 @@ export const countRestoreLoss = async (
         : a.modRevision === b.modRevision && a.createRevision === b.createRevision
     const counter = lossCounter()
     const pairs = pairKeys(
-      read(keys, contents.keys, contents.sizeInUseBytes),
-      read(cluster, total, liveBytes),
+      scanAll(keys, contents.keys, contents.sizeInUseBytes),
+      scanAll(cluster, total, liveBytes),
     )
     for await (const { saved, live } of pairs) {
       if (!saved) {

@@ -51,9 +51,9 @@ const REQUIRED_MISMATCHES = 3
 const TOO_LARGE = `a database is larger than ${FAST_HASH_BYTES / 1024 ** 2} MiB, and a member applies no writes while it hashes; at a quiet time, compare them with ${shell`etcdctl endpoint hashkv --cluster`}`
 
 /**
- * Compares the voters' data by statuses and key hashes. Large databases are hashed only if the statuses
- * suggest a difference without confirming it, because a member applies nothing while it hashes (but see
- * snapshot-source.ts). Rejects only if `queries` reject.
+ * Compares the voters' data by statuses and key hashes. A member applies no writes while it hashes (but see
+ * snapshot-source.ts), so large databases are hashed only if the statuses suggest a difference and cannot
+ * confirm it. Rejects only if `queries` reject.
  */
 export const compareData = async (
   members: readonly DataMember[],
@@ -73,9 +73,11 @@ export const compareData = async (
   const revision = lowestRevision(voters.map(({ status }) => status.revision)) ?? LATEST_REVISION
   const hash = () => compareHashes(voters, queries, { revision, pace, pauseMs })
   if (recheck.divergence === undefined) return hash()
-  const hashed = isSmall ? await hash() : undefined
+  const hashResult = isSmall ? await hash() : undefined
   return {
-    divergence: hashed?.divergence ? { ...hashed.divergence, historiesDiffer: true } : recheck.divergence,
+    divergence: hashResult?.divergence
+      ? { ...hashResult.divergence, historiesDiffer: true }
+      : recheck.divergence,
   }
 }
 
@@ -151,29 +153,30 @@ export const compareHashes = async (
   let unknown = COMPACTING
   let mismatches = 0
   for (let triesLeft = HASH_TRIES; triesLeft > 0; triesLeft--) {
-    const at = revision
-    const answers = await queryAtHashPace(voters, pace, (group) => queries.hashes(group, at))
-    const failed = answers.findIndex((answer) => !answer.ok)
-    const newest = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []))
-    const common = at === LATEST_REVISION ? commonValue(newest) : at
+    const triedRevision = revision
+    const answers = await queryAtHashPace(voters, pace, (group) => queries.hashes(group, triedRevision))
+    const failedIndex = answers.findIndex((answer) => !answer.ok)
+    const revisions = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []))
+    const common = triedRevision === LATEST_REVISION ? commonValue(revisions) : triedRevision
     const hashes = memberHashes(voters, answers)
     const verdict = common === undefined ? UNCLEAR : evaluateHashes(hashes, common)
     if (verdict.kind === 'differ' && ++mismatches === REQUIRED_MISMATCHES)
       return { divergence: verdict.divergence }
     if (verdict.kind !== 'differ') {
-      const answer = answers[failed]
-      if (verdict.kind === 'same' && !answer) return { matching: hashes.map(({ name }) => name) }
+      const failedAnswer = answers[failedIndex]
+      if (verdict.kind === 'same' && !failedAnswer) return { matching: hashes.map(({ name }) => name) }
       mismatches = 0
-      unknown = answer?.ok === false ? `${voters[failed]?.name}: ${answer.reason}` : COMPACTING
+      unknown =
+        failedAnswer?.ok === false ? `${voters[failedIndex]?.name}: ${failedAnswer.reason}` : COMPACTING
       if (isAccessDenied(unknown)) break
     }
     await sleep(pauseMs)
-    const allAnswered = newest.length === voters.length
-    const known = allAnswered
-      ? newest
+    const allAnswered = revisions.length === voters.length
+    const latest = allAnswered
+      ? revisions
       : (await queryVoterStatuses(voters, queries)).map(({ status }) => status.revision)
     const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== LATEST_REVISION
-    revision = isUnclear ? LATEST_REVISION : (lowestRevision(known) ?? revision)
+    revision = isUnclear ? LATEST_REVISION : (lowestRevision(latest) ?? revision)
   }
   const isExpected = unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAccessDenied(unknown)
   return isExpected ? { unknown } : { unknown, isUnexpected: true }

@@ -1,14 +1,14 @@
-/** Completes the facts of members that a host search found, with data that must not be read as root. */
+/**
+ * Completes the facts of members that another tool installed, using what a search of their hosts found. A
+ * member is adopted if etcd-deploy knows all of its paths and ports (its layout), and so can manage it.
+ */
 import { changedByRecord, type RecordedChanges } from '../cluster/facts/file-changes.js'
 import type { AdoptedHost, HostObserved } from '../cluster/observed-host.js'
 import { dataDirOnHost, unitName } from '../cluster/paths.js'
 import type { Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 
-/**
- * Checks whether a member's complete layout is known, either because etcd-deploy installed it or from a host
- * search. Only then may root read the member's data.
- */
+/** Checks whether a member's layout is known. Only then may root read the member's data. */
 export const hasLayout = ({ discovery }: Site): boolean =>
   discovery === undefined || discovery.layout !== undefined
 
@@ -25,8 +25,8 @@ export const withRecordedChanges = (host: AdoptedHost, record: RecordedChanges):
 }
 
 /**
- * Puts the unit, settings, quota, binaries and TLS files of an adopted member into its host's facts. Drops
- * `unitHolds`, and removes that unit from `dormantEtcd`.
+ * Puts the unit, settings, quota, binaries and TLS files of an adopted member into its host's facts. The unit
+ * is now the member's, so the facts that describe it as another etcd (`unitHolds`, `dormantEtcd`) go.
  */
 export const withAdoptedFacts = (
   { unitHolds, ...host }: HostObserved,
@@ -46,9 +46,8 @@ export const withAdoptedFacts = (
 }
 
 /**
- * Adds the search results for a member whose layout is unknown. Sets `runBy` unless a service runs it. If the
- * host has client tools, also sets `hasMemberData`, binaries, certificates and quota, and queries the free
- * space, which may throw Failure.
+ * Adds what the search found about a member whose layout is unknown: what runs it (`runBy`), unless a service
+ * does, and its binaries, certificates, quota and free space, if the host has client tools. Throws Failure.
  */
 export const withDiscoveredFacts = async (site: Site, facts: HostObserved): Promise<HostObserved> => {
   const { discovery } = site

@@ -31,7 +31,7 @@ export interface KeyStore {
   readonly etcdctl: DataEtcdctl
   /** The revision to read. "0" is the newest, which no compaction can remove between two pages. */
   readonly revision: string
-  /** True if the member may answer without a quorum. */
+  /** True for serializable reads, which the member answers from its own data without a quorum. */
   readonly isLocal: boolean
   /** The maximum number of ranges in one request. */
   readonly maxRanges: number
@@ -121,12 +121,12 @@ export const countKeysInRanges = async (
 ): Promise<readonly number[]> => {
   const totals = []
   for (let start = 0; start < ranges.length; start += store.maxRanges) {
-    const read = await readPages(store, ranges.slice(start, start + store.maxRanges), {
+    const reply = await readPages(store, ranges.slice(start, start + store.maxRanges), {
       limit: 1,
       withValues: false,
     })
-    if (read === undefined) throw valueTooLargeFailure(store)
-    totals.push(...read.pages.map(({ total }) => total))
+    if (reply === undefined) throw valueTooLargeFailure(store)
+    totals.push(...reply.pages.map(({ total }) => total))
   }
   return totals
 }
@@ -146,8 +146,9 @@ export const examineSnapshotEtcd = async (
   { etcdctl, status, pages, bump }: ScratchEtcd,
 ): Promise<SnapshotServer> => {
   const bucket = readDatabase(pages)
-  const compacted = bucket('meta')?.get('scheduledCompactRev')
-  const compactRevision = compacted && compacted.length >= 8 ? compacted.readBigInt64BE(0) : 0n
+  const compactRevBytes = bucket('meta')?.get('scheduledCompactRev')
+  const compactRevision =
+    compactRevBytes && compactRevBytes.length >= 8 ? compactRevBytes.readBigInt64BE(0) : 0n
   // The revision comes from the file, because leases expire in the temporary etcd too. A compaction may have
   // removed the last change, and an empty store is at revision 1 (server/storage/mvcc/kvstore.go, restore).
   const lastChange = BigInt(parseSnapshotStatus(status).revision)
@@ -224,17 +225,17 @@ export async function* scanKeys(store: KeyStore, options: ScanOptions): AsyncGen
   const remaining = ranges.map((range) => ({ ...range, total: Infinity }))
   for (let limit = Math.min(FIRST_PAGE_KEYS, maxKeys); remaining.length > 0;) {
     const isCounted = remaining[0]!.total < Infinity
-    const next = remaining.slice(0, store.maxRanges)
-    const batch = isCounted ? fittingRanges(next, limit) : next.slice(0, limit)
+    const candidates = remaining.slice(0, store.maxRanges)
+    const batch = isCounted ? fittingRanges(candidates, limit) : candidates.slice(0, limit)
     const keysPerRange = isCounted ? limit : Math.floor(limit / batch.length)
-    const read = await readPages(store, batch, { limit: keysPerRange, withValues })
-    if (read === undefined) {
+    const reply = await readPages(store, batch, { limit: keysPerRange, withValues })
+    if (reply === undefined) {
       if (limit === 1) throw valueTooLargeFailure(store)
       limit = Math.ceil(limit / 16)
       continue
     }
-    for (const [index, { total }] of read.pages.entries()) remaining[index]!.total = total
-    for (const { keys, hasMore, total } of read.pages) {
+    for (const [index, { total }] of reply.pages.entries()) remaining[index]!.total = total
+    for (const { keys, hasMore, total } of reply.pages) {
       yield* keys
       const range = remaining.shift()!
       const last = keys.at(-1)
@@ -242,8 +243,8 @@ export async function* scanKeys(store: KeyStore, options: ScanOptions): AsyncGen
       remaining.unshift({ ...range, from: `${last.key}\0`, total: total - keys.length })
       break
     }
-    const keyCount = read.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1
-    limit = Math.min(maxKeys, 8 * limit, Math.ceil((keyCount * PAGE_BYTES) / read.bytes))
+    const keyCount = reply.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1
+    limit = Math.min(maxKeys, 8 * limit, Math.ceil((keyCount * PAGE_BYTES) / reply.bytes))
   }
 }
 

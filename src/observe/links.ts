@@ -121,8 +121,8 @@ export const observeLinks = async (
   desired: Pick<Desired, 'etcd'>,
   hosts: readonly ObservedMember[],
 ): Promise<readonly PeerLink[]> => {
-  const own = hosts.filter(({ host }) => !host.hasMemberData).map(testOwnClientPort)
-  return (await Promise.all([observePeerLinks(desired, hosts), ...own])).flat()
+  const clientPortTests = hosts.filter(({ host }) => !host.hasMemberData).map(testOwnClientPort)
+  return (await Promise.all([observePeerLinks(desired, hosts), ...clientPortTests])).flat()
 }
 
 /**
@@ -150,9 +150,9 @@ const observePeerLinks = async (
   const listeners = new Map<string, ProbeListener>()
   try {
     await Promise.all(
-      hosts.map(async (seen) => {
-        const listener = await startProbeListener(seen, etcd.peerPort)
-        if (listener) listeners.set(seen.member.name, listener)
+      hosts.map(async (observed) => {
+        const listener = await startProbeListener(observed, etcd.peerPort)
+        if (listener) listeners.set(observed.member.name, listener)
       }),
     )
     const pairs = hosts.flatMap((from) => hosts.filter((to) => to !== from).map((to) => ({ from, to })))
@@ -199,6 +199,7 @@ const POLL_INTERVAL_MS = 250
 /** How long it takes newly started members to connect, or a silently lost connection to be noticed. */
 const LINK_TIMEOUT_MS = 5000
 
+/** The IDs of a member's connected peers; undefined if its metrics were not read. */
 type Peers = readonly string[] | undefined
 
 export const metricsForObservation = (site: Site): Promise<MemberMetrics> =>
@@ -217,13 +218,14 @@ export const withOpenStreams = (
   const dead = deadLinks(reports)
   return Promise.all(
     reports.map(async (report) => {
-      const to = dead.find(({ from }) => from === report.name)?.to
-      const site = to && siteOf(report.name)
-      if (!site) return report
-      const ids = reports.flatMap(({ name, memberId }) => (to.includes(name) ? memberId : []))
+      const missingPeers = dead.find(({ from }) => from === report.name)?.to
+      const siteToQuery = missingPeers && siteOf(report.name)
+      if (!siteToQuery) return report
+      const ids = reports.flatMap(({ name, memberId }) => (missingPeers.includes(name) ? memberId : []))
 
-      const open = (await undefinedIfLate(peersWithOpenStream(site, ids), METRICS_TIMEOUT_MS)) ?? []
-      return { ...report, peers: [...(report.peers ?? []), ...open] }
+      const streamingIds =
+        (await undefinedIfLate(peersWithOpenStream(siteToQuery, ids), METRICS_TIMEOUT_MS)) ?? []
+      return { ...report, peers: [...(report.peers ?? []), ...streamingIds] }
     }),
   )
 }
@@ -266,14 +268,14 @@ export const withoutDeadPeers = (
   const unconfirmed = (cluster?.members ?? []).filter(
     (row) =>
       cluster?.answering?.includes(row.id) !== true &&
-      !hosts.some((seen) => seen.host.process && isHostOf(seen, row)),
+      !hosts.some((observed) => observed.host.process && isHostOf(observed, row)),
   )
   const mayBeUp = async (site: Site, id: string): Promise<boolean> => {
     const urls = unconfirmed.find((row) => row.id === id)?.peerUrls.filter((url) => URL.canParse(url)) ?? []
-    const tried = await Promise.all(
+    const results = await Promise.all(
       urls.map((url) => tryConnection(site, bareHost(urlHostname(url)), portOf(url), undefined)),
     )
-    return urls.length === 0 || tried.some(({ outcome }) => outcome !== 'refused' && outcome !== 'failed')
+    return urls.length === 0 || results.some(({ outcome }) => outcome !== 'refused' && outcome !== 'failed')
   }
   return Promise.all(
     hosts.map(async ({ site }, index) => {

@@ -38,10 +38,10 @@ export const accessChecksFor = (user: DeclaredUser, all: readonly DeclaredUser[]
   const prefixesFor = (permission: 'read' | 'write'): readonly string[] =>
     user.grants.filter((grant) => grantsAccess(grant, permission)).map(({ prefix }) => prefix)
   const candidates = [...[user, ...all].flatMap(({ grants }) => grants.map(({ prefix }) => prefix)), '/', '~']
-  const denied = (permission: 'read' | 'write'): readonly AccessCheck[] => {
+  const deniedChecks = (permission: 'read' | 'write'): readonly AccessCheck[] => {
     const allowed = prefixesFor(permission)
     const prefix = candidates.find(
-      (candidate) => !allowed.some((own) => `${candidate}${TEST_KEY_SUFFIX}`.startsWith(own)),
+      (candidate) => !allowed.some((granted) => `${candidate}${TEST_KEY_SUFFIX}`.startsWith(granted)),
     )
     if (prefix === undefined) return []
     const testKeys = [testKey(prefix)]
@@ -49,7 +49,11 @@ export const accessChecksFor = (user: DeclaredUser, all: readonly DeclaredUser[]
     return [{ action: `${permission} ${showPrefix(`${prefix}${TEST_KEY_SUFFIX}`)}`, isAllowed: false, keys }]
   }
   const keys = { reads: prefixesFor('read').map(testKey), deletes: prefixesFor('write').map(testKey) }
-  return [{ action: 'use its keys', isAllowed: true, keys }, ...denied('read'), ...denied('write')]
+  return [
+    { action: 'use its keys', isAllowed: true, keys },
+    ...deniedChecks('read'),
+    ...deniedChecks('write'),
+  ]
 }
 
 /** Describes an unexpected result of a check, as a clause. `error` is undefined if the request succeeded. */
@@ -78,12 +82,12 @@ export const testLogins = async (
   caPem: string,
 ): Promise<LoginResults> => {
   const all = credentials.map(({ user }) => user)
-  const checks = credentials.map((credential) => ({
+  const users = credentials.map((credential) => ({
     ...credential,
     checks: accessChecksFor(credential.user, all),
   }))
-  const problems = await testOverGrpc(target, checks).catch((error: unknown) => [errorClause(error)])
-  return problems.length > 0 ? { problems } : testOverGateway(target, checks, caPem)
+  const problems = await testOverGrpc(target, users).catch((error: unknown) => [errorClause(error)])
+  return problems.length > 0 ? { problems } : testOverGateway(target, users, caPem)
 }
 
 type UserChecks = Credential & { readonly checks: readonly AccessCheck[] }
@@ -102,12 +106,14 @@ const testOverGrpc = async (
     })),
   )
   // These calls go through raft, so the member has applied the changes before any user is tested.
-  const own = [{ args: ['user', 'list'] }, { args: ['auth', 'status'] }]
+  const adminCalls = [{ args: ['user', 'list'] }, { args: ['auth', 'status'] }]
   const where = { label: 'test the logins', endpoint: member.clientUrl }
-  const [listed, status, ...rest] = await runEtcdctlCalls(site, where, [...own, ...calls])
-  if (!status) return [`this action cannot log in: ${listed ? etcdctlError(listed) : 'etcdctl did not run'}`]
-  const isOn = toAnswer(status, parseAuthStatus)
-  if (!isOn.ok || !isOn.value) return [isOn.ok ? 'authentication is off' : isOn.reason]
+  const [userList, status, ...rest] = await runEtcdctlCalls(site, where, [...adminCalls, ...calls])
+  if (!status)
+    return [`this action cannot log in: ${userList ? etcdctlError(userList) : 'etcdctl did not run'}`]
+  const authStatus = toAnswer(status, parseAuthStatus)
+  if (!authStatus.ok || !authStatus.value)
+    return [authStatus.ok ? 'authentication is off' : authStatus.reason]
   return users.flatMap(({ user, password, checks }) => {
     const problems = checks.flatMap((check) => {
       const result = rest.shift()

@@ -90,15 +90,15 @@ const MAX_IDLE_MS = 5000
 export const preconnect = (site: MetricsRoute, timeoutMs: number): (() => Promise<Duplex>) => {
   const connect = (limitMs: number) => site.openTcp(...metricsSocket(site), limitMs)
   // Nothing arrives before a request, but only a stream that is read notices its end.
-  const unused = [
+  const spare = [
     connect(MAX_IDLE_MS).then(
       (stream) => stream.resume(),
       () => undefined,
     ),
   ]
-  setTimeout(() => void unused.pop()?.then((stream) => stream?.destroy()), MAX_IDLE_MS).unref()
+  setTimeout(() => void spare.pop()?.then((stream) => stream?.destroy()), MAX_IDLE_MS).unref()
   return async () => {
-    const stream = await unused.pop()
+    const stream = await spare.pop()
     return stream?.destroyed === false ? stream : connect(timeoutMs)
   }
 }
@@ -203,8 +203,8 @@ export const keepAliveClient = (site: MetricsRoute): KeepAliveClient => {
     get: async (request) => {
       const began = performance.now()
       const first = startMetricsRequest(agent, request, true)
-      const early = await undefinedIfLate(first.reply, request.timeoutMs / 2)
-      if (early?.kind === 'answered' || !first.reused()) return first.reply
+      const earlyReply = await undefinedIfLate(first.reply, request.timeoutMs / 2)
+      if (earlyReply?.kind === 'answered' || !first.reused()) return first.reply
       const second = metricsGetter(site)({ ...request, spentMs: performance.now() - began })
       return Promise.any([first.reply, second].map(requireAnswer)).catch(() => second)
     },

@@ -32,12 +32,12 @@ export const observeUnresolvedNames = async (
     hosts.filter((seen) => seen.member.name === member.name).map((seen) => ({ ...seen, member })),
   )
   const changing = staying.filter((seen) => isNewOrMoving(seen, cluster))
-  const peers = changing.map(({ member }) => peerAddressOf(member))
+  const peerAddresses = changing.map(({ member }) => peerAddressOf(member))
   const lookups = staying.map((seen) => {
-    const own = changing.includes(seen) ? [applyDetours(seen.site.detours, seen.member.address)] : []
+    const ownAddress = changing.includes(seen) ? [applyDetours(seen.site.detours, seen.member.address)] : []
     return findUnresolvedNames(
       seen.site,
-      [...new Set([...peers, ...own])].filter((name) => !isIpAddress(name)),
+      [...new Set([...peerAddresses, ...ownAddress])].filter((name) => !isIpAddress(name)),
     )
   })
   return (await Promise.all(lookups)).flat()

@@ -9,9 +9,9 @@ import { readRoutes } from '../host/network.js'
 import type { ObservedMember } from './links.js'
 
 /**
- * Returns each host's routes to the members' current and requested peer addresses. Returns undefined without
- * querying the hosts unless the operation configures members, and a member has `listen=` or `peer=` or the
- * hosts mix IPv4 and IPv6.
+ * Returns each host's routes to the members' current and requested peer addresses. The routes matter only if
+ * the operation configures members, and a member has `listen=` or `peer=` or the hosts mix IPv4 and IPv6.
+ * Otherwise no host is queried, and the result is undefined.
  */
 export const observeNetworks = async (
   desired: Desired,

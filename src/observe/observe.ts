@@ -59,7 +59,7 @@ export const observeUpgrade = async (
   cluster: ClusterObserved | undefined,
   v2Keys?: Promise<V2Keys | undefined>,
 ): Promise<UpgradeFacts | undefined> => {
-  // Without `version`, a partial downgrade is undone, to the version of the members that it has not reached.
+  // Without `version`, a deploy undoes a partial downgrade: the target is what the remaining members run.
   const versionsWithMarker = hosts
     .filter(({ host }) => host.downgradeNote)
     .map((seen) => memberVersion(seen, cluster))
@@ -77,7 +77,7 @@ export const observeUpgrade = async (
   const withDatabaseOf35 = hosts.filter(
     (seen) => seen.host.hasMemberData && on35.length > 0 && (on35.includes(seen) || isDown(seen)),
   )
-  const [authentications, keys, v2Checks, rows] = await Promise.all([
+  const [authentications, keys, v2Checks, memberLists] = await Promise.all([
     Promise.all(on34.map((seen) => isAuthenticationOn(seen))),
     v2Keys,
     Promise.all(on35.map((seen) => runV2Check(seen))),
@@ -92,7 +92,7 @@ export const observeUpgrade = async (
   return {
     ...(authentication === undefined ? {} : { authentication }),
     ...(v2.length === 0 ? {} : { v2 }),
-    ...(rows.length === 0 ? {} : { rows }),
+    ...(memberLists.length === 0 ? {} : { rows: memberLists }),
   }
 }
 
@@ -250,7 +250,7 @@ const completeObservation = async (
   const pendingV2Keys = observeV2Keys(desired, hosts, reported)
   const metrics = Promise.all(hosts.map((seen) => (isActive(seen) ? seen.metrics : undefined)))
   const pendingVersion = metrics.then((read) => observeClusterVersion(hosts, reported, read))
-  const users = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) =>
+  const pendingUsers = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) =>
     observeUnmanagedUsers(desired, { hosts, serving, metrics: read, cluster: reported, clusterVersion }),
   )
   const [
@@ -258,10 +258,10 @@ const completeObservation = async (
     unresolvedNames,
     { data },
     answering,
-    refused,
+    accessRefusals,
     upgrade,
     links,
-    handshake,
+    handshakes,
     exitReasons,
     reportedPeers,
     raftMembers,
@@ -308,7 +308,7 @@ const completeObservation = async (
   return {
     hosts: hosts.map(({ host }, index) => ({
       ...host,
-      ...(handshake[index] ? { handshake: handshake[index] } : {}),
+      ...(handshakes[index] ? { handshake: handshakes[index] } : {}),
       ...exitReasons[index],
       ...(peers[index] ? { peers: peers[index] } : {}),
       ...(raftMembers[index] ? { raftMembers: raftMembers[index] } : {}),
@@ -318,9 +318,9 @@ const completeObservation = async (
     cluster,
     ...(clusterVersion && { clusterVersion }),
     ...(silent.length > 0 ? { silent } : {}),
-    ...(refused.length > 0 ? { refused } : {}),
+    ...(accessRefusals.length > 0 ? { refused: accessRefusals } : {}),
     ...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true as const }),
-    ...(await users),
+    ...(await pendingUsers),
     ...(networks && { networks }),
     ...(unresolvedNames.length > 0 && { unresolvedNames }),
     ...(upgrade === undefined ? {} : { upgrade }),

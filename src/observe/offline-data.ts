@@ -55,11 +55,12 @@ const readOfflineData = async (
   const identity = excerpts && walIdentity(excerpts.head)
   if (identity === undefined) return []
   const lastEntry = lastWalEntry(excerpts!.end)
-  const last = lastEntry ?? host.raftSnapshot
+  const lastPosition = lastEntry ?? host.raftSnapshot
   const applied = appliedIndex(excerpts!.database)
   // A snapshot from the leader advances the log without adding an entry.
-  const isAhead =
+  const isAppliedBeyondLog =
     lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0)
+  // `perhaps` lists the members whose membership the database leaves uncertain.
   const { members, perhaps } = knownMembers(
     excerpts!.database,
     identity.memberId,
@@ -80,8 +81,8 @@ const readOfflineData = async (
       members,
       ...(excerpts!.published.length === 0 ? {} : { published: excerpts!.published }),
       ...(perhaps.length === 0 ? {} : { perhaps }),
-      ...(last === undefined ? {} : { last }),
-      ...(isAhead && { appliedBeyondLog: String(applied) }),
+      ...(lastPosition === undefined ? {} : { last: lastPosition }),
+      ...(isAppliedBeyondLog && { appliedBeyondLog: String(applied) }),
       ...(revision === undefined ? {} : { revision }),
       ...(answering.length === 0 ? {} : { answering }),
     },

@@ -3,6 +3,7 @@ import { readDatabase } from '../etcd/storage/database.js'
 import { walIdentity } from '../etcd/storage/wal.js'
 import { listOldDirectories, type OldDirectory } from '../host/old-data.js'
 import type { HostSession } from '../ssh/host-session.js'
+/** Old data is a former data directory that an earlier run renamed instead of deleting. */
 
 /**
  * Lists a service's old data directories on one host, each with its time, size, cluster ID and revision.
@@ -19,14 +20,14 @@ export const listOldData = async (
   return directories.map((directory) => {
     const { path, size, isShared } = directory
     // With wal-dir, the cluster ID is in another directory that has the same suffix.
-    const logs = [directory, ...directories.filter((other) => suffixOf(other) === suffixOf(directory))]
+    const siblings = [directory, ...directories.filter((other) => suffixOf(other) === suffixOf(directory))]
     return {
       member: session.member,
       name: path.slice(path.lastIndexOf('/') + 1),
       path,
       time: oldDataTime(path),
       size,
-      clusterId: logs.flatMap(({ logHead }) => walIdentity(logHead)?.clusterId ?? [])[0] ?? '',
+      clusterId: siblings.flatMap(({ logHead }) => walIdentity(logHead)?.clusterId ?? [])[0] ?? '',
       ...lastRevisionAndIndex(directory),
       ...(isShared && { isShared }),
     }

@@ -103,7 +103,7 @@ export const queryEndpoint = async <T>(
     const reply = client && call(client, commandTimeoutMs, endpoint)
     if (reply) return { ok: true, value: await reply }
   } catch (error) {
-    // A client without `health` has no login, and etcdctl may be able to connect where that client cannot.
+    // Without a login (no `health`), a connection timeout also falls back to etcdctl.
     if (error instanceof RpcError && (client?.health || error.failedAt !== 'connection'))
       return { ok: false, reason: error.message }
     // etcdctl decides whether a connection is possible, because Go and Node.js differ in the TLS they accept.

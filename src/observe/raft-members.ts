@@ -1,7 +1,7 @@
 import type { MemberRows } from '../cluster/observed.js'
 import {
   sameRaftMembers,
-  canLoseMembers,
+  hasStaleRaftBug,
   type RaftMembers,
   type RaftMembersSeen,
 } from '../cluster/status/raft-members.js'
@@ -13,6 +13,7 @@ import { type RaftConfigEvidence, readRaftConfig, readRaftSnapshot } from '../ho
 import { rejectedConnections } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import type { ObservedMember } from './links.js'
+/** Reads the member lists that a member keeps: raft's own, and etcd's in the snapshot and the database. */
 
 export interface RaftSource {
   /** The version (X.Y.Z) that the member runs, or would start with. */
@@ -23,36 +24,36 @@ export interface RaftSource {
 }
 
 /**
- * Returns the member IDs in a member's newest raft snapshot and, as `now`, those that its running raft uses.
- * Raft gets outdated members only from a snapshot that contradicts its own member list, and later snapshots
- * inherit the error. The journal is slow to search, so it is read only for such a snapshot or an unreadable
- * one.
+ * Returns the members in a member's newest raft snapshot (`snapshot`) and in its running raft (`now`).
+ * A snapshot has two member lists, raft's and etcd's. Raft can be outdated only if they differ, and later
+ * snapshots inherit the error. The journal is slow to search, so it is read only if the lists differ or are
+ * unreadable.
  *
- * Returns `{}` without a snapshot, because the whole log is then replayed. Returns undefined if the members
- * are unknown, and for every minor version but 3.6: 3.5 writes no such snapshot, and 3.7 starts from its
- * database (etcd pull request 21138).
+ * Returns undefined if the members are unknown, and for every minor version but 3.6: 3.5 writes no such
+ * snapshot, and 3.7 starts from its database (etcd pull request 21138).
  */
 export const observeRaftMembers = async (
   site: Site,
   { version, isRunning, snapshotFile }: RaftSource,
 ): Promise<RaftMembersSeen | undefined> => {
-  if (!canLoseMembers(version) || snapshotFile === undefined) return undefined
+  if (!hasStaleRaftBug(version) || snapshotFile === undefined) return undefined
+  // Without a snapshot, etcd replays the whole log, so nothing can be outdated.
   if (snapshotFile.length === 0) return {}
   const snapshot = membersInSnapshot(snapshotFile)
   if (snapshot !== undefined && (!isRunning || sameRaftMembers(snapshot.raft, snapshot.listed)))
     return { snapshot }
   const evidence = isRunning ? await readRaftConfig(site).catch(() => 'unknown' as const) : 'unknown'
-  const now = currentRaftMembers(evidence, snapshot)
-  if (snapshot === undefined) return now && { now }
-  return now === undefined ? { snapshot } : { snapshot, now }
+  const running = currentRaftMembers(evidence, snapshot)
+  if (snapshot === undefined) return running && { now: running }
+  return running === undefined ? { snapshot } : { snapshot, now: running }
 }
 
-/**
- * Fetches a running member's raft snapshot, and passes it to `observeRaftMembers`. Also returns undefined if
- * the host does not answer.
- */
-export const queryRaftMembers = async (site: Site, version: string): Promise<RaftMembersSeen | undefined> => {
-  if (!canLoseMembers(version)) return undefined
+/** Like `observeRaftMembers`, but first fetches the raft snapshot. Undefined if the host does not answer. */
+export const fetchAndObserveRaft = async (
+  site: Site,
+  version: string,
+): Promise<RaftMembersSeen | undefined> => {
+  if (!hasStaleRaftBug(version)) return undefined
   const snapshotFile = await readRaftSnapshot(site).catch(() => undefined)
   return observeRaftMembers(site, { version, isRunning: true, snapshotFile })
 }
@@ -79,7 +80,7 @@ export const observeMemberRows = async (site: Site): Promise<MemberRows> => {
 /**
  * Returns, for each host, the source addresses that other members rejected in the last minute because the
  * host's certificate does not include them. Reads the other members' journals, because the rejected member
- * only sees a closed connection. A certificate is attributed to the member whose address it contains.
+ * only sees a closed connection. `holder` lists the addresses in the certificate, which identify the member.
  */
 export const observeRejectedAddresses = async (
   hosts: readonly ObservedMember[],

@@ -123,40 +123,40 @@ const compareOnce = async (
   voters: number,
   pauseMs: number,
 ): Promise<{ readonly compared: Comparison; readonly isTransient?: boolean }> => {
-  const own = await source.status()
-  if (!own.ok) return { compared: unknownComparison(`${source.name}: ${own.reason}`) }
-  const first = await source.hash(LATEST_REVISION, own.value)
-  if (!first.ok) return { compared: unknownComparison(`${source.name}: ${first.reason}`) }
-  const { revision, compactRevision, hash } = first.value
-  const { version } = own.value
+  const sourceStatus = await source.status()
+  if (!sourceStatus.ok) return { compared: unknownComparison(`${source.name}: ${sourceStatus.reason}`) }
+  const sourceHash = await source.hash(LATEST_REVISION, sourceStatus.value)
+  if (!sourceHash.ok) return { compared: unknownComparison(`${source.name}: ${sourceHash.reason}`) }
+  const { revision, compactRevision, hash } = sourceHash.value
+  const { version } = sourceStatus.value
   // At its compact revision a member returns a hash that it has cached, which hides later damage.
-  const at = revision === compactRevision ? LATEST_REVISION : revision
+  const hashRevision = revision === compactRevision ? LATEST_REVISION : revision
   const hashes: MemberHash[] = [{ name: source.name, version, hash, compactRevision }]
   const reasons: string[] = []
   let isTransient = false
-  for await (const { peer, status } of otherVotersLeaderLast(others, own.value, reasons)) {
+  for await (const { peer, status } of otherVotersLeaderLast(others, sourceStatus.value, reasons)) {
     const { name } = peer
-    let answer = await peer.hash(at, status)
+    let answer = await peer.hash(hashRevision, status)
     for (let tries = 1; !answer.ok && BEHIND.test(answer.reason) && tries < TRIES; tries++) {
       await sleep(pauseMs)
-      answer = await peer.hash(at, status)
+      answer = await peer.hash(hashRevision, status)
     }
     if (!answer.ok) {
       reasons.push(`${name}: ${answer.reason}`)
       isTransient ||= COMPACTED.test(answer.reason)
       continue
     }
-    const theirs = answer.value
+    const peerHash = answer.value
     if (
-      theirs.compactRevision !== compactRevision ||
-      (at === LATEST_REVISION && theirs.revision !== revision)
+      peerHash.compactRevision !== compactRevision ||
+      (hashRevision === LATEST_REVISION && peerHash.revision !== revision)
     ) {
       reasons.push(`${name} is at another revision or compaction`)
       isTransient = true
-    } else if (status.version !== version && !hashes.some((known) => known.hash === theirs.hash)) {
+    } else if (status.version !== version && !hashes.some((known) => known.hash === peerHash.hash)) {
       reasons.push(`${name} runs etcd ${status.version}, which may hash differently than ${version}`)
     } else {
-      hashes.push({ name, version: status.version, hash: theirs.hash, compactRevision })
+      hashes.push({ name, version: status.version, hash: peerHash.hash, compactRevision })
       const sides = groupMembersByHash(hashes, revision)
       if (sides.length === 1) return { compared: { kind: 'same', members: [source.name, name] } }
       if (sides.some(({ members }) => 2 * members.length > voters)) break
@@ -180,7 +180,7 @@ async function* otherVotersLeaderLast(
   source: StatusEntry,
   reasons: string[],
 ) {
-  const seen = new Set([source.memberId])
+  const seenIds = new Set([source.memberId])
   const leaders: { readonly peer: MemberQueries; readonly status: StatusEntry }[] = []
   for (const peer of others) {
     const answer = await peer.status()
@@ -189,11 +189,11 @@ async function* otherVotersLeaderLast(
       continue
     }
     const status = answer.value
-    if (status.clusterId !== source.clusterId || status.isLearner || seen.has(status.memberId))
+    if (status.clusterId !== source.clusterId || status.isLearner || seenIds.has(status.memberId))
       reasons.push(`${peer.name} is not another voter of this cluster`)
     else if (status.memberId === source.leader) leaders.push({ peer, status })
     else yield { peer, status }
-    seen.add(status.memberId)
+    seenIds.add(status.memberId)
   }
   yield* leaders
 }

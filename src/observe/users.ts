@@ -36,7 +36,7 @@ interface InitialFacts {
   readonly clusterVersion: string | undefined
 }
 
-/** Includes a 3.4 member that is down or lost, because it or its successor applies the log later. */
+/** Checks whether any member may run 3.4, even one that is down or lost: it would apply the log later. */
 const mayHave34 = (hosts: Observed['hosts'], cluster: Observed['cluster'], clusterVersion = ''): boolean =>
   [
     clusterVersion,
@@ -45,9 +45,9 @@ const mayHave34 = (hosts: Observed['hosts'], cluster: Observed['cluster'], clust
   ].some((version) => minorOf(version) === '3.4')
 
 /**
- * Reads the users for a deploy without `users` and `authentication`, in one round trip that overlaps the rest
- * of the observation. Skips the query if the metrics show that the cluster never had users. Without metrics,
- * it queries only if a check could refuse the run. Never rejects.
+ * Reads the users for a deploy that does not manage them (no `users` or `authentication`), because some
+ * checks depend on them. Skips the query if the metrics show that the cluster never had users. Without
+ * metrics, queries only if the run may issue a certificate with a new common name. Never rejects.
  */
 export const observeUnmanagedUsers = async (
   desired: Desired,
@@ -56,17 +56,18 @@ export const observeUnmanagedUsers = async (
   const hosts = members.map(({ host }) => host)
   if (desired.operation !== 'deploy' || managesUsers(desired) || !hosts.some(({ process }) => process))
     return {}
-  const reports = metrics.flatMap((one) => one?.hasUsers ?? [])
-  if (!(reports.length > 0 ? reports.includes(true) : mayIssueNewName(desired, hosts))) return {}
+  const hasUsersReports = metrics.flatMap((one) => one?.hasUsers ?? [])
+  if (!(hasUsersReports.length > 0 ? hasUsersReports.includes(true) : mayIssueNewName(desired, hosts)))
+    return {}
   const voter = serving.find(({ status }) => !status.isLearner)
   if (!voter) return { usersUnread: 'no member answers' }
   try {
-    const { roleNames, ...seen } = await queryUsers(callRunnerOn(voter.seen), {
+    const { roleNames, ...accounts } = await queryUsers(callRunnerOn(voter.seen), {
       names: relevantUserNames(desired, hosts),
       isOn34: mayHave34(hosts, cluster, clusterVersion),
     })
     const withOtherPair = membersWithOtherPair(members.map(({ site }) => site))
-    return { users: { ...seen, roles: [], withOtherPair } }
+    return { users: { ...accounts, roles: [], withOtherPair } }
   } catch (error) {
     return { usersUnread: errorClause(error) }
   }
@@ -110,18 +111,18 @@ export const withObservedUsers = async (
   const isOn34 = mayHave34(hosts, cluster, observed.clusterVersion)
   try {
     const names = relevantUserNames(desired, hosts)
-    const { roleNames, ...seen } = await queryUsers(run, { names, isOn34 })
-    const wanted = new Set([...seen.users.flatMap(({ roles }) => roles), ...names.map(roleOfUser)])
+    const { roleNames, ...accounts } = await queryUsers(run, { names, isOn34 })
+    const relevantRoles = new Set([...accounts.users.flatMap(({ roles }) => roles), ...names.map(roleOfUser)])
     const roles = await queryRoles(
       run,
-      roleNames.filter((role) => role !== ROOT && wanted.has(role)),
+      roleNames.filter((role) => role !== ROOT && relevantRoles.has(role)),
     )
-    const declared = (desired.users ?? []).filter(({ name }) => seen.isOn && name !== desired.etcdUser)
-    const compared = new Map(
+    const declared = (desired.users ?? []).filter(({ name }) => accounts.isOn && name !== desired.etcdUser)
+    const passwordsToTest = new Map(
       declared.flatMap(({ name }) => (passwords.has(name) ? [[name, passwords.get(name)!]] : [])),
     )
-    const users = await comparePasswords(run, seen.users, compared)
-    return { ...observed, users: { ...seen, users, roles, withOtherPair: membersWithOtherPair(sites) } }
+    const users = await comparePasswords(run, accounts.users, passwordsToTest)
+    return { ...observed, users: { ...accounts, users, roles, withOtherPair: membersWithOtherPair(sites) } }
   } catch (error) {
     return { ...observed, usersUnread: errorClause(error) }
   }
@@ -149,8 +150,10 @@ const relevantUserNames = (
 const membersWithOtherPair = (sites: readonly Site[]): readonly string[] =>
   sites.flatMap((site) => {
     const { files, clientPair } = site.layout.adopted ?? {}
-    const own = files && clientPair && files[`${clientPair}Certificate`].path
-    return own !== undefined && own !== clientToolsOf(site)?.tls?.certificate ? site.member : []
+    const pairCertificate = files && clientPair && files[`${clientPair}Certificate`].path
+    return pairCertificate !== undefined && pairCertificate !== clientToolsOf(site)?.tls?.certificate
+      ? site.member
+      : []
   })
 
 const stdoutOrThrow = (result: EtcdctlResult | undefined): string => {

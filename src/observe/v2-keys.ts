@@ -57,14 +57,14 @@ export const observeV2Keys = async (
   const answer = target && (await listV2Keys(target.site, target.member.clientUrl))
   const isServed = answer !== undefined && (answer.ok || !answer.reason.includes(NOT_SERVED))
   const enabled = members.filter(({ isEnabled, isUncertain }) => isEnabled || (isUncertain && isServed))
-  const known = {
+  const apiFacts = {
     enabledOn: enabled.map(({ member }) => member.name),
     ...(enabled.some(({ usesDatabase }) => usesDatabase) && { areInDatabase: true as const }),
   }
-  if (answer?.ok) return { ...known, listed: answer.value }
+  if (answer?.ok) return { ...apiFacts, listed: answer.value }
   const stored = members
     .flatMap(({ raftSnapshot }) => (raftSnapshot ? tallyStoredV2Keys(raftSnapshot) : []))
     .find(({ keys }) => keys > 0)
-  if (enabled.length === 0) return stored && { ...known, stored }
-  return { ...known, ...(answer && { error: answer.reason }), ...(stored && { stored }) }
+  if (enabled.length === 0) return stored && { ...apiFacts, stored }
+  return { ...apiFacts, ...(answer && { error: answer.reason }), ...(stored && { stored }) }
 }

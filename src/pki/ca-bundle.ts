@@ -144,10 +144,10 @@ export const checkCaBundle = (certPem: string, now: Date): CaBundleCheck => {
   const { certificates, problems } = readCaBundle(certPem)
   const problemsByCa = certificates.map((certificate) => problemsOfCa(certificate, now))
   const someUsable = problemsByCa.some((found) => found.length === 0)
-  const found = someUsable ? problems : [...problems, ...problemsByCa.flat().map(caCertProblem)]
+  const allProblems = someUsable ? problems : [...problems, ...problemsByCa.flat().map(caCertProblem)]
   return {
-    caPem: found.length > 0 ? '' : writeBundle(certificates),
-    problems: found,
+    caPem: allProblems.length > 0 ? '' : writeBundle(certificates),
+    problems: allProblems,
     warnings: someUsable
       ? certificates.flatMap((certificate) => trustedCaWarnings(certificate, certificates, now))
       : [],

@@ -15,12 +15,12 @@ export interface ChainExpiry {
  * chain decides, and other CAs in the bundle do not matter.
  */
 export const chainExpiry = (certificatePem: string, caPem: string): ChainExpiry | undefined => {
-  const [leaf, ...sent] = certificatesIn(certificatePem)
+  const [leaf, ...intermediates] = certificatesIn(certificatePem)
   if (leaf === undefined) return undefined
   const trusted = certificatesIn(caPem).filter(({ pem }) => pem !== leaf.pem)
-  const verified = buildChains(leaf, sent, trusted)
+  const verified = buildChains(leaf, intermediates, trusted)
   // A server certificate may come from a CA that only clients trust.
-  const chains = verified.length > 0 ? verified : buildChains(leaf, sent, sent.slice(-1))
+  const chains = verified.length > 0 ? verified : buildChains(leaf, intermediates, intermediates.slice(-1))
   const ca = byExpiry(chains.flatMap((chain) => byExpiry(chain).slice(0, 1))).at(-1)
   return { notAfter: ca && ca.notAfter < leaf.notAfter ? ca.notAfter : leaf.notAfter, ca }
 }

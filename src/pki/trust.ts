@@ -19,7 +19,7 @@ export const isTrustedBy = (leafPem: string, caPem: string): boolean => {
   const cas = certificatesIn(caPem)
   let current = certificatesIn(leafPem)[0]
   const intermediates = certificatesIn(leafPem).slice(1)
-  for (let left = intermediates.length; current !== undefined && left >= 0; left--) {
+  for (let stepsLeft = intermediates.length; current !== undefined && stepsLeft >= 0; stepsLeft--) {
     const certificate = current
     if (cas.some((ca) => hasIssued(ca, certificate))) return true
     current = intermediates.find((ca) => ca !== certificate && ca.isCa && hasIssued(ca, certificate))

@@ -140,11 +140,11 @@ const problemsOfBestChain = (
   const outOfDate = (chain: Chain): readonly ChainProblem[] =>
     chain.flatMap((ca) => timeProblems(ca, at, `comes from ${formatName(ca.subject)}, which `))
   const valid = chains.filter((chain) => outOfDate(chain).length === 0)
-  const fewest = (usage: ExtendedUsage): readonly ChainProblem[] =>
+  const fewestProblems = (usage: ExtendedUsage): readonly ChainProblem[] =>
     valid
       .map((chain) => [...usageProblems(leaf, chain, usage), ...nameProblems(leaf, chain)])
       .reduce((best, other) => (other.length < best.length ? other : best))
-  const problems = valid.length > 0 ? usages.flatMap(fewest) : chains.flatMap(outOfDate)
+  const problems = valid.length > 0 ? usages.flatMap(fewestProblems) : chains.flatMap(outOfDate)
   return [...new Map(problems.map((problem) => [problem.rule, problem])).values()]
 }
 
@@ -163,12 +163,12 @@ const timeProblems = (
  * list allows every usage (verify.go, checkChainForKeyUsage).
  */
 const usageProblems = (leaf: Leaf, chain: Chain, usage: ExtendedUsage): readonly ChainProblem[] => {
-  const lacksIt = (certificate: Leaf): boolean =>
+  const lacksUsage = (certificate: Leaf): boolean =>
     certificate.extendedUsages?.length !== 0 && !allowsUsage(certificate, usage)
   return [
-    ...(lacksIt(leaf) ? [`lacks the extended key usage ${usage}`] : []),
+    ...(lacksUsage(leaf) ? [`lacks the extended key usage ${usage}`] : []),
     ...chain
-      .filter(lacksIt)
+      .filter(lacksUsage)
       .map(({ subject }) => `comes from ${formatName(subject)}, whose extended key usage lacks ${usage}`),
   ].map((rule) => ({ kind: 'usage', rule }))
 }

@@ -30,11 +30,11 @@ import {
 export const describeStateBeforeStep = (done: ReadyPlan | undefined): StateFacts => {
   if (done === undefined) return NOTHING_CHANGED
   const { upgrade, rollout, caStep } = done
-  const now = [
+  const outcomes = [
     ...(upgrade === undefined || rollout ? [] : [`every member runs etcd ${upgrade.to}`]),
     ...(caStep === undefined ? [] : [STATE_AFTER_CA_STEP[caStep]]),
   ]
-  return { state: `${['the earlier steps are done', ...now].join(', and ')}; nothing was changed since` }
+  return { state: `${['the earlier steps are done', ...outcomes].join(', and ')}; nothing was changed since` }
 }
 
 const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {

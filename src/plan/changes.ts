@@ -14,7 +14,7 @@ export interface MemberChange {
   readonly host: HostObserved
   /** True if the service is not active, or the member does not answer. */
   readonly down: boolean
-  /** True if all members reject its certificate (`isCutOff`), and a new certificate fixes that. */
+  /** True if all members reject its certificate, and a new certificate fixes that. */
   readonly cutOff: boolean
   readonly isLeader: boolean
   /** The missing connections that its restart repairs; undefined if none. */
@@ -23,17 +23,19 @@ export interface MemberChange {
   readonly version: string
   /** Set if it stays on `version`, whatever the target's release is. */
   readonly keepsVersion?: true
-  /** The parts that need a restart, each with its reasons. */
+  /** What a restart must change, each part with its reasons. Empty if the member needs no restart. */
   readonly parts: ReadonlyMap<Restarted, readonly string[]>
-  /** `correct`, `tools` and `renew` list the reasons for changes that need no restart. */
+  /** The reasons to correct file modes, owners, the start at boot or the unit's text, without a restart. */
   readonly correct: readonly string[]
+  /** The reasons to install etcdctl or etcdutl, without a restart. */
   readonly tools: readonly string[]
+  /** The reasons to renew its certificate, without a restart. */
   readonly renew: readonly string[]
   /** Problems that a rolling restart cannot fix. */
   readonly findings: readonly HostFinding[]
   /** The text that its unit should have. */
   readonly unit: string
-  /** Set for an adopted member, whose `unit` is our drop-in. */
+  /** Details of our systemd drop-in. Set only for an adopted member, whose `unit` is that drop-in. */
   readonly override?: Pick<PlannedUnit, 'config' | 'flags'>
   /** True if the unit on the host differs from `unit`. */
   readonly rewritesUnit: boolean
@@ -47,7 +49,7 @@ export interface JoiningMember {
   readonly member: Member
   /** Why it is not a member yet, as a clause. */
   readonly reason: string
-  /** The ID of its entry, if an interrupted run has added it already. */
+  /** Its member ID, if an interrupted run has already added it to the member list. */
   readonly added?: string
   /** The member on this host that it replaces, if any. */
   readonly replaces?: ReplacedMember
@@ -75,8 +77,8 @@ export interface LeavingMember {
   readonly votes: boolean
   /** True if it is known to be serving. */
   readonly up: boolean
-  /** True if its host is in `hosts`, so that its service can be stopped and its data moved aside. */
-  readonly reached: boolean
+  /** True if the run can stop its service and move its data aside. False if `prune` removes it. */
+  readonly isInHosts: boolean
 }
 
 /** The members that stay, join and leave, so that the member list matches `hosts`. */

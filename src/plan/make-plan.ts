@@ -1,6 +1,7 @@
 /*
- * Plans a whole run: plan a step (phases.ts), forecast the observed state after it (steps/forecast.ts),
- * and plan again until nothing is left. A refusal that is only forecast never blocks a repair.
+ * Plans a whole run as a list of steps. A step is the work between two observations of the hosts. The planner
+ * plans a step (phases.ts), forecasts the state after it (steps/forecast.ts), and repeats until no work is
+ * left.
  */
 import { type Desired, lastFlag, stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
@@ -115,8 +116,8 @@ type Steps = readonly [PlannedStep, ...PlannedStep[]]
 
 /**
  * Plans further steps from forecasts, and returns the plan of the whole run. It stops when nothing is left,
- * no forecast is possible, or a step repeats. If a later step is refused, so is the whole run. After a
- * repair, that refusal is only a warning, unless an earlier step would complete an upgrade.
+ * no forecast is possible, or a step repeats. If a later step is refused, so is the whole run. A forecast
+ * must not block a repair, so the refusal is then only a warning, unless the run would complete an upgrade.
  */
 const planRemainingSteps = (inputs: Desired, first: PlannedStep, options: PlanOptions): Plan => {
   const steps: [PlannedStep, ...PlannedStep[]] = [first]
@@ -195,19 +196,19 @@ const refusalOfLaterStep = (refusal: BlockedPlan, before: Steps): BlockedPlan =>
 })
 
 /** Returns the first step's plan. If more follow, it gets all `steps` and a joint summary. */
-const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
+const joinSteps = ([first, ...laterSteps]: Steps): ReadyPlan => {
   const { brief, followedBy = [], ...plan } = first.plan
-  // A step's summary already describes the targets that follow it, as if all members reached them.
-  const isStaged = following.some((step) => step.plan.rollout)
-  const summaries = [plan.summary, ...(isStaged ? [] : followedBy)]
-  const steps = following.map(({ plan, target }, index) => {
-    const previous = (following[index - 1] ?? first).target
+  // A step's summary covers its later targets too, which is wrong if `stop-after` holds members back.
+  const isLimited = laterSteps.some((step) => step.plan.rollout)
+  const summaries = [plan.summary, ...(isLimited ? [] : followedBy)]
+  const steps = laterSteps.map(({ plan, target }, index) => {
+    const previous = (laterSteps[index - 1] ?? first).target
     const isAlreadyDescribed = previous.waypoints.some((later) => isSameTarget(later, target))
     const summary =
       isAlreadyDescribed && !plan.rollout
         ? describeIntermediateStep(previous, target)
         : (plan.brief ?? plan.summary)
-    if (isStaged) summaries.push(summary)
+    if (isLimited) summaries.push(summary)
     else if (!isAlreadyDescribed) summaries.push(summary, ...(plan.followedBy ?? []))
     return { ...firstStep(plan, target), summary }
   })

@@ -48,6 +48,7 @@ const PHASES: readonly Phase[] = [
   { plan: roll.restartBeforeMembersChange, owns: ['addresses', 'release', 'directories'] },
   { plan: changes.changeMembers, owns: ['members', 'directories'] },
   { plan: roll.issueCertificatesForNewAddresses, owns: ['members', 'release', 'directories'] },
+  // Upgrades, new flags and CA rotations are planned here.
   { plan: roll.bootstrapOrRestart, owns: ['members', 'addresses', 'release', 'directories'] },
   { plan: roll.enableTls, owns: ['members', 'addresses', 'release', 'directories'] },
 ]

@@ -1,3 +1,5 @@
+/** A stage is one kind of work within a step, such as a rolling restart. Its items list the members. */
+
 /** The parts of a member that a restart can change. `address` is its peer URL in the member list. */
 export type Restarted = 'address' | 'release' | 'unit' | 'ca' | 'certificate' | 'process' | 'layout'
 

@@ -1,7 +1,9 @@
+/** A step is the work between two observations of the hosts. Its target is the state that it must reach. */
+
 import type { TargetState, Target } from '../cluster/target.js'
 import type { Plan, ReadyPlan } from './plan.js'
 
-/** A plan, and the target of its first step. */
+/** A planned step and its target. `planRun` returns this for the first step, with the whole run's plan. */
 export interface PlanWithTarget {
   readonly plan: Plan
   /** If the plan is blocked, the target is filled in only as far as it is known. */
@@ -10,7 +12,7 @@ export interface PlanWithTarget {
   readonly logLines: readonly string[]
 }
 
-/** Returns a step with which the run ends. */
+/** Returns a step that reaches the state `desired`, and ends the run. */
 export const finalStep = (plan: Plan, desired: TargetState): PlanWithTarget => ({
   plan,
   target: { ...desired, waypoints: [], isFinal: true },
@@ -26,12 +28,12 @@ export const asInterim = (step: PlanWithTarget): PlanWithTarget => ({
 export const interimStep = (plan: Plan, desired: TargetState): PlanWithTarget =>
   asInterim(finalStep(plan, desired))
 
-export const hasWork = ({ plan }: PlanWithTarget): boolean => plan.kind === 'ready' && !hasNoOwnWork(plan)
+export const hasWork = ({ plan }: PlanWithTarget): boolean => plan.kind === 'ready' && !onlyCleansUp(plan)
 
-export const isIdle = ({ plan }: PlanWithTarget): boolean => plan.kind === 'ready' && hasNoOwnWork(plan)
+export const isIdle = ({ plan }: PlanWithTarget): boolean => plan.kind === 'ready' && onlyCleansUp(plan)
 
-/** Every step finishes the turns of earlier runs, so unfinished turns alone do not justify a step. */
-export const hasNoOwnWork = ({ stages }: Pick<ReadyPlan, 'stages'>): boolean =>
+/** Checks whether a step only cleans up after an interrupted run. Every step does that, so it is not work. */
+export const onlyCleansUp = ({ stages }: Pick<ReadyPlan, 'stages'>): boolean =>
   stages.every(({ kind }) => kind === 'finish-turns' || kind === 'verify')
 
 /** The result of a planner that works out its own target. */

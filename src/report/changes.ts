@@ -81,20 +81,22 @@ const rollingChangeClauses = (outcome: Outcome, stages: readonly Stage[]): reado
     return done === 0 ? [] : [`${operation}ed ${count(done, operation === 'reboot' ? 'host' : 'member')}`]
   }
   // With `stop-after`, earlier steps restart all members, but only the last reaches the requested version.
-  const staged =
+  const pausedStep =
     plan?.kind === 'ready' ? stepsIn(plan).find(({ rollout, upgrade }) => rollout && upgrade) : undefined
-  const items = (staged?.stages ?? stages).flatMap((stage) => (stage.kind === 'roll' ? stage.items : []))
+  const items = (pausedStep?.stages ?? stages).flatMap((stage) => (stage.kind === 'roll' ? stage.items : []))
   if (items.length === 0) return []
-  const members = (some: typeof items): string =>
+  const countMembers = (some: typeof items): string =>
     count(new Set(some.map(({ member }) => member)).size, 'member')
-  const changing = (part: Restarted): typeof items => items.filter(({ parts }) => parts.includes(part))
-  // The verdict has the lowest version, which is the old one between the stages of an upgrade.
-  const to = staged?.upgrade?.to ?? verdict?.version ?? ''
+  const itemsChanging = (part: Restarted): typeof items => items.filter(({ parts }) => parts.includes(part))
+  // The verdict reports the lowest version, which is still the old one while an upgrade is paused.
+  const to = pausedStep?.upgrade?.to ?? verdict?.version ?? ''
   const from = before.map(({ version }) => version).filter((version) => version !== '' && version !== to)
-  if (to !== '' && from.length > 0 && changing('release').length > 0)
-    return [`${isDowngrade(from, to) ? 'downgraded' : 'upgraded'} ${members(changing('release'))} to ${to}`]
-  const [, purpose = ''] = RESTART_PURPOSES.find(([part]) => changing(part).length > 0) ?? []
-  return [`restarted ${members(items)}${purpose}`]
+  if (to !== '' && from.length > 0 && itemsChanging('release').length > 0)
+    return [
+      `${isDowngrade(from, to) ? 'downgraded' : 'upgraded'} ${countMembers(itemsChanging('release'))} to ${to}`,
+    ]
+  const [, purpose = ''] = RESTART_PURPOSES.find(([part]) => itemsChanging(part).length > 0) ?? []
+  return [`restarted ${countMembers(items)}${purpose}`]
 }
 
 const accessChangeClauses = (stages: readonly Stage[]): readonly string[] => {

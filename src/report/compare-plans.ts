@@ -33,13 +33,18 @@ export interface PlanComparison {
 export const comparePlans = (reported: object, replayed: object): PlanComparison => {
   const differences: string[] = []
   const unreported = new Set<string>()
-  const compare = (was: unknown, is: unknown, path: string): void => {
-    if (!isObjectOrArray(was) || !isObjectOrArray(is) || Array.isArray(was) !== Array.isArray(is)) {
-      if (was !== is) differences.push(`${path}: was ${jsonOrMissing(was)}, is ${jsonOrMissing(is)}`)
+  const compare = (before: unknown, after: unknown, path: string): void => {
+    if (
+      !isObjectOrArray(before) ||
+      !isObjectOrArray(after) ||
+      Array.isArray(before) !== Array.isArray(after)
+    ) {
+      if (before !== after)
+        differences.push(`${path}: was ${jsonOrMissing(before)}, is ${jsonOrMissing(after)}`)
       return
     }
-    for (const name of new Set([...Object.keys(was), ...Object.keys(is)])) {
-      if (Array.isArray(was) || name in was) compare(was[name], is[name], `${path}.${name}`)
+    for (const name of new Set([...Object.keys(before), ...Object.keys(after)])) {
+      if (Array.isArray(before) || name in before) compare(before[name], after[name], `${path}.${name}`)
       else unreported.add(`${path.replace(/\.\d{1,9}/g, '[]')}.${name}`)
     }
   }

@@ -38,8 +38,8 @@ const BAR_WIDTH = 20
 const BAR_LEGEND = '█ live ░ history'
 
 const prefixGrid = ({ prefixes }: Diagnosis): Grid => {
-  const most = Math.max(1, ...prefixes.map((row) => row.liveBytes + row.historyBytes))
-  const cells = (bytes: number): number => Math.round((BAR_WIDTH * bytes) / most)
+  const maxBytes = Math.max(1, ...prefixes.map((row) => row.liveBytes + row.historyBytes))
+  const cells = (bytes: number): number => Math.round((BAR_WIDTH * bytes) / maxBytes)
   const rows = prefixes.map((row) => [
     '█'.repeat(cells(row.liveBytes)).padEnd(cells(row.liveBytes + row.historyBytes), '░'),
     shortSize(row.liveBytes),
@@ -52,10 +52,14 @@ const prefixGrid = ({ prefixes }: Diagnosis): Grid => {
 
 const spaceGrids = (diagnosis: Diagnosis): readonly Grid[] => {
   const { mostRewritten = [], largestValues = [] } = diagnosis.database ?? {}
-  const hot = mostRewritten.map(({ key, revisions, bytes }) => [withCommas(revisions), shortSize(bytes), key])
+  const rewrittenRows = mostRewritten.map(({ key, revisions, bytes }) => [
+    withCommas(revisions),
+    shortSize(bytes),
+    key,
+  ])
   return [
     prefixGrid(diagnosis),
-    [['Revisions', 'In all', 'Most often rewritten'], ...hot],
+    [['Revisions', 'In all', 'Most often rewritten'], ...rewrittenRows],
     [['Size', 'Largest values'], ...largestValues.map(({ key, bytes }) => [shortSize(bytes), key])],
   ].filter((grid) => grid.length > 1)
 }
@@ -65,16 +69,18 @@ const databaseFacts = (diagnosis: Diagnosis): readonly (readonly [string, string
   if (database === undefined) return []
   const { member, liveBytes, historyBytes, keys, leases } = database
   const { dbSize, dbSizeInUse = 0 } = members.find(({ name }) => name === member) ?? {}
-  const pages = Math.max(0, dbSizeInUse - liveBytes - historyBytes)
-  const rest = dbSize ? `, ${shortSize(dbSize - dbSizeInUse)} free, ${shortSize(pages)} of overhead` : ''
-  const leased = `, ${withCommas(leases.withoutKeys)} without keys; the longest lasts ${formatAge(leases.longestTtlSeconds * 1000)}`
+  const overheadBytes = Math.max(0, dbSizeInUse - liveBytes - historyBytes)
+  const spaceClause = dbSize
+    ? `, ${shortSize(dbSize - dbSizeInUse)} free, ${shortSize(overheadBytes)} of overhead`
+    : ''
+  const leaseClause = `, ${withCommas(leases.withoutKeys)} without keys; the longest lasts ${formatAge(leases.longestTtlSeconds * 1000)}`
   return [
     [
       'Database',
-      `${member} has ${shortSize(liveBytes)} live in ${withCommas(keys)} ${keys === 1 ? 'key' : 'keys'}, ${shortSize(historyBytes)} of history${rest}`,
+      `${member} has ${shortSize(liveBytes)} live in ${withCommas(keys)} ${keys === 1 ? 'key' : 'keys'}, ${shortSize(historyBytes)} of history${spaceClause}`,
     ],
     ['Compaction', describeCompaction(diagnosis)],
-    ['Leases', leases.count === 0 ? 'none' : `${withCommas(leases.count)}${leased}`],
+    ['Leases', leases.count === 0 ? 'none' : `${withCommas(leases.count)}${leaseClause}`],
   ]
 }
 
@@ -94,12 +100,16 @@ const memberGrid = ({ members }: Diagnosis): Grid => {
     row(title, ({ speed }) => speed && cell(speed), limit)
   const size = (bytes: number | undefined) => (bytes === undefined ? undefined : shortSize(bytes))
   const tripLimit = shortMs(Math.min(...members.filter(({ speed }) => speed).map(roundTripLimitMs)))
-  const syncRows = (title: string, work: keyof typeof RECOMMENDED_MS) => [
-    ...speedRow(`${title}, now`, (speed) => latencyText(speed[work].window), `${RECOMMENDED_MS[work]} ms`),
+  const syncRows = (title: string, metric: keyof typeof RECOMMENDED_MS) => [
+    ...speedRow(
+      `${title}, now`,
+      (speed) => latencyText(speed[metric].window),
+      `${RECOMMENDED_MS[metric]} ms`,
+    ),
     ...speedRow(
       '… since start',
-      (speed) => latencyText(speed[work].sinceStart),
-      `${RECOMMENDED_MS[work]} ms`,
+      (speed) => latencyText(speed[metric].sinceStart),
+      `${RECOMMENDED_MS[metric]} ms`,
     ),
   ]
   const countRows = (title: string, counter: 'leaderChanges' | 'slowApplies') => [

@@ -15,13 +15,13 @@ export const layOutError = (
 ): string => {
   const parts = errorParts(error, redact)
   const { causes, items } = parts
-  const [only] = items
+  const [firstItem] = items
   const lines =
-    items.length === 1 && only?.next
+    items.length === 1 && firstItem?.next
       ? [
-          ...fieldLines('Cause', [...causes, failureTitle(only), only.why]),
-          ...fieldLines('State', [only.state, parts.state]),
-          ...nextLines(parts.next === FIX_LISTED_PROBLEMS ? [only] : [only, parts], commandFor),
+          ...fieldLines('Cause', [...causes, failureTitle(firstItem), firstItem.why]),
+          ...fieldLines('State', [firstItem.state, parts.state]),
+          ...nextLines(parts.next === FIX_LISTED_PROBLEMS ? [firstItem] : [firstItem, parts], commandFor),
         ]
       : [
           ...fieldLines('Cause', causes),
@@ -61,7 +61,7 @@ const listItemLines = (item: Problem, commandFor?: CommandFor): readonly string[
   ...[
     ...fieldLines('Cause', [item.why]),
     ...fieldLines('State', [item.state]),
-    // The last command of the error combines the advice of all items.
+    // An item with `advice` gets no command, because the error's last command combines all advice.
     ...nextLines([item], item.advice ? commandFor && (() => undefined) : commandFor),
   ].map((line) => `  ${line}`),
 ]

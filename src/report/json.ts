@@ -127,16 +127,13 @@ const reportedStep = <S extends StepPlan>(step: S) =>
     ...(step.warnings && { warnings: step.warnings.map(renderMessage) }),
   }) as Omit<S, keyof StepPlan> & StepPlan<ReportedStage, string>
 
-/**
- * Returns `later`, `first` and `anew`, the fields of the JSON report (schema 3) that say how a run goes on
- * after its first step.
- */
+/** Derives the fields `later`, `first` and `anew`, which say how a run goes on after its first step. */
 const continuationFields = (
   plan: Omit<ReadyPlan, 'units'>,
 ): Pick<PlanDocument, 'later' | 'first' | 'anew'> => {
   if (bringsMembersBack(plan)) return { first: true }
-  const [first, ...following] = plan.steps ?? []
-  const later = following.map(({ version, caStep, summary }) => ({
+  const [first, ...laterSteps] = plan.steps ?? []
+  const later = laterSteps.map(({ version, caStep, summary }) => ({
     version,
     ...(caStep && { caStep }),
     summary,

@@ -71,7 +71,7 @@ const stepLines = (plan: ShownReadyPlan): readonly string[] => [
   ]),
 ]
 
-/** Renders the verdict as `etcdctl endpoint health` does, followed by its problems, notes and gaps. */
+/** Renders the verdict as `etcdctl endpoint health` does, then its problems, notes and skipped checks. */
 export const verdictLines = (verdict: HealthVerdict, from?: SignalSource): readonly string[] => [
   ...healthLines(verdict, from),
   ...tookExplanation(verdict, from),
@@ -107,9 +107,9 @@ export const finalSentence = (outcome: Outcome): string => {
   const total = outcome.timings.reduce((sum, { ms }) => sum + ms, 0)
   const { remaining = [] } = outcome
   // The summary of a plan lists them already.
-  const rest =
+  const remainingClause =
     remaining.length === 0 || isPlanOnly(outcome.operation) ? '' : `; ${describeRemaining(remaining)}`
-  const text = headline(outcome) + rest
+  const text = headline(outcome) + remainingClause
   // A diagnosis may start with the name of a member.
   const sentence = outcome.operation === 'diagnose' ? text : text.charAt(0).toUpperCase() + text.slice(1)
   const result = isPlanOnly(outcome.operation) ? `Plan: ${text}` : sentence

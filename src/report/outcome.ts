@@ -124,7 +124,7 @@ export interface RunResults {
   readonly plan?: ShownPlan | undefined
   /** The history of each member, if a plan found an unfinished upgrade. */
   readonly upgradeEvidence?: readonly MemberEvidence[] | undefined
-  /** The stages that `deploy` or `defrag` has applied. A second `plan` lacks the earlier ones. */
+  /** The stages that `deploy` or `defrag` has applied. `plan` lacks earlier ones if the run planned again. */
   readonly applied?: readonly Stage[] | undefined
   /** The members that still need the requested change after a deploy or its plan; absent if unknown. */
   readonly remaining?: readonly string[] | undefined
@@ -138,7 +138,7 @@ export interface RunResults {
   readonly snapshot?: SnapshotTaken | undefined
   /** The snapshots on the hosts, if they were listed. */
   readonly snapshots?: SnapshotListing | undefined
-  /** The data that is set aside on the hosts, after `snapshots` and after `destroy` with `remove-data`. */
+  /** The renamed data directories on the hosts, after `snapshots` and after `destroy` with `remove-data`. */
   readonly oldData?: readonly OldData[] | undefined
   /** How to undo a restore or a destroy; absent if it kept no old data. */
   readonly wayBack?: UndoInputs | undefined

@@ -17,14 +17,14 @@ import {
   stageLines,
 } from './plan-steps.js'
 
-/** The inputs that decide how a run checks its work. */
+/** The inputs for the gates: the health checks, soak and hooks around each member's change. */
 export type GateSettings = Pick<Desired, 'roll' | 'health'>
 
 /** Describes the run in a few labelled lines. Without `gates`, it leaves out how the run is checked. */
 export const planOverview = (plan: ShownReadyPlan, gates?: GateSettings): readonly OverviewItem[] => [
   ...versionItems(plan),
-  ...unfinishedTurns(plan),
-  ...stagedRollout(plan),
+  ...unfinishedItems(plan),
+  ...stopAfterItems(plan),
   ...overviewItem('Cannot be undone', irreversibleChanges(plan)),
   ...(plan.steps === undefined ? describeImpact(plan) : impactOfAllSteps(plan)),
   ...(gates === undefined ? [] : [...gateItems(plan, gates), ...overviewItem('On failure', onFailure(plan))]),
@@ -49,14 +49,18 @@ export const effectsOnClients = (plan: ShownReadyPlan): readonly string[] =>
 /** Returns each step of a run as its own plan, without the notes of the overview or of earlier steps. */
 export const stepsToShow = (plan: ShownReadyPlan): readonly ShownReadyPlan[] =>
   stepsIn(plan).map(({ notes = [], ...step }, index, steps) => {
-    const shown = [
+    const shownNotes = [
       ...irreversibleChanges(plan),
       ...steps
         .slice(0, index)
         .flatMap((other) => other.notes ?? [])
         .map(renderMessage),
     ]
-    return { ...step, kind: 'ready', notes: notes.filter((note) => !shown.includes(renderMessage(note))) }
+    return {
+      ...step,
+      kind: 'ready',
+      notes: notes.filter((note) => !shownNotes.includes(renderMessage(note))),
+    }
   })
 
 const overviewItem = (about: string, clauses: readonly string[]): readonly OverviewItem[] =>
@@ -69,26 +73,28 @@ const versionItems = (plan: ShownReadyPlan): readonly OverviewItem[] => {
   const upgrades = stepsIn(plan).flatMap(({ upgrade }) => upgrade ?? [])
   const [first] = upgrades
   if (first === undefined) return []
-  const done = first.from.filter(({ version }) => version === first.to)
-  const old = first.from.filter((one) => !done.includes(one)).map(({ version }) => version || 'unknown')
-  const path = [[...new Set(old)].join(' and '), ...new Set(upgrades.map(({ to }) => to))]
-  const names = done.map(({ member }) => member).join(', ')
+  const upgraded = first.from.filter(({ version }) => version === first.to)
+  const oldVersions = first.from
+    .filter((one) => !upgraded.includes(one))
+    .map(({ version }) => version || 'unknown')
+  const path = [[...new Set(oldVersions)].join(' and '), ...new Set(upgrades.map(({ to }) => to))]
+  const names = upgraded.map(({ member }) => member).join(', ')
   return [
     { about: 'Version', text: path.join(' -> ') },
-    ...when(done.length > 0, {
+    ...when(upgraded.length > 0, {
       about: `Already on ${first.to}`,
-      text: `${names} (${done.length} of ${first.from.length} members)`,
+      text: `${names} (${upgraded.length} of ${first.from.length} members)`,
     }),
   ]
 }
 
-const unfinishedTurns = ({ stages }: ShownReadyPlan): readonly OverviewItem[] =>
+const unfinishedItems = ({ stages }: ShownReadyPlan): readonly OverviewItem[] =>
   overviewItem(
     'Unfinished from an earlier run',
     stages.flatMap(({ kind, items }) => (kind === 'finish-turns' ? items.map(({ reason }) => reason) : [])),
   )
 
-const stagedRollout = (plan: ShownReadyPlan): readonly OverviewItem[] => {
+const stopAfterItems = (plan: ShownReadyPlan): readonly OverviewItem[] => {
   const { remaining = [] } = plan
   const { upgrade } = stepsIn(plan).find(({ rollout }) => rollout !== undefined) ?? {}
   const previous = upgrade?.minor ? lowestVersion(upgrade.from.map(({ version }) => version)) : ''
@@ -146,7 +152,7 @@ const gateItems = (plan: ShownReadyPlan, { roll, health }: GateSettings): readon
     ),
     ...when(hasStage(plan, ...WITH_HOOKS), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
   ]
-  // The job that applies the plan may have other values.
+  // The plan digest omits these settings, so the job that applies the plan may have other values.
   return overviewItem('Gates (not in the digest)', clauses)
 }
 

@@ -56,7 +56,7 @@ export const foldHousekeeping = (
     : { changes: lines.filter((line) => !housekeeping.includes(line)), housekeeping }
 }
 
-/** Returns the names of all members, from the stages `guard` and `verify`; none without those. */
+/** Returns the names of all members. Only the stages `guard` (bootstrap) and `verify` list them all. */
 export const allMemberNames = (stages: readonly Stage[]): readonly string[] => [
   ...new Set(membersIn(stages, 'guard', 'verify')),
 ]
@@ -65,13 +65,13 @@ const linesOfStage = <K extends StageKind>(
   { kind, items }: StageOf<K>,
   allMembers: readonly string[],
 ): readonly StageLine[] => {
-  const { mark, action, noun, oneAtATime, detail, reason, deletions, ...rest } = STAGES[kind].label
+  const { mark, action, noun, oneAtATime, detail, reason, deletions, ...weightFlags } = STAGES[kind].label
   const described = items.map((item) => ({
     member: item.member,
     action: typeof action === 'string' ? action : action(item),
     detail: detail ? ` (${detail(item)})` : '',
     reason: reason ?? item.reason,
-    weight: weightOf(rest, item),
+    weight: weightOf(weightFlags, item),
   }))
   const lines = groupBy(described, ({ member, ...shared }) => JSON.stringify(shared)).map((group) => {
     const [{ action, detail, reason, weight }] = group

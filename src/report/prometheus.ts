@@ -36,7 +36,7 @@ const CLUSTER_GAUGES: readonly Gauge<Outcome>[] = [
   ],
 ]
 
-/** An upper bound is marked by a gauge, because a label would start another series with each change. */
+/** An upper bound has its own gauge, because a label would start a new series whenever it changes. */
 const MEMBER_GAUGES: readonly Gauge<MemberSample>[] = [
   ['member_healthy', 'Whether the member was found healthy.', ({ isHealthy = false }) => isHealthy],
   ['read_latency_seconds', 'Time of a linearizable read.', ({ read }) => seconds(read?.latencyMs)],
@@ -96,10 +96,10 @@ const memberSamples = (outcome: Outcome): readonly MemberSample[] => {
   })
 }
 
-const gaugeText = <Of>(
-  [suffix, help, valueOf]: Gauge<Of>,
-  sources: readonly Of[],
-  labelsOf: (of: Of) => Readonly<Record<string, string>>,
+const gaugeText = <T>(
+  [suffix, help, valueOf]: Gauge<T>,
+  sources: readonly T[],
+  labelsOf: (of: T) => Readonly<Record<string, string>>,
 ): string => {
   const name = `etcd_deploy_${suffix}`
   const samples = sources.flatMap((source) => {

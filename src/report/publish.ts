@@ -1,3 +1,5 @@
+/** Removes the fields that published-fields.ts does not list from the JSON report and outputs. */
+
 import { PUBLISHED_FIELDS } from './published-fields.js'
 
 export type PublishedType = keyof typeof PUBLISHED_FIELDS
@@ -5,17 +7,17 @@ export type PublishedType = keyof typeof PUBLISHED_FIELDS
 /** The fields of one type. A field that maps to undefined is published whole. */
 type Fields = ReadonlyMap<string, PublishedType | undefined>
 
-const parsed = new Map<PublishedType, Fields>()
+const fieldsCache = new Map<PublishedType, Fields>()
 
 export const fieldsOf = (type: PublishedType): Fields => {
   const fields =
-    parsed.get(type) ??
+    fieldsCache.get(type) ??
     new Map(
       PUBLISHED_FIELDS[type]
         .split(/\s+/)
         .map((field) => field.split(':') as [string, PublishedType | undefined]),
     )
-  parsed.set(type, fields)
+  fieldsCache.set(type, fields)
   return fields
 }
 

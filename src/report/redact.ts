@@ -134,15 +134,15 @@ export interface SecretRegistry extends Redaction {
 
 export const makeSecretRegistry = (): SecretRegistry => {
   const secrets: string[] = []
-  let text = makeRedactor(secrets)
-  let name = makeRedactor(secrets)
+  let textRedactor = makeRedactor(secrets)
+  let nameRedactor = makeRedactor(secrets)
   return {
     keep: (secret) => {
       secrets.push(secret)
-      text = makeRedactor(secrets)
-      name = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES))
+      textRedactor = makeRedactor(secrets)
+      nameRedactor = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES))
     },
-    redact: (shown) => text(shown),
-    redactName: (shown) => name(shown),
+    redact: (shown) => textRedactor(shown),
+    redactName: (shown) => nameRedactor(shown),
   }
 }

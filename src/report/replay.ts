@@ -41,9 +41,9 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   const { now, hides } = facts
   const [requested, observed] = [recordedInputs(facts), fromRecordedObservation(facts.observed)]
   const replanned = planRun(requested, observed, { now: new Date(now) })
-  // With `expect-plan`, the run may have deleted only some of what it could: those that the digest approved.
-  const approved = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined
-  const shown = shownPlan(withHostNotices(approved ?? replanned.plan, requested, observed))
+  // With `expect-plan`, the run made only the deletions that the digest approved, so the replay does too.
+  const approvedPlan = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined
+  const shown = shownPlan(withHostNotices(approvedPlan ?? replanned.plan, requested, observed))
   const newDigest = planDigest(replanned.plan, replanned.target, {
     request: requested,
     hosts: observed.hosts,
@@ -58,7 +58,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
         ? ['The plan is the same as in the report.']
         : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
       ...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
-      ...(approved || newDigest === (digest ?? '')
+      ...(approvedPlan || newDigest === (digest ?? '')
         ? []
         : [
             `The digest of the report is ${digest}, this one is ${newDigest}. Digests can differ between releases.`,

@@ -1,4 +1,4 @@
-/** Renders the log line that summarizes what a run did to one member, such as a restart, renewal or join. */
+/** Renders the log line for a "turn": what a run did to one member, such as a restart, renewal or join. */
 import type { PhaseSpan, RolloutPhase } from '../cluster/roll/phase.js'
 import { type Defragmented, inMebibytes } from '../cluster/sizes.js'
 import { formatDuration, formatTimeOfDay } from '../time/format.js'
@@ -56,9 +56,9 @@ const changeClauses = (turn: EndedTurn, timeline: TurnTimeline): readonly string
   }
   const reboot = span('reboot')
   if (reboot) {
-    const asked = `its host was asked to reboot ${at(reboot.from)}`
-    if (!reboot.ok) return [asked, 'not seen back']
-    return [asked, `back ${at(reboot.to)} with a new boot ID`, ...recoveryClauses(timeline, reboot)]
+    const requestClause = `its host was asked to reboot ${at(reboot.from)}`
+    if (!reboot.ok) return [requestClause, 'not seen back']
+    return [requestClause, `back ${at(reboot.to)} with a new boot ID`, ...recoveryClauses(timeline, reboot)]
   }
   if (defragment) {
     const { sizes } = turn

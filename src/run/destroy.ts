@@ -115,8 +115,10 @@ const planAndDestroy = async (
   opened: Record<'sessions' | 'cleanupSessions', readonly HostSession[]>,
 ): Promise<void> => {
   const { desired } = run.inputs
-  const found = await run.group('Inspect the hosts', () => Promise.all(located.map(inspectMemberToDestroy)))
-  const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, found))
+  const inspected = await run.group('Inspect the hosts', () =>
+    Promise.all(located.map(inspectMemberToDestroy)),
+  )
+  const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, inspected))
   if (desired.mode === 'plan') return
   const { sites } = locatedByInputs(desired, opened.sessions)
   const cleanupSites = overSessions(sites, opened.cleanupSessions)
@@ -127,8 +129,8 @@ const planAndDestroy = async (
     createStageContext(run, { observed: NOTHING_OBSERVED, hosts, cleanupSites }),
   )
   if (desired.destroy?.removeData) {
-    const left = await findOldData(run, opened.sessions)
-    run.progress.oldData = left.found.filter(({ isShared }) => !isShared)
-  } else if (found.some(({ data }) => data.length > 0))
+    const remaining = await findOldData(run, opened.sessions)
+    run.progress.oldData = remaining.found.filter(({ isShared }) => !isShared)
+  } else if (inspected.some(({ data }) => data.length > 0))
     run.progress.wayBack = { name: `member.removed-${plan.clusterId}-${fileTimestamp(run.startedAt)}` }
 }

@@ -37,14 +37,16 @@ export const retryingOpener = (
   return async () => {
     const failed = new Map<Member, unknown>()
     let pauses = 0
+    // The first attempt tries all hosts, and later attempts only those that may be booting.
     for (let wanted = members; ;) {
       const { sessions, failures } = await open(wanted)
       for (const member of wanted) failed.delete(member)
       for (const [member, failure] of failures) failed.set(member, failure)
       const booting = members.filter((member) => mayBeBooting(failed.get(member)))
       const leftMs = end - performance.now()
-      const isOver = booting.length === 0 || leftMs <= 0 || (needs === 'all' && booting.length < failed.size)
-      if (isOver && sessions.length + failed.size === members.length) {
+      const isWaitOver =
+        booting.length === 0 || leftMs <= 0 || (needs === 'all' && booting.length < failed.size)
+      if (isWaitOver && sessions.length + failed.size === members.length) {
         const distinct = new Set(members.filter((one) => failed.has(one)).map((one) => failed.get(one)))
         const hasTimedOut = run.inputs.waitForHostsMs > 0 && leftMs <= 0
         return {
@@ -54,8 +56,8 @@ export const retryingOpener = (
       }
       // A host may reboot while another one is awaited, so the sessions are all opened together at the end.
       await closeSessions(sessions)
-      wanted = isOver ? members.filter((member) => !failed.has(member)) : booting
-      if (isOver) continue
+      wanted = isWaitOver ? members.filter((member) => !failed.has(member)) : booting
+      if (isWaitOver) continue
       if (pauses === 0) announceWait(run, booting, failed.get(booting[0]!))
       await pause(Math.min(RETRY_MS * 2 ** pauses++, MAX_RETRY_MS, leftMs), run.signal)
     }

@@ -90,8 +90,8 @@ const clusterFiles = ({ file, cluster }: GivenInputs): readonly string[] => {
   if (file === undefined || cluster === undefined) return []
   const config = resolve(file.path)
   const root = repositoryRoot(config) ?? realPath(resolve(process.env['GITHUB_WORKSPACE'] ?? ''))
-  const named = [...cluster.values.values()].flatMap(({ text }) => referencedFiles(text))
-  const paths = [config, ...named.map((path) => resolve(config, '..', path.trim()))]
+  const referenced = [...cluster.values.values()].flatMap(({ text }) => referencedFiles(text))
+  const paths = [config, ...referenced.map((path) => resolve(config, '..', path.trim()))]
   const { GITHUB_RUN_ATTEMPT: attempt, GITHUB_WORKFLOW_REF: ref = '' } = process.env
   const workflow = Number(attempt) > 1 ? /\.\w+\/workflows\/[^/@]+(?=@)/.exec(ref) : null
   const files = new Set([...paths.map((path) => relative(root, realPath(path))), ...(workflow ?? [])])

@@ -73,9 +73,9 @@ const lockNames = (lockable: Lockable): string =>
     .join()
 
 /**
- * Runs `work` under the locks of the guessed service name, and explains its failure. The first observation
- * verifies the guess. If the locks are refused and only a port identifies the cluster, that observation runs
- * without locks. Retries after one wrong guess, then throws Failure.
+ * Runs `work` under the cluster's locks. The locks are named after the service, which is only a guess until
+ * the first observation. If the guess was wrong, this retries once with the observed name, and then throws
+ * Failure. It also adds the likely cause to a failure of `work`.
  */
 const runWithLocks = async (
   guess: Lockable,
@@ -88,13 +88,14 @@ const runWithLocks = async (
     state.wasLocked = true
     const first = await observeCluster()
     if (lockNames(first) !== lockNames(guess)) return first
+    // `work` gets this observation on its first call, and a new one on each later call.
     const unused = [first]
     await withFailureExplained(first.run, first.sites, () =>
       work(async () => unused.pop() ?? observeCluster()),
     )
     return undefined
   }).catch(async (error: unknown) => {
-    // If only a port identifies the cluster, the refused lock may belong to another cluster.
+    // If only a port identifies the cluster, the refused lock may be another cluster's: observe without it.
     const { serviceName, peerPort, clientPort } = guess.run.inputs.givenPlaces
     if (state.wasLocked || serviceName !== undefined || (peerPort ?? clientPort) === undefined) throw error
     const unlocked = await observeCluster()
@@ -127,12 +128,12 @@ const NOTABLE_SKEW_MS = 1000
 const logHosts = ({ ci }: Run, { hosts }: Observed): void => {
   for (const host of hosts) {
     const { member, runBy, service, hasMemberData, clockSkewMs, clockErrorMs } = host
-    const runs =
+    const isRunning =
       runBy === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process)
     const isSkewed = Math.abs(clockSkewMs) - clockErrorMs >= NOTABLE_SKEW_MS
     const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${formatDuration(Math.abs(clockSkewMs))}`
     const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`
-    if (runs && !isSkewed) ci.debug(line)
+    if (isRunning && !isSkewed) ci.debug(line)
     else ci.info(line)
   }
 }

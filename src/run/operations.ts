@@ -16,6 +16,7 @@ const lazily =
   async (run) =>
     (await load())[name](run)
 
+// `deploy` covers every change of the desired state: a new cluster, upgrades, settings and membership.
 const DEPLOY = { plan: lazily(loadDeploy, 'showDeployPlan'), do: lazily(loadDeploy, 'deploy') }
 
 const inBothModes = (handler: OperationHandler) => ({ plan: handler, do: handler })

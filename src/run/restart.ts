@@ -57,14 +57,14 @@ const restartOrReboot =
   (operation: RestartOperation) =>
   (initialRun: Run): Promise<void> =>
     withCluster(initialRun, async (observe) => {
-      const seen = await observe()
-      const { sites, cleanupSites } = seen
+      const observation = await observe()
+      const { sites, cleanupSites } = observation
       const { observed, plan, target } = await initialRun.group('Plan', async () => {
-        const observed = await withBootFacts(operation, seen)
-        return { observed, ...decideNextStep(seen.run, observed) }
+        const observed = await withBootFacts(operation, observation)
+        return { observed, ...decideNextStep(observation.run, observed) }
       })
       if (target.mode === 'plan') return
-      const run = withDesired(seen.run, target)
+      const run = withDesired(observation.run, target)
       const checks = finalChecks(run, { plan, observed, sites })
       const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: NOTHING_CHANGED }
       const find = newMemberFinder(initialRun, sites)
@@ -83,7 +83,7 @@ const restartOrReboot =
         caller: { run: run.environment.runUrl, actor: run.environment.actor },
         observeAgain,
       }
-      const otherLocks = membersIn(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(seen) : []
+      const otherLocks = membersIn(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(observation) : []
       await withLocks(run, otherLocks, () => applyStages(operation, plan.stages, context))
       await checks.close()
     })

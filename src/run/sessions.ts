@@ -48,12 +48,12 @@ export const withSessions = async <T>(run: Run, work: SessionWork<T>): Promise<T
     if (opened.failures.length === 0) return opened.sessions
     await closeSessions(opened.sessions)
     const { operation } = run.inputs.desired
-    const ifBooting = operation === 'deploy' && run.inputs.waitForHostsMs === 0
-    const ifLost = opened.sessions.length > 0 && IF_HOST_IS_LOST[operation]
+    const suggestsWait = operation === 'deploy' && run.inputs.waitForHostsMs === 0
+    const lostAdvice = opened.sessions.length > 0 && IF_HOST_IS_LOST[operation]
     const advised = opened.failures.map((failure) =>
       withMoreAdvice(failure, [
-        ifBooting && isTransient(failure) && 'if the host is still booting, set wait-for-hosts',
-        ifLost && isUnreachable(failure) && `if that host is permanently lost, ${ifLost}`,
+        suggestsWait && isTransient(failure) && 'if the host is still booting, set wait-for-hosts',
+        lostAdvice && isUnreachable(failure) && `if that host is permanently lost, ${lostAdvice}`,
       ]),
     )
     throw combineHostFailures(advised, members.length)
@@ -122,11 +122,11 @@ const isRootSession = ({ whyNotRoot }: HostSession): boolean => whyNotRoot === u
 /** Warns of hosts on which sudo logs the input or output of commands, unless this run sends no secrets. */
 const warnOfSudoLogs = ({ ci, inputs }: Run, sessions: readonly HostSession[]): void => {
   if (['health', 'status', 'snapshots'].includes(inputs.desired.operation) && !inputs.desired.etcdUser) return
-  const recording = stayingAndLeavingMembers(inputs.desired).flatMap(({ name, ssh: { user } }) => {
+  const loggingHosts = stayingAndLeavingMembers(inputs.desired).flatMap(({ name, ssh: { user } }) => {
     const streams = sessions.find(({ member }) => member === name)?.sudoRecords
     return streams ? { name, user, streams } : []
   })
-  for (const hosts of groupBy(recording, ({ user, streams }) => [user, ...streams].join())) {
+  for (const hosts of groupBy(loggingHosts, ({ user, streams }) => [user, ...streams].join())) {
     const { user, streams } = hosts[0]!
     ci.warning(
       sudoLogWarning(
@@ -265,21 +265,21 @@ const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void 
     operation: run.given.operation,
   }
   let held: HeldLock | undefined
-  let isNeeded = false
+  let abortsIfLost = false
   return {
     target: session.target,
     serviceName,
-    expectLoss: () => void (isNeeded = false),
+    expectLoss: () => void (abortsIfLost = false),
     take: async () => {
-      if (isNeeded) return
+      if (abortsIfLost) return
       const taken = (held = await holdLock(session, { serviceName, info }))
-      isNeeded = true
+      abortsIfLost = true
       void taken.ended.then(() => {
-        if (isNeeded && held === taken) run.abort(lostLockFailure(wanted))
+        if (abortsIfLost && held === taken) run.abort(lostLockFailure(wanted))
       })
     },
     release: () => {
-      isNeeded = false
+      abortsIfLost = false
       // The release is not awaited. Locks end with the connections at the latest, and the next run waits a
       // moment for them (host/sh/service/lock.sh).
       void held?.release()
@@ -331,11 +331,11 @@ export const withLocatedMembers = (
     const explainedWork = (): Promise<void> => withFailureExplained(run, sites, doWork)
     return locks ? withLocks(run, locksToTake(located), explainedWork) : explainedWork()
   }
-  const explained: WorkOnReachable<void> = (opened, ...rest) =>
+  const workOrExplain: WorkOnReachable<void> = (opened, ...rest) =>
     findAndWork(opened, ...rest).catch(async (error: unknown) => {
       throw isHealthCheck(operation) ? await explainUnfinishedRestore(initialRun, opened, error) : error
     })
   return hosts === 'all'
-    ? withSessions(initialRun, explained)
-    : withReachable(initialRun, explained, withoutRoot)
+    ? withSessions(initialRun, workOrExplain)
+    : withReachable(initialRun, workOrExplain, withoutRoot)
 }

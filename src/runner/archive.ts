@@ -87,7 +87,7 @@ export const removeUnfinishedCacheFiles = async (
   return names
 }
 
-export type Keep = (sha256: string, fileName: string, inside?: string) => Promise<string>
+export type KeepInCache = (sha256: string, fileName: string, inside?: string) => Promise<string>
 
 /**
  * Runs `work` with a unique temporary path in the cache, and removes that path afterwards. `work` calls
@@ -96,7 +96,7 @@ export type Keep = (sha256: string, fileName: string, inside?: string) => Promis
  */
 export const withPartialFile = async <T>(
   cacheDir: string,
-  work: (path: string, keep: Keep) => Promise<T>,
+  work: (path: string, keep: KeepInCache) => Promise<T>,
 ): Promise<T> => {
   await makeCacheDirectory(cacheDir)
   const path = join(cacheDir, `${OWN_PARTIAL_PREFIX}${randomUUID()}`)
@@ -284,9 +284,9 @@ const fetchMirrorDigest = async ({
 }: ObtainOptions): Promise<ExpectedDigest> => {
   const { fileName, sumsUrl } = releaseArchive(release.downloadBaseUrl, release.version, arch)
   const address = publicUrl(sumsUrl)
-  const known = newestPinned(release.version, arch)
+  const pinnedVersion = newestPinned(release.version, arch)
   const what = `no checksum is known for ${fileName}`
-  const orKnown = known === undefined ? '' : `, or use etcd ${known}`
+  const orPinned = pinnedVersion === undefined ? '' : `, or use etcd ${pinnedVersion}`
   const sums = await withPartialFile(options.cacheDir, (partial) =>
     downloadText(sumsUrl, partial, { limits: options.limits, signal: options.signal }),
   ).catch((error: unknown) => {
@@ -294,7 +294,7 @@ const fetchMirrorDigest = async ({
       throw error.withFacts({
         what: `etcd ${release.version} was not found`,
         why: errorClause(error),
-        next: `check version${orKnown}; if your mirror has no SHA256SUMS, set archive-sha256`,
+        next: `check version${orPinned}; if your mirror has no SHA256SUMS, set archive-sha256`,
       })
     }
     // The user asked for a release, so the message must explain why this file is needed.
@@ -304,13 +304,13 @@ const fetchMirrorDigest = async ({
   })
   const sha256 = digestInSums(sums, fileName)
   if (sha256 === undefined) {
-    const next = `check that etcd ${release.version} exists for ${arch} and set archive-sha256${orKnown}`
+    const next = `check that etcd ${release.version} exists for ${arch} and set archive-sha256${orPinned}`
     throw new Failure({ what, why: `this action has none, and ${address} does not list it`, next })
   }
   warn(
     `No checksum is pinned for etcd ${release.version} on ${arch}, so ${fileName} is checked against ${address} only. That finds ` +
       'damaged downloads, but not a forged release: anyone who can change the archive there can change that file too. ' +
-      `To be sure, set archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose checksum is known`}.`,
+      `To be sure, set archive-sha256${pinnedVersion === undefined ? '' : `, or use etcd ${pinnedVersion}, whose checksum is known`}.`,
   )
   return { sha256, source: address }
 }

@@ -217,9 +217,9 @@ const tryDownload = async (
   const cancel = (): void => controller.abort(signal?.reason)
   if (signal?.aborted) cancel()
   signal?.addEventListener('abort', cancel)
-  const stop = controller.signal
+  const attemptSignal = controller.signal
   try {
-    const response = await httpGet(newClient, url, route, stop)
+    const response = await httpGet(newClient, url, route, attemptSignal)
     timer.refresh()
     speedCheck.refresh()
     checkStatus(response, url, route)
@@ -237,7 +237,7 @@ const tryDownload = async (
       },
     })
     try {
-      await pipeline(response, meter, createWriteStream(path, { mode: 0o600 }), { signal: stop })
+      await pipeline(response, meter, createWriteStream(path, { mode: 0o600 }), { signal: attemptSignal })
     } catch (error) {
       // Node.js reports a body that ends before its Content-Length only as "aborted".
       if ((error as NodeJS.ErrnoException).code !== 'ECONNRESET') throw error
@@ -246,7 +246,7 @@ const tryDownload = async (
     }
     return { bytes, sha256: hash.digest('hex') }
   } catch (error) {
-    throw stop.aborted ? (stop.reason as Error) : error
+    throw attemptSignal.aborted ? (attemptSignal.reason as Error) : error
   } finally {
     clearTimeout(timer)
     clearInterval(speedCheck)

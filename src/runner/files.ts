@@ -31,13 +31,13 @@ export const writePrivately = async (
       keys.flatMap((name) => [name, `.${name}.*`]),
       warn,
     )
-    const inside = `/proc/self/fd/${handle.fd}`
+    const fdPath = `/proc/self/fd/${handle.fd}`
     const renames: (readonly [from: string, to: string])[] = []
     for (const [name, text] of Object.entries(files)) {
-      const partial = `${inside}/.${name}.${randomUUID()}`
+      const partial = `${fdPath}/.${name}.${randomUUID()}`
       temporaryPaths.push(partial)
       await writeNewPrivateFile(partial, text)
-      renames.push([partial, `${inside}/${name}`])
+      renames.push([partial, `${fdPath}/${name}`])
     }
     // A rename replaces an existing file or link, and does not follow the link.
     for (const [from, to] of renames) await rename(from, to)
@@ -60,12 +60,12 @@ const requirePrivateDirectory = async (path: string, handle: FileHandle): Promis
   const stats = await handle.stat()
   if (stats.uid !== process.getuid?.()) throw new Error('it belongs to another user')
   if (isWritableByOthers(stats)) throw new Error('others may write there')
-  for (let below = path; below !== dirname(below); below = dirname(below)) {
-    const above = await lstat(`${dirname(below)}/.`)
-    const { uid } = await lstat(below)
+  for (let child = path; child !== dirname(child); child = dirname(child)) {
+    const parent = await lstat(`${dirname(child)}/.`)
+    const { uid } = await lstat(child)
     // In a sticky directory like /tmp, users cannot replace each other's entries.
-    const isProtected = (above.mode & STICKY) !== 0 && (uid === process.getuid() || uid === 0)
-    if (isWritableByOthers(above) && !isProtected) throw new Error(`others may replace ${below}`)
+    const isProtected = (parent.mode & STICKY) !== 0 && (uid === process.getuid() || uid === 0)
+    if (isWritableByOthers(parent) && !isProtected) throw new Error(`others may replace ${child}`)
   }
 }
 

@@ -315,9 +315,9 @@ const MAX_STDERR = 600
  * too much or times out, and the signal's reason if the run is cancelled.
  */
 export const runSigner = async (command: string, signing: SignerOptions): Promise<string> => {
-  const { request, holder: of, days, env = process.env } = signing
+  const { request, holder: subject, days, env = process.env } = signing
   const [name, variable] =
-    'member' in of ? [of.member, 'ETCD_DEPLOY_MEMBER'] : [of.client, 'ETCD_DEPLOY_CLIENT']
+    'member' in subject ? [subject.member, 'ETCD_DEPLOY_MEMBER'] : [subject.client, 'ETCD_DEPLOY_CLIENT']
   signing.signal.throwIfAborted()
   const variables = { [variable]: name, ETCD_DEPLOY_CERTIFICATE_DAYS: String(days) }
   const shell = await startLocalCommand(command, {

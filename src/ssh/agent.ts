@@ -36,12 +36,12 @@ export const agentIdentities = (socketPath: string): Promise<readonly Buffer[]> 
       answer = Buffer.concat([answer, piece])
       if (answer.length < 4 || answer.length < 4 + answer.readUInt32BE()) return
       socket.destroy()
-      const [kind, all] = [answer[4], answer.subarray(9, 4 + answer.readUInt32BE())]
+      const [kind, keyList] = [answer[4], answer.subarray(9, 4 + answer.readUInt32BE())]
       if (kind !== IDENTITIES_ANSWER) return reject(new Error('it refuses to list its keys'))
       try {
         // Each key is followed by its comment.
         resolve(
-          fieldReader(all)
+          fieldReader(keyList)
             .rest()
             .filter((_, index) => index % 2 === 0),
         )
@@ -166,14 +166,14 @@ export const identityAgent = (
     )
   }
   const sign = (offered: ParsedKey, data: Buffer, _: unknown, done: (error: Error) => void): void => {
-    const used = identities.find(({ publicKey, certificate }) =>
+    const identity = identities.find(({ publicKey, certificate }) =>
       (certificate?.blob ?? publicKey).equals(offered.getPublicSSH()),
     )
-    const connected = client()
-    if (!used || !connected) return done(new Error('there is no such key'))
-    used
+    const sshClient = client()
+    if (!identity || !sshClient) return done(new Error('there is no such key'))
+    identity
       .sign(data)
-      .then((signature) => sendSignedLoginRequest(connected, used.publicKey, data, signature), done)
+      .then((signature) => sendSignedLoginRequest(sshClient, identity.publicKey, data, signature), done)
   }
   return Object.assign(new (ssh2().BaseAgent as unknown as new () => BaseAgent)(), { getIdentities, sign })
 }

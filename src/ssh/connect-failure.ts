@@ -208,10 +208,10 @@ const explainAlgorithms = ({
       next: 'raise ulimit -v on this machine to 12 GB or more, or add aes256-gcm@openssh.com to Ciphers in the sshd_config of that host',
     }
   }
-  const found = exchanges.filter((name) => POST_QUANTUM.test(name))
-  return /key exchange/.test(message) && found.length > 0
+  const postQuantum = exchanges.filter((name) => POST_QUANTUM.test(name))
+  return /key exchange/.test(message) && postQuantum.length > 0
     ? {
-        why: `its SSH server allows only key exchanges that etcd-deploy does not support (${found.join(', ')})`,
+        why: `its SSH server allows only key exchanges that etcd-deploy does not support (${postQuantum.join(', ')})`,
         next: 'add curve25519-sha256, or ecdh-sha2-nistp256, to KexAlgorithms in the sshd_config of that host, and reload sshd',
       }
     : {

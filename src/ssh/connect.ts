@@ -173,14 +173,14 @@ const handshake = async (
 ): Promise<Connection> => {
   const { host, port, user } = request.target
   let stage: ConnectStage = 'handshake'
-  let refusedKey: ConnectProblem | undefined
+  let hostKeyProblem: ConnectProblem | undefined
   let reportAccepted = (): void => {}
 
   const verifyHostKey = (blob: Buffer): boolean => {
     const { verdict, accepted } = request.hostKeys.check(host, port, blob)
     if (accepted) reportAccepted = accepted
     if (verdict.kind === 'known') return true
-    refusedKey = { kind: 'host-key', verdict, key: keyIdOf(blob), line: knownHostsLine(host, port, blob) }
+    hostKeyProblem = { kind: 'host-key', verdict, key: keyIdOf(blob), line: knownHostsLine(host, port, blob) }
     return false
   }
 
@@ -216,9 +216,9 @@ const handshake = async (
   try {
     await ready
   } catch (error) {
-    if (refusedKey) throw new ConnectError(refusedKey)
+    if (hostKeyProblem) throw new ConnectError(hostKeyProblem)
     if (error instanceof KeyLocked) throw error
-    const refused = async (ending: LoginEnding): Promise<ConnectProblem> => ({
+    const loginProblem = async (ending: LoginEnding): Promise<ConnectProblem> => ({
       kind: 'login',
       attempt: { ...(await login.attempt()), lacksEd25519: lacksEd25519(greeting.parse()) },
       ending,
@@ -229,7 +229,7 @@ const handshake = async (
         error,
         { stage, greeting: greeting.parse() },
         request.timeoutMs,
-        refused,
+        loginProblem,
         login.banner(),
       ),
     )
@@ -242,20 +242,20 @@ const handshake = async (
 }
 
 /**
- * Returns why a handshake or login failed, from the `level`, `code` and message of ssh2's error. `refused`
- * builds the result for a rejected login, and `banner` is the server's response to it.
+ * Returns why a handshake or login failed, from the `level`, `code` and message of ssh2's error.
+ * `loginProblem` builds the result for a rejected login, and `banner` is the server's response to that login.
  */
 const classifyHandshakeError = async (
   error: unknown,
   { stage, greeting }: { readonly stage: ConnectStage; readonly greeting: Greeting },
   timeoutMs: number,
-  refused: (ending: LoginEnding) => Promise<ConnectProblem>,
+  loginProblem: (ending: LoginEnding) => Promise<ConnectProblem>,
   banner: string,
 ): Promise<ConnectProblem> => {
   if (error instanceof ConnectError) return error.problem
   const { message, level, code } = error as Error & { level?: string; code?: string | number }
   if (level === 'client-timeout') return { kind: 'timeout', stage, afterMs: timeoutMs, banner }
-  if (level === 'client-authentication') return refused('refused')
+  if (level === 'client-authentication') return loginProblem('refused')
   if (level === 'agent') return { kind: 'agent', message }
   if (/no matching/.test(message))
     return {
@@ -264,9 +264,9 @@ const classifyHandshakeError = async (
       exchanges: greeting.exchanges,
       lacksChaCha: !(await loadCiphers()),
     }
-  if (stage === 'login' && /too many authentication failures/i.test(message)) return refused('too-many')
+  if (stage === 'login' && /too many authentication failures/i.test(message)) return loginProblem('too-many')
   // With PAM, sshd sends the reason why an account may not log in, and closes the connection.
-  if (stage === 'login' && banner !== '') return refused('closed')
+  if (stage === 'login' && banner !== '') return loginProblem('closed')
   return {
     kind: 'closed',
     stage,

@@ -1,4 +1,4 @@
-/** Runs a command over SSH, and extracts its output and exit status from the frames of shell.ts. */
+/** Runs a command over SSH. Its output arrives in frames, which separate it from login output (frame.ts). */
 
 import { Readable, type Writable } from 'node:stream'
 import { Failure, type NextStep } from '../failure.js'
@@ -94,10 +94,10 @@ const sendCommandLine = async (
   if (!releaseSlot) {
     throw notStarted(`no session on the connection became free within ${formatDuration(command.timeoutMs)}`)
   }
-  const lost = pool.lost()
-  if (lost !== undefined) {
+  const lostReason = pool.lost()
+  if (lostReason !== undefined) {
     releaseSlot()
-    throw notStarted(`the SSH connection is lost (${lost})`)
+    throw notStarted(`the SSH connection is lost (${lostReason})`)
   }
   try {
     const { stdin = '' } = command
@@ -200,7 +200,7 @@ export const MAX_BYTES = 1024 * 1024
 /** The time a session may stay open after its answer. A process that the login started may keep it open. */
 const LINGER_MS = 250
 
-/** A command's result. If there is none: the reason as a clause, and the output outside the frames. */
+/** A command's result, or why there is none, the output outside the frames, and whether a frame began. */
 export type CommandOutcome =
   | { readonly kind: 'answer'; readonly result: CommandResult }
   | { readonly kind: 'none'; readonly why: string; readonly output: string; readonly began: boolean }

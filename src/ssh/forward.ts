@@ -124,15 +124,15 @@ export const openTcpOver = (
   new Promise((resolve, reject) => {
     const lost = connection.lost()
     if (lost !== undefined) return reject(new OpenFailure('failed', `${CONNECTION_LOST}: ${lost}`))
-    let late = false
+    let isTimedOut = false
     const timer = setTimeout(() => {
-      late = true
+      isTimedOut = true
       reject(new OpenFailure('timeout', `no answer within ${timeoutMs} ms`))
     }, timeoutMs)
     connection.client.forwardOut('127.0.0.1', 0, address, port, (error, channel) => {
       clearTimeout(timer)
       if (error) reject(toOpenFailure(error))
-      else if (late) channel.close()
+      else if (isTimedOut) channel.close()
       else resolve(channelStream(channel, connection))
     })
   })

@@ -49,7 +49,7 @@ export const frameReader = (mark: Mark, maxBytes: number, onFrame: (text: Buffer
   let chunks: Buffer[] = []
   let bytes = 0
   /** The number of buffered bytes at which another scan is worthwhile. */
-  let needed = 0
+  let nextScanAt = 0
   let noise = Buffer.alloc(0)
   let noiseBytes = 0
 
@@ -62,43 +62,43 @@ export const frameReader = (mark: Mark, maxBytes: number, onFrame: (text: Buffer
   const keepOnly = (rest: Buffer): void => {
     chunks = rest.length > 0 ? [rest] : []
     bytes = rest.length
-    needed = bytes + 1
+    nextScanAt = bytes + 1
   }
   /** Consumes noise or one frame from the buffer. Returns true if the rest may contain more. */
   const scan = (): boolean => {
-    const all = chunks.length === 1 && chunks[0] ? chunks[0] : Buffer.concat(chunks)
-    chunks = [all]
-    const start = all.indexOf(markBytes)
+    const buffer = chunks.length === 1 && chunks[0] ? chunks[0] : Buffer.concat(chunks)
+    chunks = [buffer]
+    const start = buffer.indexOf(markBytes)
     if (start < 0) {
       // The buffer may end with the beginning of a mark.
-      const noiseEnd = Math.max(0, all.length - markBytes.length + 1)
-      keepAsNoise(all.subarray(0, noiseEnd))
-      keepOnly(all.subarray(noiseEnd))
+      const noiseEnd = Math.max(0, buffer.length - markBytes.length + 1)
+      keepAsNoise(buffer.subarray(0, noiseEnd))
+      keepOnly(buffer.subarray(noiseEnd))
       return false
     }
     if (start > 0) {
-      keepAsNoise(all.subarray(0, start))
-      keepOnly(all.subarray(start))
+      keepAsNoise(buffer.subarray(0, start))
+      keepOnly(buffer.subarray(start))
       return state !== 'too-much'
     }
     state = 'within'
-    const head = all.toString('latin1', markBytes.length, 2 * markBytes.length + MAX_HEAD_LENGTH)
-    const second = head.indexOf(mark.text)
-    const length = HEAD.exec(head.slice(0, Math.max(second, 0)))?.[1]
+    const head = buffer.toString('latin1', markBytes.length, 2 * markBytes.length + MAX_HEAD_LENGTH)
+    const secondMarkAt = head.indexOf(mark.text)
+    const length = HEAD.exec(head.slice(0, Math.max(secondMarkAt, 0)))?.[1]
     if (length === undefined) {
-      needed = bytes + 1
-      if (second >= 0 || all.length >= 2 * markBytes.length + MAX_HEAD_LENGTH) state = 'mangled'
+      nextScanAt = bytes + 1
+      if (secondMarkAt >= 0 || buffer.length >= 2 * markBytes.length + MAX_HEAD_LENGTH) state = 'mangled'
       return false
     }
-    const from = markBytes.length + second + markBytes.length
+    const from = markBytes.length + secondMarkAt + markBytes.length
     const end = from + Number(length)
     if (end - from > maxBytes) state = 'too-much'
-    else if (all.length < end + markBytes.length) needed = end + markBytes.length
-    else if (!all.subarray(end, end + markBytes.length).equals(markBytes)) state = 'mangled'
+    else if (buffer.length < end + markBytes.length) nextScanAt = end + markBytes.length
+    else if (!buffer.subarray(end, end + markBytes.length).equals(markBytes)) state = 'mangled'
     else {
       state = 'whole'
-      onFrame(all.subarray(from, end))
-      keepOnly(all.subarray(end + markBytes.length))
+      onFrame(buffer.subarray(from, end))
+      keepOnly(buffer.subarray(end + markBytes.length))
       return bytes > 0
     }
     return false
@@ -108,7 +108,7 @@ export const frameReader = (mark: Mark, maxBytes: number, onFrame: (text: Buffer
       if (state === 'mangled' || state === 'too-much') return
       chunks.push(chunk)
       bytes += chunk.length
-      if (bytes >= needed) while (scan());
+      if (bytes >= nextScanAt) while (scan());
     },
     state: () => state,
     noise: () =>
@@ -122,7 +122,7 @@ export const frameReader = (mark: Mark, maxBytes: number, onFrame: (text: Buffer
 export const STATUS_BYTES = 4
 
 /** Returns the offset from which bytes may be the start of `:NUMBER MARK`; their length if there is none. */
-const startOfPossibleEnd = (bytes: Buffer, mark: Mark): number => {
+const findPossibleTrailer = (bytes: Buffer, mark: Mark): number => {
   const from = Math.max(0, bytes.length - mark.text.length - MAX_HEAD_LENGTH)
   const tail = bytes.toString('latin1', from)
   const colon = tail.lastIndexOf(':')
@@ -161,7 +161,7 @@ export const streamReader = (
     while (state === 'within') {
       const endAt = pending.indexOf(end)
       const textEnd =
-        endAt < 0 ? startOfPossibleEnd(pending, mark) : Math.max(0, pending.lastIndexOf(':', endAt))
+        endAt < 0 ? findPossibleTrailer(pending, mark) : Math.max(0, pending.lastIndexOf(':', endAt))
       if (textEnd > 0) onText(pending.subarray(0, textEnd))
       const status = pending.subarray(textEnd, endAt)
       pending = pending.subarray(endAt < 0 ? textEnd : endAt + end.length)

@@ -59,24 +59,24 @@ const waitUntilReady = (context: ExecContext, command: Command, execution: Execu
     const fail = (why: string): void =>
       settle(() => reject(unknownOutcomeFailure(context, label, why + noise())))
     const timer = setTimeout(() => fail(`it was not ready within ${formatDuration(timeoutMs)}`), timeoutMs)
-    const end = `${execution.mark.text}=`
-    const lines = frameReader(execution.mark, MAX_KEPT_BYTES, (bytes) => {
-      const [line = '', ending] = bytes.toString('utf8').split(end)
+    const statusPrefix = `${execution.mark.text}=`
+    const reader = frameReader(execution.mark, MAX_KEPT_BYTES, (bytes) => {
+      const [line = '', ending] = bytes.toString('utf8').split(statusPrefix)
       status ??= ending
       if (line === 'ready') return settle(resolve)
       keptBytes += bytes.length
       if (line.trim() !== '' && keptBytes < MAX_KEPT_BYTES) printed.push(line.trim())
     })
     const noise = (): string => {
-      const text = visibleLine(`${unframedStderr}\n${lines.noise()}`)
+      const text = visibleLine(`${unframedStderr}\n${reader.noise()}`)
       return text === '' ? '' : `; the host printed: ${text}`
     }
     // Both streams are read to the end even after `ready`, because a full pipe would block the command.
     execution.read(
       (chunk) => {
-        lines.take(chunk)
-        if (lines.state() === 'mangled') fail('its output was mixed with other output')
-        if (lines.state() === 'too-much') fail(`it printed more than ${MAX_KEPT_BYTES} bytes`)
+        reader.take(chunk)
+        if (reader.state() === 'mangled') fail('its output was mixed with other output')
+        if (reader.state() === 'too-much') fail(`it printed more than ${MAX_KEPT_BYTES} bytes`)
       },
       (chunk) => {
         if (unframedStderr.length < MAX_KEPT_BYTES) unframedStderr += chunk.toString('utf8')

@@ -62,9 +62,9 @@ export const createLoginRecorder = (
 ): LoginRecorder => {
   const { key, certificate, agentSocket, hostIdentities } = credentials
   let certificates: readonly SshCertificate[] = []
-  let offered: readonly string[] = []
+  let serverMethods: readonly string[] = []
   let allowsPublicKey = false
-  let partial = false
+  let isPartialSuccess = false
   let hasOfferedKey = false
   let banner = ''
   // "none" comes first, because it makes the server list its methods, and Tailscale SSH logs in with it.
@@ -93,15 +93,15 @@ export const createLoginRecorder = (
       if (!hasOfferedKey && methodsLeft.length === 0) return false
       // A banner before the first list of methods is a general notice, and explains no rejection.
       if (!hasOfferedKey) banner = ''
-      // ssh2 loses the partial success of an RSA key, which it offers again. A partial success also shows in
-      // that the server no longer lists publickey.
+      // Detect a server that accepted the key but wants a second method. ssh2 loses `partialSuccess` for an
+      // RSA key, which it offers again, so it also counts if the server no longer lists publickey.
       if (
         hasOfferedKey &&
         (partialSuccess || (allowsPublicKey && methodsLeft.length > 0 && !methodsLeft.includes('publickey')))
       )
-        partial = true
+        isPartialSuccess = true
       allowsPublicKey ||= methodsLeft.includes('publickey')
-      offered = methodsLeft
+      serverMethods = methodsLeft
     }
     const method = methods.shift()
     hasOfferedKey ||= method !== undefined && methodsLeft !== null
@@ -114,8 +114,8 @@ export const createLoginRecorder = (
     banner: () => visibleLine(banner),
     attempt: async () => ({
       user,
-      partial,
-      offered,
+      partial: isPartialSuccess,
+      offered: serverMethods,
       source: key ? 'key' : agentSocket ? 'agent' : 'nothing',
       keys: key ? [typeAndFingerprint(key)] : agentSocket ? await agentKeys(agentSocket) : [],
       certificates,
@@ -159,16 +159,16 @@ export const explainLogin = (
   banner: string,
 ): { readonly why: string; readonly next: string } => {
   const { user, offered, source, keys, partial } = attempt
-  const list = formatKeys(keys)
+  const keyList = formatKeys(keys)
   const acceptedMethods = offered.length > 0 ? `the server accepts ${offered.join(', ')}` : ''
   const quotedBanner = banner === '' ? '' : `the host printed: ${banner}`
-  const refused = (tried: string, ...more: readonly string[]): string =>
+  const refusal = (tried: string, ...more: readonly string[]): string =>
     [`login as ${user} was refused: ${tried}`, ...more, quotedBanner].filter((part) => part !== '').join('; ')
 
   if (partial) {
     const rest = offered.length > 0 ? offered.join(' or ') : 'more'
     return {
-      why: refused(`the server accepted the key (${list}), and the server also requires ${rest}`),
+      why: refusal(`the server accepted the key (${keyList}), and the server also requires ${rest}`),
       next:
         `let ${user} log in with only a key ("AuthenticationMethods publickey" below "Match User ${user}" in its sshd_config), ` +
         'because etcd-deploy cannot answer a second prompt',
@@ -176,26 +176,26 @@ export const explainLogin = (
   }
   if (ending === 'too-many' && source === 'agent') {
     return {
-      why: refused(
-        `the server closed the connection after too many wrong keys: the ssh-agent has ${keys.length} (${list})`,
+      why: refusal(
+        `the server closed the connection after too many wrong keys: the ssh-agent has ${keys.length} (${keyList})`,
       ),
       next: 'set ssh-private-key to the one key for these hosts (the agent is then not used), or keep only that key in the agent',
     }
   }
   if (banner !== '' && offered.length === 0) {
     return {
-      why: refused('the server offered no authentication method'),
+      why: refusal('the server offered no authentication method'),
       next: `allow this machine to log in as ${user} in the server's access policy (docs/ssh.md#log-in-without-a-key)`,
     }
   }
   // sshd checks the account only after it has accepted a key.
   if (banner !== '' && ending === 'closed') {
-    return { why: refused('the account may not log in now'), next: accountAdvice(banner, user) }
+    return { why: refusal('the account may not log in now'), next: accountAdvice(banner, user) }
   }
   if (source === 'keyring' && (offered.length === 0 || offered.includes('publickey'))) {
     const tooMany = ending === 'too-many' ? 'the server closed the connection after too many wrong keys' : ''
     return {
-      why: refused(attempt.keySummary ?? '', tooMany),
+      why: refusal(attempt.keySummary ?? '', tooMany),
       next:
         `check that ${user} is the right user (ssh-user), and specify the key: with IdentityFile in ~/.ssh/config, ` +
         'or with --ssh-private-key @FILE',
@@ -203,7 +203,7 @@ export const explainLogin = (
   }
   if (source === 'nothing') {
     return {
-      why: refused('there is neither a private key nor an agent to log in with', acceptedMethods),
+      why: refusal('there is neither a private key nor an agent to log in with', acceptedMethods),
       next:
         process.env['GITLAB_CI'] === 'true'
           ? 'set the CI/CD variable ETCD_DEPLOY_SSH_PRIVATE_KEY; if you did, check its environment scope, and that this ' +
@@ -218,31 +218,31 @@ export const explainLogin = (
     ? 'it has no Ed25519 host key, so it may forbid that type, as under FIPS'
     : ''
   const otherType = isTypeSuspect ? `use an ECDSA key (${shell`ssh-keygen -t ecdsa`}) if so; otherwise ` : ''
-  const certified = explainCertificateLogin(attempt)
-  if (certified && (offered.length === 0 || offered.includes('publickey'))) {
-    const plain = keys.length > 0 ? `nor was the key without it (${list})` : ''
+  const certificateHint = explainCertificateLogin(attempt)
+  if (certificateHint && (offered.length === 0 || offered.includes('publickey'))) {
+    const plainKeyClause = keys.length > 0 ? `nor was the key without it (${keyList})` : ''
     return {
-      why: refused(certified.tried, plain, acceptedMethods, suspicion),
-      next: otherType + certified.next,
+      why: refusal(certificateHint.tried, plainKeyClause, acceptedMethods, suspicion),
+      next: otherType + certificateHint.next,
     }
   }
   if (source === 'agent' && keys.length === 0) {
     return {
-      why: refused('the ssh-agent has no key', acceptedMethods),
+      why: refusal('the ssh-agent has no key', acceptedMethods),
       next: 'add the key to the agent with ssh-add, or set ssh-private-key',
     }
   }
   if (offered.length > 0 && !offered.includes('publickey')) {
     return {
-      why: refused(`the server does not accept public keys (tried ${list})`, acceptedMethods),
+      why: refusal(`the server does not accept public keys (tried ${keyList})`, acceptedMethods),
       next: 'set "PubkeyAuthentication yes" in the sshd_config of that host',
     }
   }
   return {
-    why: refused(
+    why: refusal(
       source === 'agent'
-        ? `the server accepted none of the agent's keys (${list})`
-        : `the server did not accept the key (${list})`,
+        ? `the server accepted none of the agent's keys (${keyList})`
+        : `the server did not accept the key (${keyList})`,
       acceptedMethods,
       ending === 'too-many' ? 'the server closed the connection after too many failures' : '',
       suspicion,

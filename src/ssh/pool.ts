@@ -101,28 +101,28 @@ export const createConnectionPool = (
   connectAgain: () => Promise<PooledConnection>,
 ): ConnectionPool => {
   /** The newest first, each with the number of commands that start or run on it. */
-  const all = [{ connection: first, commands: 0 }]
+  const connections = [{ connection: first, commands: 0 }]
   let isConnecting = false
   let isClosed = false
-  let failed: { readonly error: unknown; readonly at: number } | undefined
+  let lastFailure: { readonly error: unknown; readonly at: number } | undefined
 
   const leastBusy = () =>
-    all
+    connections
       .filter(({ connection }) => connection === first || connection.lost() === undefined)
       .reduce((best, other) => (other.commands < best.commands ? other : best))
 
   const grow = async (): Promise<void> => {
     // If a connection without commands gets no session, another one would get none either.
     if (isConnecting || leastBusy().commands === 0) return
-    if (failed && Date.now() - failed.at < RECONNECT_WAIT_MS) return
+    if (lastFailure && Date.now() - lastFailure.at < RECONNECT_WAIT_MS) return
     isConnecting = true
     try {
       const connection = await connectAgain()
-      failed = undefined
+      lastFailure = undefined
       if (isClosed) await connection.close()
-      else all.unshift({ connection, commands: 0 })
+      else connections.unshift({ connection, commands: 0 })
     } catch (error) {
-      failed = { error, at: Date.now() }
+      lastFailure = { error, at: Date.now() }
     } finally {
       isConnecting = false
     }
@@ -152,24 +152,24 @@ export const createConnectionPool = (
     exec: async (line, timeoutMs, input) => {
       const since = Date.now()
       for (;;) {
-        const connectionCount = all.length
+        const connectionCount = connections.length
         try {
           return await execOnce(line, timeoutMs, input)
         } catch (error) {
           if (!isRefusedSession(error)) throw error
           const waitedMs = Date.now() - since
           if (waitedMs >= GROW_AFTER_MS) void grow()
-          const limitMs = failed ? Math.min(timeoutMs, MAX_SESSION_WAIT_MS) : timeoutMs
+          const limitMs = lastFailure ? Math.min(timeoutMs, MAX_SESSION_WAIT_MS) : timeoutMs
           // Keep waiting while a login is in progress, which has its own timeout and may outlast this one.
-          if (waitedMs >= limitMs && !isConnecting && all.length === connectionCount)
-            throw new SessionRefused(error.message, limitMs, failed?.error)
+          if (waitedMs >= limitMs && !isConnecting && connections.length === connectionCount)
+            throw new SessionRefused(error.message, limitMs, lastFailure?.error)
           await sleep(REFUSED_WAIT_MS)
         }
       }
     },
     close: async () => {
       isClosed = true
-      await Promise.all(all.map(({ connection }) => connection.close()))
+      await Promise.all(connections.map(({ connection }) => connection.close()))
     },
   }
 }

@@ -162,20 +162,20 @@ export interface SpareSessions {
  */
 export const spareSessionPool = (open: () => Promise<ClientChannel>): SpareSessions => {
   let limit = Infinity
-  let waiting: Promise<ClientChannel | undefined>[] = []
+  let spares: Promise<ClientChannel | undefined>[] = []
   const openSpare = (): Promise<ClientChannel | undefined> => {
     const opening = open().catch(() => {
-      waiting = waiting.filter((other) => other !== opening)
-      limit = waiting.length
+      spares = spares.filter((other) => other !== opening)
+      limit = spares.length
       return undefined
     })
     return opening
   }
   return {
     // The server may have closed an idle session (sshd's ChannelTimeout).
-    take: () => waiting.shift()?.then((channel) => (channel && isOpen(channel) ? channel : undefined)),
+    take: () => spares.shift()?.then((channel) => (channel && isOpen(channel) ? channel : undefined)),
     fill: (count) => {
-      while (waiting.length < Math.min(count, limit)) waiting.push(openSpare())
+      while (spares.length < Math.min(count, limit)) spares.push(openSpare())
     },
   }
 }
@@ -224,13 +224,13 @@ export const commandStarter = (client: Client, lost: () => string | undefined) =
     }
   }
   const start = async (line: string, input?: Buffer): Promise<StartedCommand> => {
-    const taken = pool.take()
-    const own = taken ? undefined : openSessionChannel(client)
+    const pendingSpare = pool.take()
+    const fresh = pendingSpare ? undefined : openSessionChannel(client)
     // Spares are requested after our own session, because the server may allow only one.
     refill()
-    const spare = await taken
+    const spare = await pendingSpare
     if (spare) return startIn(spare, line, input)
-    return startIn(await (own ?? openSessionChannel(client)), line, input)
+    return startIn(await (fresh ?? openSessionChannel(client)), line, input)
   }
   return async (line: string, input?: Buffer): Promise<StartedCommand> => {
     const reason = lost()

@@ -41,16 +41,16 @@ export const openJumpChain = async (
   jumps: readonly SshTarget[],
   request: Omit<ConnectRequest, 'target'>,
 ): Promise<JumpChain> => {
-  const open: Connection[] = []
+  const connections: Connection[] = []
   // The last one is closed first, because each runs inside the one before it.
   const close = async (): Promise<void> => {
-    for (const connection of [...open].reverse()) await connection.close()
+    for (const connection of [...connections].reverse()) await connection.close()
   }
   let { dial } = request
   for (const [index, target] of jumps.entries()) {
     try {
       const connection = await connect({ ...request, target, dial })
-      open.push(connection)
+      connections.push(connection)
       dial = dialThrough(connection, formatTarget(target))
     } catch (error) {
       await close()
@@ -104,8 +104,8 @@ const checkLogin = async (context: ExecContext, user: string, first?: FirstComma
     return { sudoRecords: parseRecordedStreams(streams), prefetched }
   }
   // A second attempt without sudo shows whether sudo or the login causes the failure.
-  const plain = context.sudo ? await queryUserId({ ...context, sudo: false }) : outcome
-  if (plain.kind === 'none') return { whyNotRoot: noCommandsFailure(context, user, plain) }
+  const withoutSudo = context.sudo ? await queryUserId({ ...context, sudo: false }) : outcome
+  if (withoutSudo.kind === 'none') return { whyNotRoot: noCommandsFailure(context, user, withoutSudo) }
   return { whyNotRoot: notRootFailure(context, user, outcome.output) }
 }
 
@@ -152,10 +152,10 @@ const noCommandsFailure = (
 
 /** `output` comes from cloud-init, nologin, PAM or sshd. */
 const noCommandsAdvice = (output: string, user: string): string => {
-  const other = /please login as the user "?([\w.-]+)"? rather than/i.exec(output)?.[1]
-  if (other !== undefined) {
+  const suggestedUser = /please login as the user "?([\w.-]+)"? rather than/i.exec(output)?.[1]
+  if (suggestedUser !== undefined) {
     return (
-      `set ssh-user to ${other}, which needs sudo there, or remove the command="..." in front of the key in ` +
+      `set ssh-user to ${suggestedUser}, which needs sudo there, or remove the command="..." in front of the key in ` +
       `~${user}/.ssh/authorized_keys`
     )
   }

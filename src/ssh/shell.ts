@@ -12,8 +12,8 @@ import type { Command } from './host-session.js'
  */
 
 /**
- * Decodes the arguments: the halves of the mark, then the encoded pieces. Leaves the mark in `_m`, the script
- * in `_c` and its arguments in `$@`.
+ * Decodes the arguments: the halves of the mark (a random delimiter), then the encoded pieces. Leaves the
+ * mark in `_m`, the script in `_c` and its arguments in `$@`.
  */
 const UNPACK =
   '_m=$1$2; shift 2; _s=; for _w; do _s=$_s$_w; done; eval "set -- $(printf %b "$_s")"; _c=$1; shift; exec 3>&1; '

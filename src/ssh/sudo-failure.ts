@@ -95,6 +95,6 @@ const zshSaysSudoNotFound = (output: string): boolean =>
 /** Returns the lines that mention sudo, without the login's own output. Returns all lines if none does. */
 const sudoLines = (output: string): string => {
   const lines = output.split('\n')
-  const own = lines.filter((line) => /\bsudo(ers)?\b/.test(line))
-  return (own.length > 0 ? own : lines).join('\n')
+  const sudoOnly = lines.filter((line) => /\bsudo(ers)?\b/.test(line))
+  return (sudoOnly.length > 0 ? sudoOnly : lines).join('\n')
 }

@@ -29,11 +29,11 @@ export const createSudoLogins = (password: string): SudoLogins | undefined => {
   if (password === '') return undefined
   const logins = new Map<string, SudoLogin>()
   return (target) => {
-    let last = Promise.resolve()
+    let queue = Promise.resolve()
     const login = logins.get(formatTarget(target)) ?? {
       user: target.user,
       isRejected: false,
-      enqueue: (attempt) => void (last = last.then(() => attempt(password))),
+      enqueue: (attempt) => void (queue = queue.then(() => attempt(password))),
     }
     logins.set(formatTarget(target), login)
     return login

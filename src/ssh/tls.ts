@@ -90,7 +90,7 @@ export const cachedTlsContext = (material: TlsMaterial): SecureContext => {
   return context
 }
 
-const OPEN_MS = 5000
+const SERIAL_TIMEOUT_MS = 5000
 const NO_TRUST = { ca: [] }
 
 /** Checks for the TLS alert "internal error" (80). Go sends it if its key does not match its certificate. */
@@ -107,11 +107,11 @@ export const servedSerial = async (
   address: string,
   port: number,
 ): Promise<string> => {
-  const stream = await session.openTcp(address, port, OPEN_MS)
+  const stream = await session.openTcp(address, port, SERIAL_TIMEOUT_MS)
   return new Promise((resolve, reject) => {
     const timer = setTimeout(
-      () => reject(new Error(`no TLS handshake at ${address}:${port} within ${OPEN_MS} ms`)),
-      OPEN_MS,
+      () => reject(new Error(`no TLS handshake at ${address}:${port} within ${SERIAL_TIMEOUT_MS} ms`)),
+      SERIAL_TIMEOUT_MS,
     )
     const peerSerial = (): string => socket.getPeerX509Certificate()?.serialNumber ?? ''
     const done = (serial: string): void => resolve(serial.toLowerCase().replace(/^0+/, ''))

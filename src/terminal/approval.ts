@@ -34,7 +34,7 @@ export interface Approval {
 
 type ShownPlan = Omit<ReadyPlan, 'units'>
 
-/** A backup needs no approval if it cannot delete more than usual. */
+/** A backup needs approval only if `snapshot-keep` or `remove-old-data` could make it delete more. */
 export const mayNeedApproval = (desired: Desired, given: readonly InputName[]): boolean => {
   if (desired.mode === 'plan') return false
   if (desired.operation !== 'backup') return OPERATIONS[desired.operation].reportsChange
@@ -52,6 +52,7 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
   const log = logWithoutRepeats(approval.ci)
   const planning = start({ ...inputs, desired: { ...requested, mode: 'plan' } }, log.first)
   if (requested.operation !== 'deploy') await performOperation(planning, planning.inputs.desired)
+  // `planOrFinishDeploy` returns true if it has finished the deploy itself, because there was nothing to ask.
   else if (await (await loadDeploy()).planOrFinishDeploy(planning, () => start(inputs, log.second))) return
   const { plan, planDigest = '' } = planning.progress
   if (plan?.kind !== 'ready' || planDigest === '') throw new Error(`${requested.operation} has shown no plan`)
@@ -75,9 +76,9 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
   })
 }
 
-/** Continues as a new run, whose report and errors include what the earlier run has done. */
+/** Plans the remaining work as a new run, whose report and errors include the earlier run's changes. */
 const performRest = async (inputs: Inputs, approval: Approval, earlier: Progress): Promise<void> => {
-  // The new run has its own position and plan.
+  // Carry over the results, but not the earlier run's current phase and plan.
   const { at, plan, planDigest, recorded, ...results } = earlier
   const start: Approval['start'] = (next, ci) => {
     const run = approval.start(next, ci)
@@ -98,8 +99,8 @@ const withConfirm = (desired: Desired, confirm: string): Desired => ({
 })
 
 /**
- * Checks whether a backup deletes a snapshot that the `snapshot-keep` recorded on the hosts would keep, or
- * deletes old data because of a flag. `remove-old-data` in the cluster file counts as usual.
+ * Checks whether a backup deletes more than a routine backup: more snapshots than the `snapshot-keep` stored
+ * on the hosts allows, or old data because of a flag. `remove-old-data` in the cluster file is routine.
  */
 export const deletesMoreThanUsual = (
   { stages }: Pick<ShownPlan, 'stages'>,
@@ -168,8 +169,8 @@ const rewordForPrompt = (error: Failure): Failure =>
   })
 
 /**
- * Returns a log for the planning run and a log for the run that applies the plan. The second log skips, once
- * each, the lines and headings that the first has printed or that were passed to `markShown`.
+ * Returns a log for the planning run, and one for the run that applies the plan. To avoid printing the plan
+ * twice, the second log skips one repeat of each line that the first printed or that `markShown` received.
  */
 export const logWithoutRepeats = (
   ci: Ci,

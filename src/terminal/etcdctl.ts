@@ -80,10 +80,10 @@ const connectAndRun = async (
     fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
   })
   secretTexts(source.read).forEach(keepSecret)
-  const parse: KeySearchOptions['parse'] = (known, keyring) => {
-    for (const warning of known.warnings) ci.warning(warning)
-    if (known.file && !known.cluster) throw inputFailure(known.problems)
-    return readInputs(known.read, env, startedAt, { ...known, keyring, secrets: GENERIC_WORDING })
+  const parse: KeySearchOptions['parse'] = (completed, keyring) => {
+    for (const warning of completed.warnings) ci.warning(warning)
+    if (completed.file && !completed.cluster) throw inputFailure(completed.problems)
+    return readInputs(completed.read, env, startedAt, { ...completed, keyring, secrets: GENERIC_WORDING })
   }
   const { inputs, log } = !isInCi(env)
     ? await readWithFoundKeys({ ...context, source, parse })

@@ -42,7 +42,7 @@ export interface FoundKeys {
   readonly missingCaKeyHint: string | undefined
 }
 
-interface Search extends Omit<KeyFinderOptions, 'passphrase'> {
+interface KeySearch extends Omit<KeyFinderOptions, 'passphrase'> {
   /** Reads an input without its default: empty unless the invocation or the cluster file sets it. */
   readonly readInput: ReadInput
   /** Also true for an input that is set to the empty string, which disables the search for it. */
@@ -58,8 +58,8 @@ interface Search extends Omit<KeyFinderOptions, 'passphrase'> {
   readonly warnings: string[]
 }
 
-const newSearch = (known: Omit<Search, 'values' | 'from' | 'logLineParts'>): Search => ({
-  ...known,
+const newSearch = (fields: Omit<KeySearch, 'values' | 'from' | 'logLineParts'>): KeySearch => ({
+  ...fields,
   values: {},
   from: {},
   logLineParts: [],
@@ -123,23 +123,23 @@ export const findLoginForInit = async (
  * Finds the CA, the client certificate and key, and the passwords. Reads the CA key only if the operation
  * signs certificates; `plan` only checks that its file exists. Returns a hint if the CA key is missing.
  */
-const findCertificates = (search: Search, source: Source): string | undefined => {
+const findCertificates = (search: KeySearch, source: Source): string | undefined => {
   const { readInput, isSet, records, values, env } = search
-  const defaultNamedPaths: string[] = []
+  const standardPaths: string[] = []
   const useFile = (input: SavedInput, file: SavedFile | undefined): void => {
     if (file === undefined) return
     values[input] = file.text
     search.from[input] = withTilde(file.path, env)
     // A file name that the user chose does not show which input the file contains.
-    if (basename(file.path) === KEY_FILE_NAMES[input]) defaultNamedPaths.push(file.path)
+    if (basename(file.path) === KEY_FILE_NAMES[input]) standardPaths.push(file.path)
     else search.logLineParts.push(`${input} from ${withTilde(file.path, env)}`)
   }
   const candidates = (input: SavedInput) => (isSet(input) ? [] : readSaved(records, input))
   const valueOf = (input: InputName): string => values[input] ?? readInput(input)
-  const authorities = candidates('ca-cert')
-  if (new Set(authorities.map(({ text }) => text.trim())).size <= 1) useFile('ca-cert', authorities[0])
+  const caFiles = candidates('ca-cert')
+  if (new Set(caFiles.map(({ text }) => text.trim())).size <= 1) useFile('ca-cert', caFiles[0])
   else {
-    const paths = authorities.map(({ path }) => withTilde(path, env)).join(', ')
+    const paths = caFiles.map(({ path }) => withTilde(path, env)).join(', ')
     search.warnings.push(`init has left several CAs for these hosts, so none is used: ${paths}; set ca-cert`)
   }
   const lacksSigner = !isSet('ca-key') && readInput('ca-sign-command') === ''
@@ -159,8 +159,8 @@ const findCertificates = (search: Search, source: Source): string | undefined =>
   if (readInput('hosts') !== '') useFile('sudo-password', candidates('sudo-password')[0])
   if (readInput('etcd-user') !== '') useFile('etcd-password', candidates('etcd-password')[0])
   if (readInput('users') !== '') useFile('user-passwords', candidates('user-passwords')[0])
-  for (const folder of new Set(defaultNamedPaths.map(dirname))) {
-    const names = defaultNamedPaths.filter((path) => dirname(path) === folder).map((path) => basename(path))
+  for (const folder of new Set(standardPaths.map(dirname))) {
+    const names = standardPaths.filter((path) => dirname(path) === folder).map((path) => basename(path))
     search.logLineParts.push(`${names.join(', ')} in ${withTilde(folder, env)}`)
   }
   const defaultRecord = { hosts: [], folder: join(keyRecordsDirectory(env), search.address), files: {} }
@@ -195,13 +195,13 @@ const signsCertificates = ({ read, given }: Source): boolean => {
 
 /** Finds the route, the host keys and the SSH keys. There is no keyring if the run has no `hosts`. */
 const findLogins = async (
-  search: Search,
+  search: KeySearch,
 ): Promise<{ keyring: Keyring | undefined; hops: readonly Hop[] }> => {
   const { readInput, records, env } = search
   // `init` omits the default user from the cluster file, but the saved key still belongs to that user.
   const user = readInput('ssh-user') || (records[0]?.user === defaultOf('ssh-user') ? records[0].user : '')
   const route = await findRoute((name) => (name === 'ssh-user' ? user : readInput(name)), env)
-  // No route means no hosts or malformed inputs. In the second case, do not also report a missing key.
+  // The run has no hosts, or its inputs are malformed. A stub keyring then avoids a "missing key" error.
   if (route === undefined)
     return { keyring: readInput('hosts') === '' ? undefined : () => undefined, hops: [] }
   Object.assign(search.values, route.overrides)
@@ -213,13 +213,13 @@ const findLogins = async (
   return { keyring, hops: route.hops }
 }
 
-const logRoute = ({ logLineParts }: Search, { hops, overrides }: Route): void => {
-  const changed = [
+const logRoute = ({ logLineParts }: KeySearch, { hops, overrides }: Route): void => {
+  const applied = [
     ...(overrides.hosts ? ['logins'] : []),
     ...(overrides['ssh-jump'] ? [`jump host ${overrides['ssh-jump'].replaceAll('\n', ', ')}`] : []),
     ...(overrides['ssh-proxy-command'] ? ['ProxyCommand'] : []),
   ]
-  if (changed.length > 0) logLineParts.push(`${changed.join(' and ')} of ${SSH_CONFIG}`)
+  if (applied.length > 0) logLineParts.push(`${applied.join(' and ')} of ${SSH_CONFIG}`)
   const ignored = [...new Set(hops.flatMap((hop) => hop.ignored))]
   if (ignored.length > 0) logLineParts.push(`ignoring in ${SSH_CONFIG}: ${ignored.join(', ')}`)
 }
@@ -228,7 +228,7 @@ const logRoute = ({ logLineParts }: Search, { hops, overrides }: Route): void =>
  * Finds the keys for each hop. A hop without keys is still tried, because it may need none. If
  * `ssh-private-key` is set, it is the only key for the hosts and jump hosts in the inputs.
  */
-const findSshKeys = async (search: Search, hops: readonly Hop[]): Promise<Keyring> => {
+const findSshKeys = async (search: KeySearch, hops: readonly Hop[]): Promise<Keyring> => {
   const { readInput, records, env } = search
   await askPassphraseOfKeyInput(search)
   const find = makeIdentityFinder({ ...search, passphrase: readInput('ssh-passphrase') })
@@ -277,7 +277,7 @@ const findSshKeys = async (search: Search, hops: readonly Hop[]): Promise<Keyrin
   }
 }
 
-const askPassphraseOfKeyInput = async ({ readInput, prompt, values }: Search): Promise<void> => {
+const askPassphraseOfKeyInput = async ({ readInput, prompt, values }: KeySearch): Promise<void> => {
   const text = cleanPem(readInput('ssh-private-key'))
   if (prompt === undefined || text === '' || readInput('ssh-passphrase') !== '') return
   const check = checkPrivateKey(text)
@@ -287,29 +287,29 @@ const askPassphraseOfKeyInput = async ({ readInput, prompt, values }: Search): P
 
 /**
  * Finds the host keys of each hop in the known_hosts files of `init` and of ssh. If `ssh-known-hosts` is set,
- * it is the only source for the hops in the inputs, even if ~/.ssh/config gives them another `HostName`.
+ * those files are searched only for the jump hosts that ~/.ssh/config adds.
  */
-const findHostKeys = (search: Search, hops: readonly Hop[]): void => {
+const findHostKeys = (search: KeySearch, hops: readonly Hop[]): void => {
   const { readInput, isSet, records, env } = search
   const given = cleanKnownHosts(readInput('ssh-known-hosts'))
-  const [lines, searched, used] = [new Set<string>(), new Set<string>(), new Set<string>()]
+  const [lines, searchedFiles, usedFiles] = [new Set<string>(), new Set<string>(), new Set<string>()]
   for (const hop of hops) {
-    const listed = hostKeyLines(hop, given, true)
-    if (hop.alias !== hop.target.host) lines.add(listed)
-    if (listed !== '' || (isSet('ssh-known-hosts') && !hop.isJumpFromConfig)) continue
+    const givenLines = hostKeyLines(hop, given, true)
+    if (hop.alias !== hop.target.host) lines.add(givenLines)
+    if (givenLines !== '' || (isSet('ssh-known-hosts') && !hop.isJumpFromConfig)) continue
     const savedPaths = savedPathsOf(records, 'ssh-known-hosts')
     for (const path of [...savedPaths, ...hop.knownHostsFiles]) {
       const text = isPlainFile(path) ? (readFileIfExists(path) ?? '') : ''
       const matching = hostKeyLines(hop, text, savedPaths.includes(path))
-      if (text !== '' || !path.startsWith('/etc/')) searched.add(withTilde(path, env))
-      if (matching !== '' && !lines.has(matching)) used.add(withTilde(path, env))
+      if (text !== '' || !path.startsWith('/etc/')) searchedFiles.add(withTilde(path, env))
+      if (matching !== '' && !lines.has(matching)) usedFiles.add(withTilde(path, env))
       for (const line of [matching, ...revocationsIn(text)]) lines.add(line)
     }
   }
   search.values['ssh-known-hosts'] = [given, ...lines].filter((text) => text !== '').join('\n')
-  if (searched.size > 0 && !isSet('ssh-known-hosts'))
-    search.from['ssh-known-hosts'] = `looked for in ${[...searched].join(', ')}`
-  if (used.size > 0) search.logLineParts.push(`host keys of ${[...used].join(', ')}`)
+  if (searchedFiles.size > 0 && !isSet('ssh-known-hosts'))
+    search.from['ssh-known-hosts'] = `looked for in ${[...searchedFiles].join(', ')}`
+  if (usedFiles.size > 0) search.logLineParts.push(`host keys of ${[...usedFiles].join(', ')}`)
 }
 
 /** The `@revoked` lines of one known_hosts file apply to the keys in all files. */

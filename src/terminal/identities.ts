@@ -62,8 +62,8 @@ const OPENSSH_MAGIC = 'openssh-key-v1\0'
 /** Reads the public key from a `.pub` file, or from the unencrypted part of an OpenSSH key (PROTOCOL.key). */
 const parsePublicKey = (text = ''): Buffer | undefined => {
   const [type, encoded = ''] = text.trim().split(' ')
-  const listed = Buffer.from(encoded, 'base64')
-  if (type !== '' && keyTypeOf(listed) === type) return listed
+  const blob = Buffer.from(encoded, 'base64')
+  if (type !== '' && keyTypeOf(blob) === type) return blob
   const bytes = Buffer.from(text.split('-----')[2] ?? '', 'base64')
   if (bytes.toString('latin1', 0, OPENSSH_MAGIC.length) !== OPENSSH_MAGIC) return undefined
   try {
@@ -153,15 +153,15 @@ export const makeIdentityFinder = (
       locations.defaultFiles.map(fileAt),
     ]
     // An encrypted PEM file also hides its public key, so it must be unlocked before it can be offered.
-    const hasOthers =
+    const hasPublicKey =
       agent.identities.length > 0 || [...configuredFiles, ...defaultFiles].some(({ publicKey }) => publicKey)
-    for (const file of hasOthers ? configuredFiles : [...configuredFiles, ...defaultFiles])
+    for (const file of hasPublicKey ? configuredFiles : [...configuredFiles, ...defaultFiles])
       if (!file.publicKey) await file.unlock?.()
     const certificates = [
       ...locations.certificates,
       ...[...configuredFiles, ...defaultFiles].map(({ path }) => readFileIfExists(`${path}-cert.pub`) ?? ''),
     ].flatMap((text) => readSshCertificate(text) ?? [])
-    const offer = () =>
+    const arrange = () =>
       arrangeKeys({
         configuredFiles,
         defaultFiles,
@@ -169,7 +169,7 @@ export const makeIdentityFinder = (
         certificates,
         identitiesOnly: locations.identitiesOnly,
       })
-    return { ...offer(), current: () => offer().forHost }
+    return { ...arrange(), current: () => arrange().forHost }
   }
 }
 
@@ -188,23 +188,23 @@ const readKeyFile = (
     return { ...file, problem: `cannot be read (${(error as Failure).facts.why})` }
   }
   if (text === undefined) return file
-  const plain = checkPrivateKey(text)
-  const isEncrypted = !plain.ok && plain.kind === 'needs-passphrase'
-  const check = isEncrypted && passphrase !== '' ? checkPrivateKey(text, passphrase) : plain
+  const firstCheck = checkPrivateKey(text)
+  const isEncrypted = !firstCheck.ok && firstCheck.kind === 'needs-passphrase'
+  const check = isEncrypted && passphrase !== '' ? checkPrivateKey(text, passphrase) : firstCheck
   if (check.ok) return { ...file, key: check.key, publicKey: check.key.key.getPublicSSH() }
   if (!isEncrypted) return { ...file, problem: `cannot be used (${check.problem})` }
   file.problem = `is encrypted, and needs its passphrase or "${shell`ssh-add ${path}`}"`
   if (prompt === undefined) return file
   const encrypted = text
-  let asking: Promise<void> | undefined
+  let unlocking: Promise<void> | undefined
   file.unlock = () =>
-    (asking ??= queuePrompt(async () => {
-      const opened = await askPassphraseOf(prompt, file.name, encrypted)
+    (unlocking ??= queuePrompt(async () => {
+      const unlocked = await askPassphraseOf(prompt, file.name, encrypted)
       file.unlock = undefined
-      if (opened === undefined) return
-      keepSecret(opened.passphrase)
-      file.key = opened.key
-      file.publicKey = opened.key.key.getPublicSSH()
+      if (unlocked === undefined) return
+      keepSecret(unlocked.passphrase)
+      file.key = unlocked.key
+      file.publicKey = unlocked.key.key.getPublicSSH()
     }))
   return file
 }
@@ -241,10 +241,10 @@ const arrangeKeys = ({
     if (inAgent.length > 0 || !publicKey || !unlock || !USABLE_TYPE.test(keyTypeOf(publicKey))) return inAgent
     return [{ publicKey, sign: () => Promise.reject(new KeyLocked(unlock)) }]
   }
-  const needsPrompt = (file: KeyFile): number => Number(!file.key && agentKeysFor(file).length === 0)
+  const promptRank = (file: KeyFile): number => Number(!file.key && agentKeysFor(file).length === 0)
   const offersOf = (files: readonly KeyFile[]) =>
     files
-      .toSorted((a, b) => needsPrompt(a) - needsPrompt(b))
+      .toSorted((a, b) => promptRank(a) - promptRank(b))
       .flatMap((file) => identitiesOf(file).map((identity) => ({ identity, location: file.name })))
   const offers = [
     ...offersOf(configuredFiles),
@@ -264,25 +264,28 @@ const arrangeKeys = ({
     )
   const identities = distinct.map(({ identity }) => identity)
   const locations = [...new Set(distinct.map(({ location }) => location))]
-  const unused = [...configuredFiles, ...defaultFiles].filter((file) => identitiesOf(file).length === 0)
-  const missing = unused.filter(({ problem }) => problem === undefined).map(({ name }) => name)
+  const keylessFiles = [...configuredFiles, ...defaultFiles].filter((file) => identitiesOf(file).length === 0)
+  const missingFiles = keylessFiles.filter(({ problem }) => problem === undefined).map(({ name }) => name)
   const problems = [
-    ...unused.flatMap(({ name, problem }) => (problem === undefined ? [] : `${name} ${problem}`)),
+    ...keylessFiles.flatMap(({ name, problem }) => (problem === undefined ? [] : `${name} ${problem}`)),
     ...certificates.flatMap((certificate) =>
       isValid(certificate) ? [] : `a certificate ${whySshCertificateUnusable(certificate, new Date())}`,
     ),
     ...(agent.problem === undefined ? [] : [agent.problem]),
   ]
-  const missingReasons = [...problems, ...(missing.length > 0 ? [`there is no ${missing.join(', ')}`] : [])]
-  const tried =
+  const missingReasons = [
+    ...problems,
+    ...(missingFiles.length > 0 ? [`there is no ${missingFiles.join(', ')}`] : []),
+  ]
+  const outcome =
     locations.length > 0 ? `the server rejected the keys from ${locations.join(', ')}` : 'no key is left'
-  const likely = identities[0]?.certificate ? undefined : configuredFiles.find(({ key }) => key)?.key
+  const likelyKey = identities[0]?.certificate ? undefined : configuredFiles.find(({ key }) => key)?.key
   const forHost: HostIdentities = {
     identities,
-    preferredKey: likely,
-    keySummary: [tried, ...missingReasons].join('; '),
+    preferredKey: likelyKey,
+    keySummary: [outcome, ...missingReasons].join('; '),
   }
-  const unusable = unused.flatMap((file) =>
+  const unusable = keylessFiles.flatMap((file) =>
     configuredFiles.includes(file) && file.problem ? `${file.name} ${file.problem}` : [],
   )
   return { forHost, locations, missingReasons, unusable }

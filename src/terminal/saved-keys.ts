@@ -72,30 +72,30 @@ const parseKeyRecord = (text: string, env: NodeJS.ProcessEnv): KeyRecord | undef
 const readKeyRecords = (env: NodeJS.ProcessEnv) => {
   const root = keyRecordsDirectory(env)
   const names = statSync(root, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(root) : []
-  const written = names
+  const recordFiles = names
     .map((name) => join(root, name))
     .filter((path) => path.endsWith('.json') && isPlainFile(path))
     .toSorted((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs)
     .map((path) => ({ path, record: parseKeyRecord(readFileIfExists(path) ?? '', env) }))
-  const records = written.flatMap(({ record }) => record ?? [])
+  const records = recordFiles.flatMap(({ record }) => record ?? [])
   const implicit = names
     .filter((name) => !name.endsWith('.json') && !records.some(({ folder }) => folder === join(root, name)))
     .map((name): KeyRecord => {
       const record = { hosts: [name], folder: join(root, name), files: {} }
       const lines = readSaved([record], 'ssh-known-hosts').flatMap(({ text }) => text.split('\n'))
-      const listed = lines.map((line) => line.split(' ')[0]!.replace('[', '').split(']')[0]!)
-      return { ...record, hosts: [name, ...listed] }
+      const knownNames = lines.map((line) => line.split(' ')[0]!.replace('[', '').split(']')[0]!)
+      return { ...record, hosts: [name, ...knownNames] }
     })
   return {
     records: [...records, ...implicit],
-    damaged: written.flatMap(({ path, record }) => (record ? [] : path)),
+    damaged: recordFiles.flatMap(({ path, record }) => (record ? [] : path)),
   }
 }
 
 /**
- * Returns the key records of the cluster with these addresses and this `ca-cert`, which may be empty. One
- * common address or the same CA is enough, so that hosts can be replaced. If some records match both, the
- * others are ignored: they belong to an earlier cluster at these addresses, or to another one with this CA.
+ * Returns the key records of a cluster. A record matches if it shares an address or the CA (`caCert` may be
+ * empty), so hosts can be replaced. Records that match both take precedence: the rest belong to an earlier
+ * cluster at these addresses, or to another cluster with this CA.
  */
 export const findKeyRecords = (addresses: readonly string[], caCert: string, env: NodeJS.ProcessEnv) => {
   const { records, damaged } = readKeyRecords(env)

@@ -71,8 +71,8 @@ export const findRoute = async (read: ReadInput, env: NodeJS.ProcessEnv): Promis
     target.host === login.host &&
     target.user === (login.user ?? user.value ?? defaultOf('ssh-user')) &&
     target.port === (login.port ?? port.value ?? Number(defaultOf('ssh-port')))
-  const areAsWritten = (written: readonly PartialTarget[], hops: readonly Hop[]): boolean =>
-    written.length === hops.length && written.every((login, at) => isAsWritten(login, hops[at]!))
+  const areAsWritten = (logins: readonly PartialTarget[], hops: readonly Hop[]): boolean =>
+    logins.length === hops.length && logins.every((login, at) => isAsWritten(login, hops[at]!))
   const overrides = {
     ...(!areAsWritten(logins, hosts) && {
       hosts: replaceItems(
@@ -173,8 +173,8 @@ const resolveProxyChain = async (
       }
     }),
   )
-  const before = await resolveProxyChain(jumps.slice(0, 1), env, depth + 1)
-  return { jumps: [...before.jumps, ...jumps], command: before.command }
+  const upstream = await resolveProxyChain(jumps.slice(0, 1), env, depth + 1)
+  return { jumps: [...upstream.jumps, ...jumps], command: upstream.command }
 }
 
 /**

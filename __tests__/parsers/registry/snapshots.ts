@@ -2,7 +2,7 @@ import { parseOldDirectories } from '../../../src/host/old-data.js'
 import { parseListedSnapshots } from '../../../src/host/stored-snapshots.js'
 import { parseRestoreFrom } from '../../../src/inputs/restore-from.js'
 import { ageIdentitiesIn } from '../../../src/inputs/restore.js'
-import { ownSnapshotsNewestFirst, storedSnapshot } from '../../../src/plan/restore/choose-snapshot.js'
+import { backupsNewestFirst, storedSnapshot } from '../../../src/plan/restore/choose-snapshot.js'
 import type { Parser } from '../parser.js'
 
 const NAME = 'etcd-cdf818194e3a8c32-20261224T030000Z-rev42.db'
@@ -11,7 +11,7 @@ export const SNAPSHOTS: readonly Parser[] = [
   {
     name: 'parseListedSnapshots',
     read: (text) =>
-      ownSnapshotsNewestFirst(parseListedSnapshots(text).map((file) => storedSnapshot('a', '/b', file))),
+      backupsNewestFirst(parseListedSnapshots(text).map((file) => storedSnapshot('a', '/b', file))),
     samples: [
       `20512 ${NAME} release=3.6.15 proven=true sha256=${'a'.repeat(64)} size=20512\n20512 ${NAME} \n`,
     ],

@@ -3,7 +3,7 @@ import type { StoredSnapshot } from '../../../src/cluster/data/snapshots.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { ownSnapshotsNewestFirst } from '../../../src/plan/restore/choose-snapshot.js'
+import { backupsNewestFirst } from '../../../src/plan/restore/choose-snapshot.js'
 import { otherClustersNotes, planRetention } from '../../../src/plan/stages/retention.js'
 import { planLines } from '../../../src/report/lines.js'
 import { readyOf } from '../acts.js'
@@ -36,7 +36,7 @@ const days = (from: number, to: number, more: Partial<StoredSnapshot> = {}): Sto
 const given = (count: number, day = 1) => ({ keep: { count, time: dayOf(day) } })
 const holding = (files: readonly StoredSnapshot[], hostsRead = 3): Observed => ({
   ...seen,
-  snapshots: { found: ownSnapshotsNewestFirst(files), hosts: 3, hostsRead },
+  snapshots: { found: backupsNewestFirst(files), hosts: 3, hostsRead },
 })
 const asking = (operation: Desired['operation'], count?: number): Desired => ({
   ...w.desired,

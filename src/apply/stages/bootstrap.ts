@@ -37,10 +37,9 @@ import { waitUntilActive } from '../serving.js'
 
 /**
  * Enables and starts the members of a new cluster without waiting for readiness, which needs a quorum (etcd
- * server/etcdmain/etcd.go). Throws Failure. The lowest peer URL starts first, the others once it listens.
+ * server/etcdmain/etcd.go). Throws Failure. The lowest peer URL starts first, and the others once it listens.
  * Members that start together lose a second for each peer: each asks its peers, in URL order, whether it was
- * started before, and answers nobody meanwhile (etcd server/etcdserver/cluster_util.go,
- * isMemberBootstrapped).
+ * started before, and answers nobody meanwhile (server/etcdserver/cluster_util.go, isMemberBootstrapped).
  */
 export const startNewCluster = async (
   items: readonly StageItems['bootstrap'][],
@@ -49,8 +48,8 @@ export const startNewCluster = async (
   const { desired, say, signal } = context
   const starting = hostsOfItems(context, items)
   say(`starting ${starting.map(({ member }) => member.name).join(', ')}`)
-  const start = async (host: HostContext, waits = false): Promise<void> => {
-    const until = waits ? { listensOn: desired.etcd.peerPort } : undefined
+  const start = async (host: HostContext, waitsForPort = false): Promise<void> => {
+    const until = waitsForPort ? { listensOn: desired.etcd.peerPort } : undefined
     await enableAndStart(host.site, until)
     // The journal line is not awaited, because members may already be active.
     void context.audit(host, `${BOOTSTRAPPED_ENTRY} etcd ${desired.release.version}`)
@@ -110,12 +109,12 @@ export const requireWalOnceActive = async (
   const { say, signal } = context
   const unitWrites: Promise<void>[] = []
   const requireWal = ({ member, site, unit }: HostContext): void => {
-    const guarded = putUnit(site, unit().settled)
+    const unitWrite = putUnit(site, unit().settled)
     // The error is logged at once, because the run may go on to fail with another member's error.
-    guarded.catch((error: unknown) =>
+    unitWrite.catch((error: unknown) =>
       say(`${member.name}: its unit does not yet check that the data exists: ${errorSentence(error)}`),
     )
-    unitWrites.push(guarded)
+    unitWrites.push(unitWrite)
   }
   try {
     const hosts = hostsOfItems(context, items)
@@ -148,7 +147,7 @@ export const prepareHosts = async (
   const perform = async (host: HostContext, act: keyof typeof PREPARATIONS): Promise<void> => {
     if (isPlanned(host, act)) await PREPARATIONS[act](context, host)
   }
-  const work = async (host: HostContext): Promise<void> => {
+  const prepareHost = async (host: HostContext): Promise<void> => {
     const { member, site } = host
     let finishDiskCheck: (() => Promise<void>) | undefined
     const setUp = async (): Promise<void> => {
@@ -194,7 +193,7 @@ export const prepareHosts = async (
       { where: member.name, signal },
     )
   }
-  await onAllHosts(hosts, NOTHING_STARTED, work, signal)
+  await onAllHosts(hosts, NOTHING_STARTED, prepareHost, signal)
   await onAllHosts(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal)
 }
 

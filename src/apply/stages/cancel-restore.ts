@@ -79,10 +79,10 @@ const requireNotCommitted = async ({ unchangedState }: ApplyContext, host: Host)
  */
 const rollBackToOldCluster = async (context: ApplyContext, hosts: readonly Host[]): Promise<void> => {
   const { desired, signal, warn } = context
-  const inTurn = newStartQueue(context)
+  const enqueue = newStartQueue(context)
   await awaitAll(
     hosts.map(async (host) => {
-      await inTurn(host.site, () => rollBackRestore(host.site, host.former, { keepsRecord: true }))
+      await enqueue(host.site, () => rollBackRestore(host.site, host.former, { keepsRecord: true }))
       void context.audit(host, RESTORE_CANCELLED_ENTRY)
     }),
     { signal },

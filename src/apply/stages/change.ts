@@ -51,12 +51,12 @@ export interface CertificateCheckOptions {
 const PATH = '/version'
 
 /**
- * Returns a check that throws unless a member serves its new certificate and peer connections work: to
- * itself, and to and from the others. The check opens new connections, because existing ones keep the old
- * certificate. It opens them from the hosts, because etcd looks for a peer's address in its certificate
- * (client/pkg/transport/listener_tls.go). A peer that is not renewed is only checked to trust the new
- * certificate, because its key stays on its host and no other key may act as a peer (`peer-cert-allowed-cn`).
- * If SSH forbids forwarding, the check only logs.
+ * Returns a check that a member serves its new certificate, and that connections to and from its peers work.
+ * - It opens new connections, because existing ones keep the old certificate.
+ * - It opens them from the hosts, because etcd looks for a peer's address in its certificate
+ *   (client/pkg/transport/listener_tls.go). If SSH forbids forwarding, the check only logs.
+ * - A peer that is not renewed only has to trust the new certificate. Its key stays on its host, and no other
+ *   key may act as a peer (`peer-cert-allowed-cn`).
  */
 export const newCertificateCheck =
   (options: CertificateCheckOptions): VerifyCertificate =>
@@ -66,7 +66,11 @@ export const newCertificateCheck =
     const pairs = await pairsOf(name)
     const site = sites.find((candidate) => candidate.member === name)
     if (!pairs || !site) throw new Error(`${name} has no new certificate, or no session`)
-    const at = (peer: Member) => ({ address: peerAddressOf(peer), port: portOf(peer.peerUrl), path: PATH })
+    const targetOf = (peer: Member) => ({
+      address: peerAddressOf(peer),
+      port: portOf(peer.peerUrl),
+      path: PATH,
+    })
     // While TLS is being enabled, a member has its certificate before its peer port serves it.
     const hasTls = ({ peerUrl }: Member): boolean => !isPlainUrl(peerUrl)
     try {
@@ -82,20 +86,23 @@ export const newCertificateCheck =
         if (served !== wanted) throw new Error(`port ${port} serves the certificate with serial ${served}`)
       }
       if (!pairs.peer || !hasTls(member)) return
-      const own = { cert: pairs.peer.certificatePem, key: pairs.peer.privateKeyPem() }
-      await expectHttpOk(site, at(member), { ...own, ca: options.caOf(name) }, `${name} itself`)
+      const keyPair = { cert: pairs.peer.certificatePem, key: pairs.peer.privateKeyPem() }
+      await expectHttpOk(site, targetOf(member), { ...keyPair, ca: options.caOf(name) }, `${name} itself`)
       for (const other of peers) {
         const from = sites.find((candidate) => candidate.member === other)
-        const given = (await pairsOf(other))?.peer
+        const peerPair = (await pairsOf(other))?.peer
         if (!from) continue
         const ca = options.caOf(other)
-        if (given) {
-          const theirs = { cert: given.certificatePem, key: given.privateKeyPem(), ca }
-          await expectHttpOk(from, at(member), theirs, `${other} as its peer`)
+        if (peerPair) {
+          const theirs = { cert: peerPair.certificatePem, key: peerPair.privateKeyPem(), ca }
+          await expectHttpOk(from, targetOf(member), theirs, `${other} as its peer`)
         } else
-          await explainConnectionError(verifyServer(from, at(member), ca), `${other}, which must trust it,`)
+          await explainConnectionError(
+            verifyServer(from, targetOf(member), ca),
+            `${other}, which must trust it,`,
+          )
         const peer = memberNamed(options, other)
-        if (hasTls(peer)) await expectHttpOk(site, at(peer), own, `it as a peer of ${other}`)
+        if (hasTls(peer)) await expectHttpOk(site, targetOf(peer), keyPair, `it as a peer of ${other}`)
       }
     } catch (error) {
       if (!(error instanceof OpenFailure) || error.kind !== 'prohibited') throw error
@@ -118,10 +125,10 @@ const serialOf = (pem: string): string =>
 const expectHttpOk = async (
   from: Site,
   at: Parameters<typeof httpsStatus>[1],
-  as: TlsClient,
+  client: TlsClient,
   who: string,
 ): Promise<void> => {
-  const status = await explainConnectionError(httpsStatus(from, at, as), who)
+  const status = await explainConnectionError(httpsStatus(from, at, client), who)
   if (status !== 200) throw connectionFailure(who, `GET ${at.path} at port ${at.port} answers ${status}`)
 }
 
@@ -269,13 +276,13 @@ export const applyRollingRestart = async (_: unknown, context: ApplyContext): Pr
   if (result.rolled.length === 0) context.say('no member needed a restart')
 }
 
-type Staged = StageItems['staging']
+type StagingItem = StageItems['staging']
 
 /**
  * Puts the files that the restarts need on all hosts at once, and waits for every host even if one fails.
  * Throws Failure.
  */
-export const stageRestarts = async (items: readonly Staged[], context: ApplyContext): Promise<void> => {
+export const stageRestarts = async (items: readonly StagingItem[], context: ApplyContext): Promise<void> => {
   await awaitAllThenThrowFirst(
     itemsWithHosts(context, items).map(({ item, host }) =>
       logDuration(context, host, 'new files staged', () => stageMember(item, context, host)),
@@ -287,7 +294,11 @@ export const stageRestarts = async (items: readonly Staged[], context: ApplyCont
  * Stages a member's new layout, or else its release and files, and tests its flags with the new etcd binary.
  * If the member keeps etcd-deploy's layout, also tests a certificate that the change affects. Throws Failure.
  */
-const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostContext): Promise<void> => {
+const stageMember = async (
+  { parts }: StagingItem,
+  context: ApplyContext,
+  host: HostContext,
+): Promise<void> => {
   if (parts.includes('layout')) return stageNewLayout(context, host)
   await ensureDirectories(host.site)
   const release = parts.includes('release') ? await sendRelease(context, host) : undefined
@@ -306,7 +317,7 @@ const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostC
 const stageFiles = async (
   context: ApplyContext,
   host: HostContext,
-  parts: Staged['parts'],
+  parts: StagingItem['parts'],
   release: StoredRelease | undefined,
 ): Promise<void> => {
   const { desired, materials } = context
@@ -317,8 +328,9 @@ const stageFiles = async (
     version: desired.release.version,
     flags: flags?.map(({ name, value }) => `--${name}=${value}`) ?? (parseExecStart(unit) ?? []).slice(1),
   })
-  const inPlace = parts.includes('certificate') && site.layout.adopted !== undefined
-  const pair = parts.includes('certificate') && !inPlace ? await materials.certificateFor(member) : undefined
+  const renewsAdopted = parts.includes('certificate') && site.layout.adopted !== undefined
+  const pair =
+    parts.includes('certificate') && !renewsAdopted ? await materials.certificateFor(member) : undefined
   if (pair)
     await requireEtcdAcceptsNewPair(context, host, pair, { release, caPem: desired.certificates.caPem })
   const next: StagedFiles = {
@@ -328,7 +340,7 @@ const stageFiles = async (
     ...(pair ? { pair } : {}),
   }
   await stageNext(site, next)
-  if (inPlace) await stageAdoptedPairs(context, host)
+  if (renewsAdopted) await stageAdoptedPairs(context, host)
 }
 
 /** Installs the release to get etcdctl and etcdutl, host by host, without a restart. Throws Failure. */

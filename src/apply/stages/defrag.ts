@@ -95,8 +95,11 @@ export const disarmNoSpaceAlarm = async (
     const quota = dbSizeQuota ? quotaFor(dbSizeQuota) : quotaOfMember(context.observed, name)
     if (dbSize >= quota) throw stillFullFailure(name, { dbSize, dbSizeInUse, quota })
   }
-  const other = parseAlarms(statuses.flatMap(({ errors }) => errors)).find(({ alarm }) => alarm !== 'NOSPACE')
-  if (other) throw disarmFailure({ why: `the alarm ${other.alarm} has been raised as well`, ...RUN_HEALTH })
+  const otherAlarm = parseAlarms(statuses.flatMap(({ errors }) => errors)).find(
+    ({ alarm }) => alarm !== 'NOSPACE',
+  )
+  if (otherAlarm)
+    throw disarmFailure({ why: `the alarm ${otherAlarm.alarm} has been raised as well`, ...RUN_HEALTH })
   const requestMs = requestTimeoutMs(desired, context.observed.hosts)
   const access = { endpoint: host.member.clientUrl, commandTimeoutMs: consensusTimeoutMs(requestMs) }
   const answer = toAnswer(await runEtcdctl(host.site, alarmDisarm(access)), () => undefined)

@@ -95,8 +95,12 @@ export const finishDowngrade = async (items: readonly Item[], context: ApplyCont
 /** Cancels a downgrade that an earlier run has left enabled, through the members that are up. */
 export const cancelLeftoverDowngrade = async (_: readonly Item[], context: ApplyContext): Promise<void> => {
   const { statuses = [], members: listed = [] } = context.observed.cluster ?? {}
-  const up = statuses.filter((status) => context.hosts.some(({ member }) => member.name === status.member))
-  if ((await ensureDowngradeEnded(context, membersToQuery(context, up), listed.length)) === 'cancelled')
+  const responding = statuses.filter((status) =>
+    context.hosts.some(({ member }) => member.name === status.member),
+  )
+  if (
+    (await ensureDowngradeEnded(context, membersToQuery(context, responding), listed.length)) === 'cancelled'
+  )
     context.say('the downgrade that an earlier run had left enabled is cancelled')
 }
 
@@ -125,10 +129,10 @@ const ensureDowngradeEnded = async (
 }
 
 /**
- * Waits until a leader on 3.5 has ended the downgrade, which it checks every 5 s. 3.5 reports a downgrade
- * neither in its status nor in etcdctl, so this reads the databases. Returns false if all are too busy to
- * read, or if the downgrade cannot end because a member is down (`isUniform` is false). Otherwise throws
- * Failure if it stays enabled.
+ * Waits until a leader on 3.5 has ended the downgrade, which it checks every 5 s. Returns whether the end was
+ * seen, and throws Failure if the downgrade stays enabled. 3.5 reports a downgrade neither in its status nor
+ * in etcdctl, so this reads the databases, which may be too busy. Without `isUniform` it does not wait,
+ * because a downgrade cannot end while a member is down.
  */
 const awaitEndByLeader = async (
   context: ApplyContext,
@@ -140,9 +144,9 @@ const awaitEndByLeader = async (
       members.map(({ site }) => readMemberRows(site, 'quick').then(isDowngradeEnabledIn, () => undefined)),
     )
   const pollOptions = { ...etcdPollOptions(context), everyMs: 500 }
-  const seen = await pollUntil(observe, (all) => all.includes(false) || !isUniform, pollOptions)
-  if (seen.includes(false) || !isUniform) return seen.includes(false)
-  if (!seen.includes(true)) {
+  const isEnabledOn = await pollUntil(observe, (all) => all.includes(false) || !isUniform, pollOptions)
+  if (isEnabledOn.includes(false) || !isUniform) return isEnabledOn.includes(false)
+  if (!isEnabledOn.includes(true)) {
     context.warn("could not check that etcd has ended the downgrade: no member's database could be read")
     return false
   }

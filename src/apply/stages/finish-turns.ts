@@ -20,8 +20,8 @@ const removedMembers = ({ observed }: ApplyContext): readonly Member[] =>
   )
 
 /**
- * Completes the soak and `after-member` where an earlier run did not. `afterEach` runs any steps that are
- * specific to the operation. Throws Failure.
+ * Finishes the turns (one member's part of a rollout) that an earlier run began: completes the soak and
+ * `after-member`. `afterEach` runs any steps that are specific to the operation. Throws Failure.
  */
 export const finishTurns = (
   items: readonly Item[],
@@ -33,6 +33,7 @@ export const finishTurns = (
   const checked = stayingAndLeavingMembers(desired).filter(({ name }) =>
     observed.cluster?.statuses?.some(({ member }) => member === name),
   )
+  // With no items, this task changes no member and only lists the members to check.
   const task = defragmentTask({ desired: { ...desired, members: checked }, observed }, [])
   const members = items.map(({ member }) => member)
   const engine = defineEngine((state) =>

@@ -1,8 +1,10 @@
+// The stages that change the membership: add, remove and retire members, and rebuild a cluster from one.
+
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/facts/paths.js'
 import { hasPeerUrl, type Member } from '../../cluster/member.js'
 import { JOINS_ROLLOUT_ENTRY, ONLY_MEMBER_ENTRY } from '../../cluster/roll/history.js'
-import { sameRaftMembers, canLoseMembers } from '../../cluster/status/raft-members.js'
+import { sameRaftMembers, hasStaleRaftBug } from '../../cluster/status/raft-members.js'
 import { createJoinEngine, removeEngine, MEMBER_RULES } from '../../engine/members.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import {
@@ -139,9 +141,9 @@ export const retireRemovedMembers = async (
 
 const retireMemberOnHost = async (context: ApplyContext, host: HostContext, id: string): Promise<void> => {
   const { desired, observed, startedAt, say } = context
-  const seen = hostOf(observed, host.member)
+  const facts = hostOf(observed, host.member)
   // A leaving member stays in its old layout when the others move to a new one.
-  const layout = !seen.adopted && ourMemberHoldsData(seen) ? layoutInUnit(desired, seen) : host.site.layout
+  const layout = !facts.adopted && ourMemberHoldsData(facts) ? layoutInUnit(desired, facts) : host.site.layout
   const paths = await retireRemovedMember({ ...host.site, layout }, { id, at: startedAt })
   for (const path of paths) say(`${host.member.name}: the data of member ${id} is kept in ${path}`)
   await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`)
@@ -151,8 +153,11 @@ const retireMemberOnHost = async (context: ApplyContext, host: HostContext, id: 
 const membersBeforeJoin = (context: ApplyContext): readonly Member[] => {
   const { desired, plan } = context
   const joining = membersIn(plan.stages, 'join')
-  const later = plan.stages.flatMap((stage) => (stage.kind === 'remove' ? stage.items : []))
-  return [...desired.members.filter(({ name }) => !joining.includes(name)), ...leavingMembers(context, later)]
+  const removals = plan.stages.flatMap((stage) => (stage.kind === 'remove' ? stage.items : []))
+  return [
+    ...desired.members.filter(({ name }) => !joining.includes(name)),
+    ...leavingMembers(context, removals),
+  ]
 }
 
 /**
@@ -228,18 +233,18 @@ export const rebuildFromOneMember = async (
 ): Promise<void> => {
   const { desired, startedAt, say, notice } = context
   for (const { item, host } of itemsWithHosts(context, items)) {
-    const members = checkRaftSnapshotMembers(context, item)
+    const raftState = checkRaftSnapshotMembers(context, item)
     const mark = await findMissingCommitMark(context, host.site)
-    const kept = await forceNewCluster(host.site, {
+    const copies = await forceNewCluster(host.site, {
       id: item.id,
       at: startedAt,
       timeoutMs: desired.health.timeoutMs,
-      members,
+      members: raftState,
       mark,
     })
     if (mark) say(`${host.member.name}: the last log entries that it had applied were marked as committed`)
-    for (const path of kept) say(`${host.member.name}: a copy of its original data is in ${path}`)
-    if (members !== undefined) {
+    for (const path of copies) say(`${host.member.name}: a copy of its original data is in ${path}`)
+    if (raftState !== undefined) {
       // Without a new raft snapshot, the next start would bring back the old members and wait for them.
       await saveRaftSnapshots([item], context)
       await restartService(host.site)
@@ -280,7 +285,7 @@ const checkRaftSnapshotMembers = (
   { member }: Item,
 ): 'right' | 'old' | undefined => {
   const { binaries, raftMembers } = observed.hosts.find((host) => host.member === member)!
-  if (!canLoseMembers(binaries.etcd?.version ?? '')) return undefined
+  if (!hasStaleRaftBug(binaries.etcd?.version ?? '')) return undefined
   const { snapshot } = raftMembers ?? {}
   return snapshot === undefined || sameRaftMembers(snapshot.raft, snapshot.listed) ? 'right' : 'old'
 }
@@ -297,9 +302,9 @@ export const prepareJoiningHosts = async (
     items.flatMap((item) => (item.act === 'clear' ? [item] : [])),
     context,
   )
-  const work = itemsWithHosts(context, items)
+  const joining = itemsWithHosts(context, items)
   await prepareHosts(
-    work.flatMap(({ item, host }) => (item.act === 'clear' || host.unit().setup ? [] : [item])),
+    joining.flatMap(({ item, host }) => (item.act === 'clear' || host.unit().setup ? [] : [item])),
     context,
   )
   const setUp = async (host: HostContext): Promise<void> => {
@@ -309,7 +314,7 @@ export const prepareJoiningHosts = async (
         setUpMember(context, host, setup),
       )
   }
-  const hosts = [...new Set(work.map(({ host }) => host))]
+  const hosts = [...new Set(joining.map(({ host }) => host))]
   await onAllHosts(hosts, 'no member was started by this run', setUp, context.signal)
 }
 

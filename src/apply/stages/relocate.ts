@@ -85,9 +85,11 @@ export const resolveEarlierChanges = async (
   context: ApplyContext,
 ): Promise<void> => {
   const { observed, say, live } = context
-  const moving = itemsWithHosts(context, items).filter(({ host }) => hostOf(observed, host.member).moving)
-  if (moving.length === 0) return resolveUnconfirmedChanges(items, context)
-  for (const { host } of moving) {
+  const interrupted = itemsWithHosts(context, items).filter(
+    ({ host }) => hostOf(observed, host.member).moving,
+  )
+  if (interrupted.length === 0) return resolveUnconfirmedChanges(items, context)
+  for (const { host } of interrupted) {
     const { name } = host.member
     live.set(`waiting for the host of ${name} to finish or roll back the move of its data`)
     if (await finishOrUndoDataMove(context, host)) {

@@ -1,18 +1,18 @@
-/** The stages of `restart` and `reboot`. */
+// The stages of `restart` and `reboot`. A turn is one member's part of the operation.
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RestartOperation } from '../../cluster/operations.js'
 import type { RolloutResult, RolloutTask } from '../../engine/driver.js'
 import {
-  closeRestartTurn,
+  requireServicesBack,
   restartEngine,
-  type RestartHosts,
+  type RestartDriver,
   rulesForFrozenMembers,
 } from '../../engine/restart.js'
 import { RolloutFailure } from '../../engine/rollout-failure.js'
 import { Failure, kindsOf } from '../../failure.js'
 import type { RunLock } from '../../host/lock.js'
-import { closeTurn, deleteRestartMarker, openTurn, thawService } from '../../host/restarts.js'
+import { finishRestart, deleteRestartMarker, beginRestart, thawService } from '../../host/restarts.js'
 import { type AuditEntry, restartService } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { ofMember, renderMessage } from '../../message.js'
@@ -51,6 +51,7 @@ type RestartItem = StageItems['reboot']
 const HUNG_STOP_SECONDS = 10
 
 const restartTask = (context: RestartContext, items: readonly Item[]): RolloutTask => {
+  // A restart needs the same task as a defragmentation, but in the plan's order.
   const { members, ...task } = defragmentTask(context, items)
   const position = ({ name }: { name: string }): number => items.findIndex(({ member }) => member === name)
   return { ...task, act: context.operation, members: members.toSorted((a, b) => position(a) - position(b)) }
@@ -99,7 +100,7 @@ const restartHosts = (
   context: RestartContext,
   items: readonly RestartItem[],
   skipped: Set<string>,
-): RestartHosts => {
+): RestartDriver => {
   const { operation, desired, cleanupSites, live } = context
   const siteOf = (name: string): Site => cleanupSites.find(({ member }) => member === name)!
   let bootId = ''
@@ -112,7 +113,7 @@ const restartHosts = (
       if (!isDue) skipped.add(member)
       return isDue
     },
-    openTurn: async (member) => void (bootId = await openTurn(siteOf(member), operation)),
+    markBegun: async (member) => void (bootId = await beginRestart(siteOf(member), operation)),
     restartFrozen: (member) => restartService(siteOf(member), HUNG_STOP_SECONDS),
     reboot: (member, signal) =>
       rebootAndWait(siteOf(member), {
@@ -123,10 +124,10 @@ const restartHosts = (
         signal,
         onWaiting: (reason) => live.set(`${member}: rebooting its host: ${reason}`),
       }),
-    closeTurn: async (member) => {
+    markEnded: async (member) => {
       // After a cancel there is no time to wait for services, so the next run ends the turn.
       if (skipped.has(member) || context.signal.aborted) return undefined
-      const units = await closeTurn(siteOf(member), operation, desired.health.timeoutMs)
+      const units = await finishRestart(siteOf(member), operation, desired.health.timeoutMs)
       const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []))
       if (ended.length > 0)
         context.warn(ofMember(member, `no longer running after the reboot: ${listUnits(ended)}`))
@@ -141,7 +142,7 @@ const restartHosts = (
 export const finishRestartTurns = (items: readonly Item[], context: RestartContext): Promise<void> =>
   finishTurns(items, context, async (engine, member) => {
     if (hasOpenRestartTurn(context.observed, member))
-      await closeRestartTurn(engine, restartHosts(context, [], new Set()), member)
+      await requireServicesBack(engine, restartHosts(context, [], new Set()), member)
   })
 
 /** Restarts members, or reboots their hosts, one at a time between health checks. Throws Failure. */

@@ -20,7 +20,7 @@ import { ensureDirectories, ensureUser } from '../../host/files.js'
 import { releasePath, tryFlags } from '../../host/release.js'
 import {
   buildRestoredData,
-  fenceForRestore,
+  blockStartForRestore,
   activateRestoredData,
   rollBackRestore,
   moveOldDataAside,
@@ -192,7 +192,7 @@ export const stopOldMembers: Executor = async (items, context) => {
   restore.hasBegun = true
   // This takes a reload of systemd, so it is done on all hosts while the members still serve.
   await awaitOnEachHost(context, hosts, (host) =>
-    fenceForRestore(host.site, restoreRecordFor(context, host.member.name, 'begun')),
+    blockStartForRestore(host.site, restoreRecordFor(context, host.member.name, 'begun')),
   )
   const leader = context.observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member
   const leads = ({ member }: HostContext): boolean => member.name === leader
@@ -201,8 +201,8 @@ export const stopOldMembers: Executor = async (items, context) => {
   for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
     await awaitOnEachHost(context, group, (host) => {
       // A rollback reads only the database, which with this setting can be seconds behind until etcd exits.
-      const isBehind = nextStartValue(hostOf(context.observed, host.member), 'backend-batch-interval')
-      return stopForRestore(host.site, isBehind ? 'wait' : 'kill')
+      const batchInterval = nextStartValue(hostOf(context.observed, host.member), 'backend-batch-interval')
+      return stopForRestore(host.site, batchInterval ? 'wait' : 'kill')
     })
 }
 
@@ -215,7 +215,7 @@ const LARGEST_DATABASE = 8 * 1024 ** 3
  */
 export const moveAllOldDataAside: Executor = async (items, context) => {
   const [restore, hosts] = [context.restore, hostsOfItems(context, items)]
-  const built = revisionBump(restore.record)
+  const builtBump = revisionBump(restore.record)
   await awaitOnEachHost(context, hosts, async (host) => {
     const { member, site } = host
     const record = restoreRecordFor(context, member.name, 'begun')
@@ -236,7 +236,7 @@ export const moveAllOldDataAside: Executor = async (items, context) => {
         `${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${site.layout.dataDir}/member.${record.suffix}`,
       )
   })
-  if (revisionBump(restore.record) !== built)
+  if (revisionBump(restore.record) !== builtBump)
     await buildRestoreDataOn(
       context,
       hosts.filter((host) => staysInCluster(context, host)),
@@ -293,7 +293,7 @@ export const startRestoredMembers: Executor = async (items, context) => {
   // A committed restore no longer reads its snapshot. Once the members have started, no run has to continue
   // the restore, so a later step might never lift the protection.
   await awaitOnEachHost(context, hosts, ({ site }) => unprotectSnapshots(site, context.desired.snapshot.dir))
-  const inTurn = newStartQueue(context)
+  const enqueue = newStartQueue(context)
   await awaitOnEachHost(context, hosts, async (host) => {
     const opened = restoreRecordFor(context, host.member.name, 'open')
     // Another tool's service that was running may be disabled on purpose.
@@ -302,7 +302,7 @@ export const startRestoredMembers: Executor = async (items, context) => {
       : host.site.layout.adopted && opened.wasRunning
         ? 'start'
         : 'enable'
-    await inTurn(host.site, () => activateRestoredData(host.site, opened, how))
+    await enqueue(host.site, () => activateRestoredData(host.site, opened, how))
     void context.audit(host, `${RESTORED_ENTRY} ${record.snapshot.name} as cluster ${record.clusterId}`)
   })
   // If members are missing, the plan has no health check, and the others may lack a quorum.
@@ -357,19 +357,19 @@ export const finishRestore: Executor = async (items, context) => {
 export const undoRestore = async (context: RestoreContext, error: unknown): Promise<unknown> => {
   const { desired, cleanupSites, warn } = context
   const { hasBegun, hooked } = context.restore
-  const stuck: string[] = []
-  const inTurn = newStartQueue(context)
+  const failedHosts: string[] = []
+  const enqueue = newStartQueue(context)
   await Promise.all(
     cleanupSites.map((site) => {
       const { member: name } = site
       const restoreOldData = () => rollBackRestore(site, restoreRecordFor(context, name, 'begun'))
-      return (hasBegun ? inTurn(site, restoreOldData) : restoreOldData()).catch((reason: unknown) => {
-        stuck.push(name)
+      return (hasBegun ? enqueue(site, restoreOldData) : restoreOldData()).catch((reason: unknown) => {
+        failedHosts.push(name)
         warn(errorSentence(reason))
       })
     }),
   )
-  if (stuck.length === 0 && (hasBegun || hooked))
+  if (failedHosts.length === 0 && (hasBegun || hooked))
     await Promise.allSettled(cleanupSites.map((site) => unprotectSnapshots(site, desired.snapshot.dir)))
   for (const member of hasBegun ? context.hosts.map(({ member }) => member) : (hooked ?? []))
     await context
@@ -378,14 +378,14 @@ export const undoRestore = async (context: RestoreContext, error: unknown): Prom
         warn(`after-member did not complete for ${member.name}: ${errorSentence(reason)}`),
       )
   if (!hasBegun) return withState(error, 'no member was stopped, and no old data was touched')
-  if (stuck.length === 0 || !(error instanceof Failure))
+  if (failedHosts.length === 0 || !(error instanceof Failure))
     return withState(
       error,
       'the old data is back in place, and the members that ran before were started again',
     )
   return error
     .withState(
-      `the old data is back in place except on ${stuck.sort().join(', ')}, where etcd may be unable to start`,
+      `the old data is back in place except on ${failedHosts.sort().join(', ')}, where etcd may be unable to start`,
     )
     .withFacts({
       next: CANCEL_OR_FINISH_RESTORE.next,

@@ -77,30 +77,30 @@ export const runEtcdctlAgainstMember = async ({ site, others }: QueriedMember, c
 export const readStatuses = (targets: readonly QueriedMember[]): Promise<readonly Answer<StatusEntry>[]> =>
   Promise.all(targets.map(({ site, access }) => readStatusOn(site, access)))
 
-const enableBriefly = async (target: QueriedMember, before: string): Promise<void> => {
-  const answer = await runEtcdctlAgainstMember(target, downgradeEnable(target.access, before))
+const enableBriefly = async (target: QueriedMember, olderVersion: string): Promise<void> => {
+  const answer = await runEtcdctlAgainstMember(target, downgradeEnable(target.access, olderVersion))
   if (answer.ok) return
   throw raftSnapshotFailure({
     where: target.name,
-    why: `the temporary downgrade to ${minorOf(before)} that triggers them could not be enabled: ${answer.reason}`,
+    why: `the temporary downgrade to ${minorOf(olderVersion)} that triggers them could not be enabled: ${answer.reason}`,
     ...(stepOnAuthenticationError(answer.reason) ?? RETRY),
   })
 }
 
 /**
  * Waits until the cluster version on every member matches the running release, with no downgrade enabled. The
- * test is that etcd would accept a downgrade to `before`. Throws Failure on timeout.
+ * test is that etcd would accept a downgrade to `olderVersion`. Throws Failure on timeout.
  */
 export const waitForClusterVersion = (
   context: ApplyContext,
   targets: readonly QueriedMember[],
-  before: string,
+  olderVersion: string,
 ): Promise<void> =>
   waitForEachMember(context, targets, {
     what: 'the cluster version has not risen',
     doing: 'waiting for the cluster version to be updated on',
     check: async (target) => {
-      const answer = await runEtcdctlAgainstMember(target, downgradeValidate(target.access, before))
+      const answer = await runEtcdctlAgainstMember(target, downgradeValidate(target.access, olderVersion))
       return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`
     },
   })
@@ -206,21 +206,21 @@ export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyCo
   const began = performance.now()
   const statuses = await Promise.all(targets.map(requireStatusBeforeSave))
   const committed = statuses.map(({ raftIndex }) => BigInt(raftIndex)).reduce((a, b) => (a > b ? a : b), 0n)
-  const before = previousMinor(statuses)
+  const olderVersion = previousMinor(statuses)
   // After an upgrade it takes some seconds until the cluster has the new version.
-  await waitForClusterVersion(context, targets, before)
-  let enabling = false
+  await waitForClusterVersion(context, targets, olderVersion)
+  let mayBeEnabled = false
   try {
     await Promise.all(targets.map(({ site }) => writeDowngradeMarker(site)))
-    enabling = true
-    await enableBriefly(targets[0]!, before)
+    mayBeEnabled = true
+    await enableBriefly(targets[0]!, olderVersion)
     await waitForEachMember(context, targets, {
       doing: 'waiting for the raft snapshot of',
       check: (target) => whyNotSaved(target, committed),
     })
   } catch (error) {
     const enabledByOthers = error instanceof Failure && ALREADY_ENABLED.test(error.facts.why ?? '')
-    if (enabling && !enabledByOthers) await cancelDowngrade(context, targets)
+    if (mayBeEnabled && !enabledByOthers) await cancelDowngrade(context, targets)
     // The marker file stays on a host that cannot be reached, and the next run removes it.
     await removeDowngradeMarkers(context, targets).catch(() => undefined)
     throw withState(error, 'no member was restarted, and this run left no downgrade enabled')
@@ -228,7 +228,7 @@ export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyCo
   await cancelDowngrade(context, targets)
   await removeDowngradeMarkers(context, targets)
   // etcd rejects new members until the cluster version has risen.
-  await waitForClusterVersion(context, targets, before)
+  await waitForClusterVersion(context, targets, olderVersion)
   for (const { host } of itemsWithHosts(context, items)) void context.audit(host, 'raft snapshot saved')
   context.say(`every member has saved a raft snapshot, in ${formatDuration(performance.now() - began)}`)
 }
@@ -259,9 +259,9 @@ const cleanupSiteOf = (context: ApplyContext, name: string): Site =>
   context.cleanupSites.find(({ member }) => member === name) ?? hostOfMemberNamed(context, name).site
 
 /**
- * Returns the site with the data directory that its member uses now. If a data move is planned, the site's
- * own directory is still empty. A host without data joins with the site's directory, regardless of its old
- * unit.
+ * Returns the site with the data directory that its member uses now. If a data move is planned, the directory
+ * in the site's layout is still empty. A host without data keeps the site's directory, whatever its old unit
+ * says, because its member joins with that directory.
  */
 const withDataInUse = ({ observed }: ApplyContext, site: Site): Site => {
   const current = site.discovery ? undefined : currentMemberOn(hostOf(observed, { name: site.member }))

@@ -128,8 +128,8 @@ const takeAndLogSnapshot = async (
   for (const { path, reason } of deletes)
     if (taken.deleted.includes(path)) say(`${taken.member}: deleted ${path}, because ${reason}`)
   // The plan has warned of these. After a restore, `observed` is about the cluster that is gone.
-  const lacking = desired.operation === 'restore' ? [] : v2KeysNotInSnapshot(context.observed)
-  return { ...taken, unchecked: [...taken.unchecked, ...lacking.map(renderMessage)] }
+  const v2Warnings = desired.operation === 'restore' ? [] : v2KeysNotInSnapshot(context.observed)
+  return { ...taken, unchecked: [...taken.unchecked, ...v2Warnings.map(renderMessage)] }
 }
 
 const PROGRESS_KEY = 'snapshot'
@@ -144,10 +144,10 @@ const downloadSnapshot = async (
   await mkdir(policy.download, { recursive: true })
   const isEncrypted = policy.encryptTo.length > 0
   const to = join(policy.download, `${basename(path)}${isEncrypted ? '.age' : ''}`)
-  const line = makeDownloadLogger(basename(to), say)
+  const logProgress = makeDownloadLogger(basename(to), say)
   const onProgress = (bytes: number): void => {
     live.set(`copying ${basename(to)}: ${formatByteProgress(bytes, size)}`, PROGRESS_KEY)
-    line(bytes, size)
+    logProgress(bytes, size)
   }
   const copy = await fetchFile(site, {
     path,

@@ -45,11 +45,11 @@ export const startStoppedMembers = async (
   }))
   say(`starting ${namesOfHosts(starting)}`)
   const startErrors = new Map<HostContext, string>()
-  const inTurn = newStartQueue(context)
+  const enqueue = newStartQueue(context)
   await Promise.all(
     starting.map(async (host) => {
       try {
-        await inTurn(host.site, () => startStopped(host.site))
+        await enqueue(host.site, () => startStopped(host.site))
         void context.audit(host, 'started, because it was stopped')
       } catch (error) {
         signal.throwIfAborted()

@@ -199,7 +199,7 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
   const caPem = [desired.certificates.caPem, ...observed.hosts.map(({ files }) => files.ca?.text ?? '')].join(
     '\n',
   )
-  const tried = await Promise.all(
+  const results = await Promise.all(
     hosts.map(async ({ currentMember: member, site }) => {
       let tries = 0
       // A second attempt covers a leader election.
@@ -212,11 +212,11 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
     }),
   )
   signal.throwIfAborted()
-  const bypassable = tried.flatMap(({ name, servesWithoutLogin }) =>
+  const bypassable = results.flatMap(({ name, servesWithoutLogin }) =>
     servesWithoutLogin ? { where: name, what: SERVES_WITHOUT_LOGIN } : [],
   )
   const failed = [
-    ...tried.flatMap(({ name, problems }) => problems.map((what) => ({ where: name, what }))),
+    ...results.flatMap(({ name, problems }) => problems.map((what) => ({ where: name, what }))),
     // A cluster that already allowed this bypass must still be able to change its passwords.
     ...(membersIn(context.plan.stages, 'authentication').length > 0 ? bypassable : []),
   ]
@@ -229,7 +229,7 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
       kinds: ['login-failed'],
     })
   }
-  const untried = tried.filter(({ gatewaySkipReason }) => gatewaySkipReason !== undefined)
+  const untried = results.filter(({ gatewaySkipReason }) => gatewaySkipReason !== undefined)
   if (untried.length > 0) {
     const names = untried.map(({ name }) => name).join(', ')
     context.warn(
@@ -250,17 +250,17 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
 export const verifyLogins = async (items: readonly Item[], context: UsersContext): Promise<void> => {
   const { plan, observed, hosts } = context
   const hostsIn = (names: readonly string[]) => hosts.filter(({ member }) => names.includes(member.name))
-  const [timer] = hostsIn(membersIn(plan.stages, 'authentication'))
+  const [timerHost] = hostsIn(membersIn(plan.stages, 'authentication'))
   try {
     await requireLogins(hostsOfItems(context, items), context)
   } catch (error) {
     const stays = 'the users are changed, authentication stays on, and the next deploy tests the logins again'
-    throw withState(error, timer ? await rollBackAndDescribe(context, timer) : stays)
+    throw withState(error, timerHost ? await rollBackAndDescribe(context, timerHost) : stays)
   }
-  if (timer) await confirmAuthentication(context, timer)
+  if (timerHost) await confirmAuthentication(context, timerHost)
   const marked = [
     ...observed.hosts.flatMap(({ member, unprovenUsers }) => (unprovenUsers ? member : [])),
-    ...(timer ? [] : membersIn(plan.stages, 'users')),
+    ...(timerHost ? [] : membersIn(plan.stages, 'users')),
   ]
   await Promise.all(hostsIn(marked).map(({ site }) => removeUsersMarker(site)))
 }

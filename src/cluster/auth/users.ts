@@ -55,7 +55,7 @@ export interface UsersSeen {
 export interface Credential {
   readonly user: DeclaredUser
   readonly password?: () => string
-  /** For a user with a password it has no CN, and is absent if the run cannot sign. */
+  /** The certificate of a user with a password has no CN, and is absent if none can be signed. */
   readonly pair?: { readonly certificatePem: string; readonly privateKeyPem: () => string }
 }
 

@@ -25,7 +25,7 @@ export interface MemberPathsState {
   readonly dependents?: readonly string[]
   /** True if the drop-in of an earlier `destroy` keeps it from starting. */
   readonly isStartBlocked: boolean
-  /** True if our drop-in gives another tool's unit a release or TLS. It stays for a restore. */
+  /** True if etcd-deploy's drop-in adds a release or TLS to another tool's unit. A restore needs it. */
   readonly keepsDropIn?: boolean
   /** The units that start it when they start, except the targets of a boot. */
   readonly wantedBy: readonly string[]

@@ -41,7 +41,7 @@ const SPACES = /[ \t]/
 const SINGLE = /'[^']*'?/y
 const DOUBLE = /"(?:\\[^]|[^"\\])*\\?"?/y
 /** The unquoted rest of a value, in which quotes are ordinary characters. */
-const BARE = /(?:\\[^]|[^\\\n\r])*\\?/y
+const UNQUOTED = /(?:\\[^]|[^\\\n\r])*\\?/y
 
 /** Returns the offset after a match of a sticky pattern at `at`, or `at` if it does not match. */
 const offsetAfterMatch = (pattern: RegExp, text: string, at: number): number => {
@@ -63,7 +63,7 @@ const parseValueAt = (text: string, from: number): { readonly text: string; read
     )
     at = offsetAfterMatch(SPACE, text, end)
   }
-  const end = offsetAfterMatch(BARE, text, at)
+  const end = offsetAfterMatch(UNQUOTED, text, at)
   return { text: [...pieces, unescapeUnquoted(text.slice(at, end))].join(''), end }
 }
 
@@ -93,9 +93,9 @@ const unescapeUnquoted = (text: string): string => {
 /** Returns a function that maps an offset to its line number, from 1. Offsets must come in rising order. */
 const lineCounter = (text: string): ((at: number) => number) => {
   let line = 1
-  let seen = 0
+  let offset = 0
   return (at) => {
-    for (; seen < at; seen++) if (text[seen] === '\n') line++
+    for (; offset < at; offset++) if (text[offset] === '\n') line++
     return line
   }
 }

@@ -17,18 +17,18 @@ export interface PrefixNode {
 
 const MAX_DEPTH = 6
 const MAX_PREFIX_LENGTH = 120
-/** Up to this many prefixes, each is counted from its first key on. */
+/** The first prefixes, up to this number, each get a node at once and are counted exactly. */
 const EXACT_NODES = 10_000
 /** An ID has 16 bits. */
 const MAX_NODES = 60_000
-/** Later prefixes are sampled in proportion to their bytes: about this many in a whole database. */
+/** Further prefixes get a node by chance, in proportion to their bytes: about this many per database. */
 const SAMPLED_NODES = 4000
 
 const KUBERNETES = '/registry/'
 
 /**
- * Returns the lengths of a key's prefixes, the shortest first. Those of Kubernetes end with the resource,
- * which may follow an API group. A key without directories has its first word as its prefix.
+ * Returns the lengths of a key's prefixes, shortest first. For a Kubernetes key, the longest prefix is the
+ * resource, which may follow an API group. A key without directories has its first word as its prefix.
  */
 export const prefixLengths = (key: string): readonly number[] => {
   const lengths: number[] = []
@@ -121,8 +121,8 @@ export const choosePrefixes = (
   const all = divide(nodes[0]!)
     .filter(({ bytes }) => bytes > 0)
     .sort(largestFirst)
-  const kept = all.slice(0, MAX_ROWS).map(({ prefix }) => prefix)
-  const longestFirst = [...new Set([...kept, ''])].sort((a, b) => b.length - a.length)
+  const largest = all.slice(0, MAX_ROWS).map(({ prefix }) => prefix)
+  const longestFirst = [...new Set([...largest, ''])].sort((a, b) => b.length - a.length)
   const ownerOfRow = all.map(({ prefix }) => longestFirst.find((owner) => prefix.startsWith(owner)))
   const rows = longestFirst.map((owner) =>
     sumOfRows(

@@ -20,7 +20,7 @@ export interface AmbiguousLine {
 /** An ambiguous line that the user must rewrite. */
 export interface UnresolvedLine {
   readonly line: string
-  /** True if both readings match keys. Otherwise `narrow` matches none. */
+  /** True if both conflicting readings, `narrow` and `wide`, match keys. Otherwise `narrow` matches none. */
   readonly bothMatch: boolean
   readonly narrow: readonly string[]
   readonly wide: readonly string[]

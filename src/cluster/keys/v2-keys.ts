@@ -1,6 +1,6 @@
 /** Keys of etcd's v2 API. They live in a store beside the database, so no snapshot has them. */
 
-/** How many names at the top of the store are kept. */
+/** The maximum number of top-level names in a `V2Tally`. */
 export const MAX_V2_NAMES = 10
 
 /** The size and the outline of a v2 store. It has no value, and no name below the top. */

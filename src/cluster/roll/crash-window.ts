@@ -1,7 +1,7 @@
 /*
- * Decides from a member's audit entries in the journal which of its crashes count against a rollout. Crashes
- * count from the member's first restart with the change, until the restart operation accepts them or a deploy
- * rolls the change back. No other entry moves the start of this window, so a repair cannot clear a crash.
+ * Decides from a member's audit entries in the journal which of its crashes count against a rollout. This
+ * "window" begins at the member's first restart with the change, and ends when the restart operation accepts
+ * the crashes or a deploy rolls the change back. No other entry moves it, so a repair cannot clear a crash.
  */
 import { isDowngrade } from '../version.js'
 import {
@@ -46,16 +46,16 @@ export const lastRestart = (entries: readonly AuditEntry[]): number =>
   entries.findLast((entry) => startsWithAny(entry, ROLLOUT_ENTRY, RESTARTED_ENTRY))?.index ?? Infinity
 
 /**
- * Returns the window that begins at `entry`. If the member joined during a rollout and the journal has
- * nothing from before that, it may replace a member that crashed with this change.
+ * Returns the window that begins at an entry. The window is partial if the journal begins with a join during
+ * a rollout, because the member may have replaced one that crashed with this change.
  */
 const windowAt = ({ index }: AuditEntry, entries: readonly AuditEntry[]): CrashWindow => {
-  const [first, ...later] = entries.filter(
+  const [first, ...others] = entries.filter(
     (entry) =>
       entry.index < index &&
       startsWithAny(entry, BOOTSTRAPPED_ENTRY, ROLLOUT_ENTRY, JOINED_ENTRY, JOINS_ROLLOUT_ENTRY),
   )
-  const isFirstChange = !later.some((entry) => parseRolloutEntry(entry)?.changes?.includes('version'))
+  const isFirstChange = !others.some((entry) => parseRolloutEntry(entry)?.changes?.includes('version'))
   const isPartial = first !== undefined && startsWithAny(first, JOINS_ROLLOUT_ENTRY) && isFirstChange
   return { changedAt: index, start: index, isPartial }
 }
@@ -71,7 +71,7 @@ const skipAcceptedCrashes = <T extends CrashWindow>(window: T, entries: readonly
  */
 export const releaseWindow = (
   entries: readonly AuditEntry[],
-  running: string,
+  runningVersion: string,
 ): CrashWindow & { readonly version: string } => {
   let window = { ...WHOLE_JOURNAL, version: '' }
   let isReplaced = false
@@ -97,12 +97,15 @@ export const releaseWindow = (
           : { ...windowAt(entry, entries), version }
     if (version === window.version) isReplaced = false
   }
-  return skipAcceptedCrashes(continuesOn(running) ? window : unrecordedWindow(running, Infinity), entries)
+  return skipAcceptedCrashes(
+    continuesOn(runningVersion) ? window : unrecordedWindow(runningVersion, Infinity),
+    entries,
+  )
 }
 
 /**
- * Returns the window of the member's settings. Further staged settings do not move its start, because they
- * may include the earlier ones.
+ * Returns the window of the member's settings. Settings are `staged` while only some members have them.
+ * Further staged settings do not move the window's start, because they may include the earlier ones.
  */
 export const settingsWindow = (
   entries: readonly AuditEntry[],
@@ -110,7 +113,7 @@ export const settingsWindow = (
   let window: ReturnType<typeof settingsWindow> = { ...WHOLE_JOURNAL, state: 'unknown' }
   for (const entry of entries) {
     const rollout = parseRolloutEntry(entry)
-    // A member joins with the requested settings, unless it replaces one that may have had them already.
+    // A new member gets the requested settings, which may be staged. A replacement keeps an open window.
     const mayBeStaged = rollout
       ? rollout.changes === undefined
       : startsWithAny(entry, JOINED_ENTRY) && (window.state === 'settled' || window.changedAt === undefined)

@@ -56,7 +56,7 @@ export const ALARM_DISARMED_ENTRY = 'alarm NOSPACE disarmed'
 export const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout'
 export const SETTINGS_ENDED_ENTRY = 'staged settings ended'
 
-/** The entries that a run writes after it has stopped a member. They tell its work from an outage. */
+/** The entries that a run writes after it has stopped a member. They distinguish its work from an outage. */
 export const ENTRIES_AFTER_STOP = [
   ROLLOUT_ENTRY,
   RESTARTED_ENTRY,

@@ -1,4 +1,7 @@
-/** A member's turn lasts from `before-member` until its soak is over and `after-member` has succeeded. */
+/**
+ * A "turn" is one member's part of a rolling operation: `before-member`, the change, the soak (a period in
+ * which the member must stay healthy), and `after-member`.
+ */
 
 export const TURN_ACTIONS = ['roll', 'restart', 'reboot', 'defragment', 'join', 'remove', 'move'] as const
 
@@ -13,7 +16,7 @@ export interface UnfinishedTurn {
   readonly needsSoak: boolean
   /** True if a run with `after-member` began the turn. */
   readonly needsHook: boolean
-  /** True if that run also had `before-member`. */
+  /** True if that run also had `before-member`, which may have drained the member of clients. */
   readonly mayBeDrained: boolean
 }
 

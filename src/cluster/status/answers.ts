@@ -222,7 +222,7 @@ export const authenticationAdvice = ({ cause }: AuthenticationRefusal, user: str
   }
 }
 
-/** Only a rejected token can go away without a change of the login or of etcd's users. */
+/** `nextRun` is `{}` (run again as is) for a rejected token, and null (manual work) for any other cause. */
 export const stepOnAuthenticationError = (text: string): NextStep | undefined => {
   const refusal = authenticationRefusal(text)
   return (

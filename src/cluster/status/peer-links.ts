@@ -1,6 +1,6 @@
 /**
- * The missing links that a member's restart will repair: those it opens itself (`own`), or also those to it
- * (`all`), because it listens at another address until then.
+ * The missing peer connections that a member's restart will repair: only its outgoing ones (`own`), or also
+ * incoming ones (`all`), if it listens at another address until the restart.
  */
 export type LinksFixedByRestart = 'own' | 'all'
 

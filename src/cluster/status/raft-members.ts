@@ -15,7 +15,7 @@ export interface RaftMembers {
  * Checks whether a release (X.Y.Z) can lose membership changes at a restart, through an inconsistent raft
  * snapshot. Only 3.6 can: 3.5 saves no such snapshot, and 3.7 reads its members from the database.
  */
-export const canLoseMembers = (version: string): boolean => minorOf(version) === '3.6'
+export const hasStaleRaftBug = (version: string): boolean => minorOf(version) === '3.6'
 
 /**
  * The evidence on a host of which members its etcd works with. Empty if the log has no snapshot yet, and so
@@ -43,12 +43,12 @@ export interface RaftMembersSeen {
 export type RaftAgreement = 'yes' | 'until-restart' | 'no' | 'unknown'
 
 export const judgeRaftAgreement = (
-  seen: RaftMembersSeen | undefined,
+  observed: RaftMembersSeen | undefined,
   listed: readonly MemberListed[],
 ): RaftAgreement => {
-  if (seen === undefined) return 'unknown'
-  if (seen.now !== undefined && !sameRaftMembers(seen.now, raftMembersOf(listed))) return 'no'
-  const { snapshot } = seen
+  if (observed === undefined) return 'unknown'
+  if (observed.now !== undefined && !sameRaftMembers(observed.now, raftMembersOf(listed))) return 'no'
+  const { snapshot } = observed
   return snapshot !== undefined && !sameRaftMembers(snapshot.raft, snapshot.listed) ? 'until-restart' : 'yes'
 }
 
@@ -67,6 +67,7 @@ const idSetKey = (ids: readonly string[]): string => [...ids].sort().join()
 export interface RaftMismatch {
   /** Name of the member. */
   readonly member: string
+  // Whether its raft agrees with the member list; see `RaftAgreement`.
   readonly works: 'no' | 'until-restart'
   /** The difference from the member list, as a clause that follows the member's name. */
   readonly says: string
@@ -78,15 +79,15 @@ export interface RaftMismatch {
  */
 export const findRaftMismatch = (
   member: string,
-  seen: RaftMembersSeen | undefined,
+  observed: RaftMembersSeen | undefined,
   listed: readonly MemberListed[],
 ): RaftMismatch | undefined => {
-  const works = judgeRaftAgreement(seen, listed)
+  const works = judgeRaftAgreement(observed, listed)
   if (works === 'no')
     return {
       member,
       works,
-      says: `uses an outdated member list: ${describeRaftMismatch(seen!.now!, listed)}`,
+      says: `uses an outdated member list: ${describeRaftMismatch(observed!.now!, listed)}`,
     }
   if (works !== 'until-restart') return undefined
   return { member, works, says: 'would restart with an outdated member list (a bug in etcd 3.6)' }
@@ -97,14 +98,14 @@ export const OUTDATED_LIST_ADVICE =
 
 export const OUTDATED_LIST_STEP: NextStep = { next: OUTDATED_LIST_ADVICE, nextRun: advisedRun('deploy') }
 
-const describeRaftMismatch = (now: RaftMembers, listed: readonly MemberListed[]): string => {
+const describeRaftMismatch = (raft: RaftMembers, listed: readonly MemberListed[]): string => {
   const joinNames = (rows: readonly MemberListed[]): string =>
     rows.map(({ name, id }) => name || id).join(' and ')
-  const known = [...now.voters, ...now.learners]
-  const missing = listed.filter(({ id }) => !known.includes(id))
-  const removed = known.filter((id) => !listed.some((row) => row.id === id))
-  const learners = listed.filter(({ id, isLearner }) => !isLearner && now.learners.includes(id))
-  const voters = listed.filter(({ id, isLearner }) => isLearner && now.voters.includes(id))
+  const raftIds = [...raft.voters, ...raft.learners]
+  const missing = listed.filter(({ id }) => !raftIds.includes(id))
+  const removed = raftIds.filter((id) => !listed.some((row) => row.id === id))
+  const learners = listed.filter(({ id, isLearner }) => !isLearner && raft.learners.includes(id))
+  const voters = listed.filter(({ id, isLearner }) => isLearner && raft.voters.includes(id))
   return [
     ...(missing.length > 0 ? [`it leaves out ${joinNames(missing)}`] : []),
     ...(removed.length > 0

@@ -83,8 +83,8 @@ const latencyOf = (buckets: readonly Sample[], earlier: readonly Sample[], heart
   const samples = rows.at(-1)?.upTo ?? 0
   if (samples <= 0) return { samples: 0, overHeartbeat: 0 }
   const quantile = (share: number): number => rows.find(({ upTo }) => upTo >= share * samples)!.ms
-  const inTime = rows.find(({ ms }) => ms >= heartbeatMs)?.upTo ?? samples
-  return { samples, medianMs: quantile(0.5), p99Ms: quantile(0.99), overHeartbeat: samples - inTime }
+  const onTimeCount = rows.find(({ ms }) => ms >= heartbeatMs)?.upTo ?? samples
+  return { samples, medianMs: quantile(0.5), p99Ms: quantile(0.99), overHeartbeat: samples - onTimeCount }
 }
 
 /** Checks whether a WAL fsync has taken longer than `SLOW_MS` since the member's start. */
@@ -165,9 +165,9 @@ export interface MemberMetrics extends Pick<
 }
 
 /**
- * Reads the metrics from before and after a window. `now` is in seconds since 1970, by the member's clock.
- * Returns undefined if they are not etcd's. If the member restarted between them, the window begins there.
- * With one reading, or with readings of two members behind a load balancer, the window is empty.
+ * Parses the metrics from the start and the end of a time window. Returns undefined if they are not etcd's.
+ * `now` is in seconds since 1970, by the member's clock. If the member restarted, the window begins at the
+ * restart. The window is empty with one reading, or with readings of two members behind a load balancer.
  */
 export const parseVitalMetrics = (
   readings: readonly string[],
@@ -178,7 +178,8 @@ export const parseVitalMetrics = (
   const first = readings.length > 1 && memberIdIn(before) === memberIdIn(after) ? samplesIn(before) : last
   const [start, hasLeader] = [gaugeIn(last, 'start'), gaugeIn(last, 'hasLeader')]
   if (start === undefined || hasLeader === undefined) return undefined
-  // The start is computed from the time of the boot, which moves when the clock is set.
+  // After a restart, count from zero. The start time derives from the boot time, so setting the clock shifts
+  // it a little.
   const earlier = Math.abs((gaugeIn(first, 'start') ?? 0) - start) < 2 ? first : []
   const samplesFor = (samples: readonly Sample[], metric: keyof typeof METRICS) =>
     samples.filter(({ name }) => name === METRICS[metric])
@@ -191,13 +192,13 @@ export const parseVitalMetrics = (
     sinceStart: read(last),
   })
   // The commit index survives a restart (etcd server/etcdserver/raft.go), so only its growth is a count.
-  const [from, to = 0] = [gaugeIn(earlier, 'commitIndex'), gaugeIn(last, 'commitIndex')]
+  const [firstCommit, lastCommit = 0] = [gaugeIn(earlier, 'commitIndex'), gaugeIn(last, 'commitIndex')]
   const writes = counter((samples) => (gaugeIn(samples, 'puts') ?? 0) + (gaugeIn(samples, 'deletes') ?? 0))
   const logSyncs = histogram('logSyncs')
   const raftEntriesPlus = (metric: 'failedProposals' | 'reads'): Watched<number> => {
     const { window, sinceStart } = counter((samples) => gaugeIn(samples, metric) ?? 0)
     return {
-      window: window + (from ? Math.max(0, to - from) : writes.window),
+      window: window + (firstCommit ? Math.max(0, lastCommit - firstCommit) : writes.window),
       // Entries that change no key, such as those of leases, show only as syncs.
       sinceStart: sinceStart + Math.max(writes.sinceStart, logSyncs.sinceStart.samples),
     }

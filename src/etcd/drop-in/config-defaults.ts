@@ -10,10 +10,10 @@ const isNamedIn = (flags: readonly Pick<EtcdFlag, 'name'>[], flag: Pick<EtcdFlag
   flags.some(({ name }) => name === flag.name)
 
 /**
- * Returns the settings that the flags in `set` also need in a config file, such as `auto-compaction-mode` for
- * a retention. In a downgrade from 3.6, the other tool's settings need such defaults too. From 3.6 on,
- * returns only those that the member has `now`, so that an upgrade keeps them. Returns none for a member
- * without a config file.
+ * Returns the defaults to add to the config file for the flags in `set`, such as `auto-compaction-mode` for a
+ * retention. `theirs` is the settings without our drop-in, and `now` those with it.
+ * - In a downgrade from 3.6, the other tool's settings need such defaults too.
+ * - From 3.6 on, none are added, but an upgrade keeps those that the member has.
  */
 export const configDefaultsFor = (
   set: readonly EtcdFlag[],
@@ -21,11 +21,11 @@ export const configDefaultsFor = (
   { runs, version }: { readonly runs: string; readonly version: string },
 ): readonly EtcdFlag[] => {
   if (theirs.config === undefined) return []
-  const forTheirs = (lacksDefaults(version) ? theirs.all : [])
+  const theirDefaults = (lacksDefaults(version) ? theirs.all : [])
     .filter((setting) => !isNamedIn(set, setting))
     .flatMap(({ name, value = '' }) => configDefaultsNeededBy({ name, value }))
     .filter((flag) => !lacksDefaults(runs) || isNamedIn(now.all, flag))
-  return [...set.flatMap(configDefaultsNeededBy), ...forTheirs]
+  return [...set.flatMap(configDefaultsNeededBy), ...theirDefaults]
     .filter((flag) => !isNamedIn([...set, ...theirs.all], flag))
     .filter((flag) => lacksDefaults(version) || isNamedIn(now.all, flag))
 }

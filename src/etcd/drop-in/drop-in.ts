@@ -1,10 +1,10 @@
 /**
- * Changes the binary and the settings of another tool's member with one drop-in, without changing any of that
- * tool's files.
+ * Changes the binary and settings of an adopted member, which another tool installed, with one systemd
+ * drop-in. The other tool's files ("theirs") stay unchanged. Start at `planDropIn`.
+ *
  * The drop-in repeats the unit's ExecStart= and appends flags. It unsets their variables, because etcd exits
  * if both are set. With a config file etcd ignores both, so the drop-in points to a changed copy of the file.
- * Its comments record what was requested. Each plan derives the drop-in again from these comments and the
- * files that it overrides.
+ * Its comments record the requests. Each plan derives it again from those and from the other tool's files.
  */
 import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
@@ -58,7 +58,7 @@ export interface DropInSpec extends DropInRequests {
   /** `runs` is the member's current release, and `version` the one that it must run. */
   readonly runs: string
   readonly version: string
-  /** A suffix for the advice on obstacles that only a drop-in has, which offers an alternative. */
+  /** An alternative to using a drop-in, which is appended to the advice of obstacles. */
   readonly orElse?: string
 }
 
@@ -103,9 +103,9 @@ const settingAsFlag = ({ name, value = '' }: Setting): EtcdFlag => ({ name, valu
  */
 const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests, spec: DropInSpec): Edits => {
   const { args = [], peers = [], metricsUrls, localHttpListener } = requests
-  const known = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag)
-  const tls = tlsEdits([...known, ...peers], requests.tls, localHttpListener)
-  const listener = listenerEdits([...known, ...tls], localHttpListener, spec.orElse)
+  const theirFlags = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag)
+  const tls = tlsEdits([...theirFlags, ...peers], requests.tls, localHttpListener)
+  const listener = listenerEdits([...theirFlags, ...tls], localHttpListener, spec.orElse)
   const requested = [
     ...args,
     ...peers,
@@ -118,35 +118,35 @@ const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests,
   const notOverridden = theirs.filter(({ name }) => !set.has(name))
   // etcd 3.6 exits if a setting is there under both its old and its new name.
   const duplicates = notOverridden.filter((flag) => isRequestedUnderOtherName(settingAsFlag(flag), requested))
-  const all = [
+  const merged = [
     ...notOverridden.filter((flag) => !duplicates.includes(flag)),
     ...[...set].map(([name, value]): Setting => ({ name, value, source: 'etcd-args', from: 'flag' })),
   ]
   // A setting that the running release ignores stays ignored, unless a drop-in has translated it.
-  const needsTranslation = (test: typeof isDropped, flag: Setting, isInEffect: boolean): boolean =>
-    test(spec.version, settingAsFlag(flag)) &&
-    (isInEffect || requests.translated.includes(flag.name) || !test(spec.runs, settingAsFlag(flag)))
-  const tooNew = all.filter((flag) => needsTranslation(isTooNew, flag, false))
-  const dropped = [
-    ...all.filter((flag) => needsTranslation(isDropped, flag, flag.from === 'flag')),
+  const needsTranslation = (isUnsupported: typeof isDropped, flag: Setting, isInEffect: boolean): boolean =>
+    isUnsupported(spec.version, settingAsFlag(flag)) &&
+    (isInEffect || requests.translated.includes(flag.name) || !isUnsupported(spec.runs, settingAsFlag(flag)))
+  const tooNew = merged.filter((flag) => needsTranslation(isTooNew, flag, false))
+  const unsupported = [
+    ...merged.filter((flag) => needsTranslation(isDropped, flag, flag.from === 'flag')),
     ...tooNew,
   ]
   const translate = (flag: Setting) =>
     (tooNew.includes(flag) ? translateForDowngrade : translateFlag)(spec.version, flag)
-  const staying = all.filter((flag) => !dropped.includes(flag)).map(settingAsFlag)
-  for (const { name } of dropped) set.delete(name)
-  for (const successor of dropped.flatMap((flag) => translate(flag) ?? [])) {
-    if (isAlreadySetIn(staying, successor)) continue
-    const gates = set.get(GATES) ?? staying.find(({ name }) => name === GATES)?.value
+  const keptFlags = merged.filter((flag) => !unsupported.includes(flag)).map(settingAsFlag)
+  for (const { name } of unsupported) set.delete(name)
+  for (const successor of unsupported.flatMap((flag) => translate(flag) ?? [])) {
+    if (isAlreadySetIn(keptFlags, successor)) continue
+    const gates = set.get(GATES) ?? keptFlags.find(({ name }) => name === GATES)?.value
     set.set(
       successor.name,
       successor.name === GATES && gates ? `${gates},${successor.value}` : successor.value,
     )
   }
-  const untranslatable = dropped.filter((flag) => translate(flag) === undefined)
+  const untranslatable = unsupported.filter((flag) => translate(flag) === undefined)
   return {
     set: [...set].map(([name, value]) => ({ name, value })),
-    removed: [...duplicates, ...dropped].map(({ name }) => name),
+    removed: [...duplicates, ...unsupported].map(({ name }) => name),
     findings: [
       ...listener.findings,
       ...untranslatable.map((flag) => droppedSettingFinding(flag, spec, tooNew.includes(flag))),
@@ -182,9 +182,9 @@ const droppedSettingFinding = (
 })
 
 /**
- * With a config file etcd ignores flags, so the edits go into a copy of that file, returned as `config`.
- * `onLine` has all findings, and the edits for ExecStart=. Without a config file, these are all edits. With
- * one, they set `--config-file` to the copy and remove dropped flags.
+ * With a config file etcd ignores flags, so this moves the edits into a copy of that file (`config`).
+ * `onLine` has the findings and the edits that remain for ExecStart=: all edits without a config file, or
+ * else only `--config-file` and the removal of unsupported flags.
  */
 const moveEditsToConfigCopy = (
   start: ForeignStart,
@@ -200,7 +200,7 @@ const moveEditsToConfigCopy = (
     .map(({ name }) => name)
   if (text !== undefined && edits.set.length === 0) return { onLine: { ...edits, removed } }
   const copy = text === undefined ? undefined : editConfigText(text, edits.set, edits.removed)
-  const keyless = edits.set.flatMap((flag) => {
+  const noKeyFindings = edits.set.flatMap((flag) => {
     const why = whyNotInConfigFile(flag, version)
     const problem = `it reads only ${path}, and --${flag.name} ${why}`
     return why === undefined
@@ -212,7 +212,7 @@ const moveEditsToConfigCopy = (
     problem: `${path} cannot be read, or is not plain YAML or JSON`,
     next: 'make it readable for the member, and write its values without anchors',
   }
-  const findings = [...edits.findings, ...keyless, ...(copy === undefined ? [unreadable] : [])]
+  const findings = [...edits.findings, ...noKeyFindings, ...(copy === undefined ? [unreadable] : [])]
   const set = [{ name: 'config-file', value: `${folder}/${CONFIG_COPY}` }]
   return { onLine: { set, removed, findings }, config: `# Copy of ${path}\n${DROP_IN_HEAD}\n${copy ?? ''}` }
 }
@@ -236,9 +236,9 @@ const execStartFindings = (
     const next = `put 10- before the name of that file, then run ${shell`systemctl daemon-reload`}`
     return [{ kind: 'drop-in-overridden', problem, next }]
   }
-  const written = new Set(line.args.flatMap(({ name, value }) => (value === undefined ? [] : [name])))
+  const literalNames = new Set(line.args.flatMap(({ name, value }) => (value === undefined ? [] : [name])))
   return execStartFlags(start, line)
-    .filter(({ name, from }) => removed.includes(name) && (from === 'expansion' || !written.has(name)))
+    .filter(({ name, from }) => removed.includes(name) && (from === 'expansion' || !literalNames.has(name)))
     .map(({ name }) => ({
       kind: 'flag-from-variable' as const,
       problem: `--${name} must be removed, but comes from a variable in ExecStart= of ${line.path}`,
@@ -267,10 +267,10 @@ const BOOTSTRAP_FLAG = /^(?:initial-cluster|initial-advertise-peer-urls|discover
  * Returns the settings that differ between two starts of a member, each with a clause for the plan that hides
  * secrets: `--snapshot-count: 10000 -> 50000`. Bootstrap flags are left out unless they are in `requested`.
  */
-const settingChanges = (now: ForeignSettings, next: ForeignSettings, requested: readonly string[]) => {
+const settingChanges = (current: ForeignSettings, next: ForeignSettings, requested: readonly string[]) => {
   const valuesOf = ({ all }: ForeignSettings) =>
     new Map(all.map(({ name, value = NOT_SHOWN }) => [name, canonicalValue({ name, value })]))
-  const [before, after] = [valuesOf(now), valuesOf(next)]
+  const [before, after] = [valuesOf(current), valuesOf(next)]
   return [...new Set([...before.keys(), ...after.keys()])]
     .filter(
       (name) =>
@@ -288,7 +288,7 @@ const settingChanges = (now: ForeignSettings, next: ForeignSettings, requested: 
  */
 const unmetRequests = (
   requests: DropInRequests,
-  now: ForeignSettings,
+  current: ForeignSettings,
   changed: readonly string[],
 ): readonly RequestInput[] => {
   const { args = [], metricsUrls, localHttpListener } = requests
@@ -298,7 +298,7 @@ const unmetRequests = (
       [...args, ...args.flatMap(configDefaultsNeededBy)].some(({ name }) => changed.includes(name)),
     ],
     ['metrics-urls', metricsUrls !== undefined && changed.includes('listen-metrics-urls')],
-    ['local-http-listener', listenerEdits(now.known, localHttpListener).set.length > 0],
+    ['local-http-listener', listenerEdits(current.known, localHttpListener).set.length > 0],
   ]
   return rows.flatMap(([input, isUnmet]) => (isUnmet ? input : []))
 }
@@ -347,13 +347,13 @@ const withDropInFiles = ({ units, configs = [] }: ForeignStart, folder: string, 
  * no finding.
  */
 export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan => {
-  const now = foreignSettings(start)
+  const current = foreignSettings(start)
   const theirs = foreignSettings(start, withDropInFiles(start, spec.folder))
   const requests = mergeWithRecordedRequests(start, theirs.all, spec)
   const flagEdits = dropInFlagEdits(theirs.all, requests, spec)
   const edits = {
     ...flagEdits,
-    set: [...flagEdits.set, ...configDefaultsFor(flagEdits.set, { theirs, now }, spec)],
+    set: [...flagEdits.set, ...configDefaultsFor(flagEdits.set, { theirs, now: current }, spec)],
   }
   const program = requests.program ?? theirs.program
   const unchanged = {
@@ -369,7 +369,8 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
       (one) => one.name === flag.name && canonicalValue(settingAsFlag(one)) === canonicalValue(flag),
     )
   const isAlreadyInEffect = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
-  if (isAlreadyInEffect && program === now.program && !start.units.some(isOurOverrideFile)) return unchanged
+  if (isAlreadyInEffect && program === current.program && !start.units.some(isOurOverrideFile))
+    return unchanged
 
   const { onLine, config } = moveEditsToConfigCopy(start, theirs, edits, spec)
   const obstacles = [
@@ -381,37 +382,37 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
   const dropIn = renderDropIn(start, theirs, { ...requests, translated: edits.removed }, onLine)
   const files = config === undefined ? { dropIn } : { dropIn, config }
   const next = foreignSettings(start, withDropInFiles(start, spec.folder, files))
-  const forPeers = (spec.peers ?? []).map(({ name }) => name)
-  const changed = settingChanges(now, next, forPeers)
+  const peerFlagNames = (spec.peers ?? []).map(({ name }) => name)
+  const changed = settingChanges(current, next, peerFlagNames)
   const isForTls = (name: string): boolean =>
     spec.tls !== undefined &&
-    (spec.tls.flags.some((flag) => flag.name === name) || keepsAddresses(name, now.known, next.known))
-  const names = changed.map(({ name }) => name).filter((name) => !forPeers.includes(name))
+    (spec.tls.flags.some((flag) => flag.name === name) || keepsAddresses(name, current.known, next.known))
+  const changedNames = changed.map(({ name }) => name).filter((name) => !peerFlagNames.includes(name))
   // Without its copy the member cannot start, so every setting seems new.
-  const isCopyLost = now.config !== undefined && now.config.text === undefined
+  const isCopyLost = current.config !== undefined && current.config.text === undefined
   const findings = isCopyLost
     ? []
     : [
         ...riskyUnitChangeFindings(
-          names.filter((name) => !isForTls(name)),
+          changedNames.filter((name) => !isForTls(name)),
           theirs,
         ),
-        ...clientCertAuthFindings(spec.args ?? [], now.known, next.known),
+        ...clientCertAuthFindings(spec.args ?? [], current.known, next.known),
         ...rejectedSettingFindings(
           { version: spec.version, settings: next },
-          { version: spec.runs, settings: start.argv && now },
+          { version: spec.runs, settings: start.argv && current },
         ),
       ]
   const changes = [
     ...(isCopyLost ? [`${CONFIG_COPY} is missing`] : changed.map(({ clause }) => clause)),
-    ...(unresolvedStartArguments(now) === unresolvedStartArguments(next)
+    ...(unresolvedStartArguments(current) === unresolvedStartArguments(next)
       ? []
       : [`ExecStart= in ${theirs.line.path} has changed`]),
   ]
-  const isChange = changes.length > 0 || next.program !== now.program
-  const unmet = isCopyLost ? [] : unmetRequests(requests, now, names)
+  const isChange = changes.length > 0 || next.program !== current.program
+  const unmet = isCopyLost ? [] : unmetRequests(requests, current, changedNames)
   const endsTemporaryFlag =
-    names.includes(SNAPSHOT_COUNT.name) && now.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value
+    changedNames.includes(SNAPSHOT_COUNT.name) && current.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value
   return {
     ...unchanged,
     findings,

@@ -5,16 +5,17 @@ import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
  * asks; none if nothing changes. Returns a finding instead if no other client port is known, or loopback is
  * already in use at that port.
  */
-export const listenerEdits = (flags: readonly EtcdFlag[], wanted?: boolean, orElse = '') => {
+export const listenerEdits = (flags: readonly EtcdFlag[], isWanted?: boolean, orElse = '') => {
   const name = 'listen-client-urls'
   const urls = lastFlag(flags, name)?.split(',') ?? []
   const others = urls.filter((url) => !/^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/.test(url))
-  if (wanted === undefined || wanted === others.length < urls.length) return { set: [], findings: [] }
+  // `others` is shorter than `urls` if the member already has the listener.
+  if (isWanted === undefined || isWanted === others.length < urls.length) return { set: [], findings: [] }
   const port = /:(\d+)\/?$/.exec(others[0] ?? '')?.[1]
   const taken = others.find((url) =>
     ['127.0.0.1', 'localhost', '0.0.0.0', '[::]'].some((host) => url.endsWith(`//${host}:${port}`)),
   )
-  if (port === undefined || (wanted && taken !== undefined)) {
+  if (port === undefined || (isWanted && taken !== undefined)) {
     const why = taken ? `it already listens at ${taken}` : 'no other client port of it is known'
     const problem = `local-http-listener cannot be applied, because ${why}`
     return {
@@ -22,6 +23,6 @@ export const listenerEdits = (flags: readonly EtcdFlag[], wanted?: boolean, orEl
       findings: [{ kind: 'listener-taken' as const, problem, next: `leave it out${orElse}` }],
     }
   }
-  const value = [...others, ...(wanted ? [`http://127.0.0.1:${port}`] : [])].join(',')
+  const value = [...others, ...(isWanted ? [`http://127.0.0.1:${port}`] : [])].join(',')
   return { set: [{ name, value }], findings: [] }
 }

@@ -46,11 +46,12 @@ const recordedDisablingFlags = (
   { version, args = [] }: Requested,
 ): readonly EtcdFlag[] => {
   // A step with SNAPSHOT_COUNT prepares for the next minor.
-  const next = args.includes(SNAPSHOT_COUNT) && HOPS.find(({ from }) => from === minorOf(version))
-  const goal = next ? next.minimumTo : version
+  const nextHop = args.includes(SNAPSHOT_COUNT) && HOPS.find(({ from }) => from === minorOf(version))
+  const targetVersion = nextHop ? nextHop.minimumTo : version
   return recorded.filter((flag) => {
     const original = theirs.find(({ name }) => name === flag.name)
-    const blocks = original && isDropped(goal, flag) && translateFlag(goal, original) === undefined
+    const blocks =
+      original && isDropped(targetVersion, flag) && translateFlag(targetVersion, original) === undefined
     return blocks && !isAlreadySetIn(args, flag)
   })
 }

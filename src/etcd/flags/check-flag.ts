@@ -154,13 +154,13 @@ export const checkFlag = (
   const rules = matchingRules(flag, allFlags)
   const worst = rules.find(({ verdict }) => verdict === 'refused') ?? rules[0]
   if (worst?.verdict === 'refused') return checkFromRule(worst, flag)
-  const absent = version === '' ? undefined : whyFlagUnknown(version, flag)
-  if (absent !== undefined) return objection('refused', absent)
+  const whyUnknown = version === '' ? undefined : whyFlagUnknown(version, flag)
+  if (whyUnknown !== undefined) return objection('refused', whyUnknown)
   if (worst !== undefined) return checkFromRule(worst, flag)
-  const later = removalFor(flag)
-  return later === undefined || !acceptsReplacement(version, later.instead)
+  const futureRemoval = removalFor(flag)
+  return futureRemoval === undefined || !acceptsReplacement(version, futureRemoval.instead)
     ? undefined
-    : objection('warned', `was removed in ${later.since}: use ${later.instead} instead`)
+    : objection('warned', `was removed in ${futureRemoval.since}: use ${futureRemoval.instead} instead`)
 }
 
 const checkFromRule = (

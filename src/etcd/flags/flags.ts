@@ -1,4 +1,7 @@
-/** Builds the flags of a member in this action's layout. */
+/**
+ * Builds the flags of a member in etcd-deploy's layout. "Inherited" settings come from the unit that another
+ * tool wrote for the member, before it moved to this layout.
+ */
 
 import { bindAddresses, hasAddressOptions, localUrl, withAddress } from '../../cluster/addresses.js'
 import {
@@ -62,11 +65,11 @@ export const isLoopbackMetricsUrl = ({ host }: MetricsUrl): boolean =>
 
 /** Checks whether a metrics URL answers at this port of loopback without TLS. */
 export const coversLoopback = (url: string, port = METRICS_PORT): boolean => {
-  const read = readMetricsUrl(url)
+  const parts = readMetricsUrl(url)
   return (
-    read?.scheme === 'http' &&
-    read.port === port &&
-    (isWildcardUrl(read) || ['127.0.0.1', 'localhost'].includes(read.host))
+    parts?.scheme === 'http' &&
+    parts.port === port &&
+    (isWildcardUrl(parts) || ['127.0.0.1', 'localhost'].includes(parts.host))
   )
 }
 
@@ -77,8 +80,8 @@ export const coversLoopback = (url: string, port = METRICS_PORT): boolean => {
 export const listenMetricsUrls = ({ etcd }: Pick<Desired, 'etcd'>, member: Member): string => {
   const address = /^https:\/\/(.*):\d+$/.exec(localUrl(member, member.clientUrl))?.[1] ?? ''
   const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(OWN_ADDRESS, address))
-  const covered = urls.some((url) => coversLoopback(url, etcd.metricsPort))
-  return [...new Set(covered ? urls : [metricsUrlAt(etcd.metricsPort), ...urls])].join(',')
+  const isCovered = urls.some((url) => coversLoopback(url, etcd.metricsPort))
+  return [...new Set(isCovered ? urls : [metricsUrlAt(etcd.metricsPort), ...urls])].join(',')
 }
 
 /** Returns the ports of all metrics URLs, each once, beginning with the one that this action reads. */
@@ -90,10 +93,9 @@ export const metricsPorts = ({
 ]
 
 /**
- * Returns the flags, URLs and unit lines that a member keeps from another tool's unit, or undefined if it had
- * none. Flags that `etcd-args` sets are left out, and those that the release has dropped or does not have
- * yet are translated. One that cannot be translated stays, so that the change of release is refused.
- * `tls: only` ends plain HTTP in the URLs.
+ * Returns the flags, URLs and unit lines that a member keeps from another tool's unit, if it had one.
+ * `etcd-args` overrides these flags, and `tls: only` ends plain HTTP in the URLs. A flag that the release
+ * lacks is translated. If that is impossible the flag stays, so that the change of release is refused.
  */
 export const inheritedSettingsOf = (
   { etcd, tls, release: { version } }: Desired,
@@ -199,13 +201,13 @@ export const memberFlags = (
   limitPeerPort(desired, args)
   // The list below always sets this flag.
   args.delete('client-cert-auth')
-  const kept = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]))
-  const token = kept.get(TOKEN_FLAG) ?? etcd.clusterToken
+  const keptValues = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]))
+  const token = keptValues.get(TOKEN_FLAG) ?? etcd.clusterToken
   // Our values would change a cluster that has run with etcd's own, for example by compacting its history.
   const tuning = TUNING.filter(({ name }) => inherited === undefined || args.has(name)).map(
-    ({ name, value }) => ({ name, value: args.get(name) ?? kept.get(name) ?? value }),
+    ({ name, value }) => ({ name, value: args.get(name) ?? keptValues.get(name) ?? value }),
   )
-  const tuned = new Set(TUNING.map(({ name }) => name))
+  const tuningNames = new Set(TUNING.map(({ name }) => name))
   const flags = [
     { name: 'name', value: member.name },
     { name: 'cert-file', value: paths.serverCertificate },
@@ -233,7 +235,7 @@ export const memberFlags = (
     { name: 'client-cert-auth', value: 'true' },
     { name: 'peer-client-cert-auth', value: 'true' },
     { name: 'listen-metrics-urls', value: listenMetricsUrls(desired, member) },
-    ...[...args].filter(([name]) => !tuned.has(name)).map(([name, value]) => ({ name, value })),
+    ...[...args].filter(([name]) => !tuningNames.has(name)).map(([name, value]) => ({ name, value })),
   ]
   return flags.map(({ name, value }) => ({ name, value: options.kept?.get(name) ?? value }))
 }

@@ -24,12 +24,12 @@ export const isDropped = (version: string, flag: EtcdFlag): boolean =>
 export const successorOf = (flag: EtcdFlag): EtcdFlag | undefined => {
   // The levels of single packages cannot be expressed as one level.
   if (flag.name === 'log-package-levels') return undefined
-  const [, name, fixed] = /^--([a-z\d-]+)(?:=(.+))?$/.exec(findRemoval(flag.name)?.instead ?? '') ?? []
+  const [, name, fixedValue] = /^--([a-z\d-]+)(?:=(.+))?$/.exec(findRemoval(flag.name)?.instead ?? '') ?? []
   if (name === undefined) return undefined
-  if (fixed === undefined) return { name, value: flag.value }
+  if (fixedValue === undefined) return { name, value: flag.value }
   const value = canonicalValue(flag)
-  if (name === GATES) return { name, value: `${gateName(fixed)}=${value}` }
-  return value === 'false' ? undefined : { name, value: fixed }
+  if (name === GATES) return { name, value: `${gateName(fixedValue)}=${value}` }
+  return value === 'false' ? undefined : { name, value: fixedValue }
 }
 
 export const gateName = (gate: string): string => gate.split('=')[0]?.trim() ?? ''

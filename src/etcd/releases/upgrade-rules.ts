@@ -193,8 +193,8 @@ export const BAD_RELEASES: readonly BadReleases[] = [
  * upgrade. Undefined if the upgrade has no such rule, or the release can read those entries.
  */
 export const oldLogObstacle = ({ oldLog }: Hop, release: string): OldLog | undefined => {
-  const [version, reads] = [release, oldLog?.readSince ?? ''].map(parseVersion)
-  return version !== undefined && reads !== undefined && compareVersions(version, reads) >= 0
+  const [version, firstReader] = [release, oldLog?.readSince ?? ''].map(parseVersion)
+  return version !== undefined && firstReader !== undefined && compareVersions(version, firstReader) >= 0
     ? undefined
     : oldLog
 }

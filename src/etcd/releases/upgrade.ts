@@ -92,11 +92,11 @@ const checkDowngrade = (
       `downgrade to ${BEST_PATCH[hop.from] ?? hop.from} first${allowDowngrade ? '' : ', with allow-downgrade set to true'}`,
     )
   }
-  const ready = members.every(
+  const isDataReady = members.every(
     ({ storageVersion = '', downgradeTo = '' }) =>
       minorOf(storageVersion) === target && minorOf(downgradeTo) === target,
   )
-  if (ready) {
+  if (isDataReady) {
     const notes = [`a downgrade to ${target} is enabled, and the data is ready for it`]
     return { ok: true, minor: false, notes }
   }
@@ -136,9 +136,12 @@ export const pathBetween = (from: string, to: string): readonly string[] => {
   for (let at = from; minorOf(at) !== minorOf(to); at = path.at(-1) ?? to) {
     const hop = HOPS.find((candidate) => candidate.from === minorOf(at))
     if (hop === undefined || isNewerRelease(at, to)) return []
-    const stop = BEST_PATCH[hop.from] ?? hop.recommendedFrom
-    if (isNewerRelease(hop.minimumFrom, at) || (isNewerRelease(hop.recommendedFrom, at) && isPinned(stop)))
-      path.push(stop)
+    const bestPatch = BEST_PATCH[hop.from] ?? hop.recommendedFrom
+    if (
+      isNewerRelease(hop.minimumFrom, at) ||
+      (isNewerRelease(hop.recommendedFrom, at) && isPinned(bestPatch))
+    )
+      path.push(bestPatch)
     if (hop.to !== minorOf(to)) path.push(BEST_PATCH[hop.to] ?? hop.minimumTo)
     else path.push(isNewerRelease(hop.minimumTo, to) ? (BEST_PATCH[hop.to] ?? hop.minimumTo) : to)
   }
@@ -233,15 +236,15 @@ const memberNames = (facts: readonly { readonly member: string }[]): string =>
  */
 export const checkUpgrade = (request: UpgradeRequest): UpgradeCheck => {
   const { to, flags } = request
-  const known = request.from.filter(({ version }) => parseVersion(version) !== undefined)
-  const [oldest] = [...known].sort((a, b) => compareReleases(a.version, b.version))
+  const members = request.from.filter(({ version }) => parseVersion(version) !== undefined)
+  const [oldest] = [...members].sort((a, b) => compareReleases(a.version, b.version))
   if (oldest === undefined) {
     return refuseUpgrade('no member reports its version', 'bring up a member that does, then run again')
   }
   const [clause] = unknownFlags(to, flags)
   if (clause !== undefined)
     return { ...refuseUpgrade(`etcd ${to} ${clause}`, 'correct that flag in etcd-args'), setsFlags: [] }
-  const downgrading = known.find(
+  const downgrading = members.find(
     ({ downgradeTo = '' }) => downgradeTo !== '' && minorOf(downgradeTo) !== minorOf(to),
   )
   if (downgrading?.downgradeTo !== undefined) {
@@ -250,62 +253,64 @@ export const checkUpgrade = (request: UpgradeRequest): UpgradeCheck => {
       `run ${shell`etcdctl downgrade cancel`} or set version to a release of ${minorOf(downgrading.downgradeTo)}`,
     )
   }
-  const changing = known.filter(({ version }) => version !== to)
+  const changing = members.filter(({ version }) => version !== to)
   if (changing.length === 0) return { ok: true, minor: false, notes: [] }
-  const bad = BAD_RELEASES.find(
+  const badRange = BAD_RELEASES.find(
     ({ first, last }) => compareReleases(first, to) <= 0 && compareReleases(to, last) <= 0,
   )
-  if (bad?.refused === true) {
-    return refuseWithPath(`etcd ${to} ${bad.why}`, pathBetween(oldest.version, BEST_PATCH[minorOf(to)] ?? to))
+  if (badRange?.refused === true) {
+    return refuseWithPath(
+      `etcd ${to} ${badRange.why}`,
+      pathBetween(oldest.version, BEST_PATCH[minorOf(to)] ?? to),
+    )
   }
   const check =
     minorOf(oldest.version) === minorOf(to)
-      ? checkPatchChange(known, to)
+      ? checkPatchChange(members, to)
       : compareReleases(oldest.version, to) > 0
-        ? checkDowngrade(request, known)
-        : checkMinorUpgrade(request, known, oldest.version)
-  if (!check.ok || bad === undefined) return check
-  return { ...check, notes: [...check.notes, `etcd ${to} ${bad.why}`] }
+        ? checkDowngrade(request, members)
+        : checkMinorUpgrade(request, members, oldest.version)
+  if (!check.ok || badRange === undefined) return check
+  return { ...check, notes: [...check.notes, `etcd ${to} ${badRange.why}`] }
 }
 
 /**
- * Allows a change of release within a minor, or back to a minor that some members never left. The notes list
- * the members that are downgraded. A member that has the older minor and does not answer is no evidence that
- * the cluster is still at that minor: it may have got that release too early, which the storage version of
- * the other members shows.
+ * Allows a change of patch, or the rollback of an unfinished minor upgrade. The notes list the members that
+ * are downgraded. A rollback is refused if the data has the newer format and no member responds on the old
+ * minor: such a member may have been given the older release too early.
  */
-const checkPatchChange = (known: readonly MemberVersion[], to: string): UpgradeCheck => {
-  const ahead = known.filter(({ version }) => minorOf(version) !== minorOf(to))
-  const answersOnOldMinor = known.some(
-    (member) => !ahead.includes(member) && member.storageVersion !== undefined,
+const checkPatchChange = (members: readonly MemberVersion[], to: string): UpgradeCheck => {
+  const onNewerMinor = members.filter(({ version }) => minorOf(version) !== minorOf(to))
+  const answersOnOldMinor = members.some(
+    (member) => !onNewerMinor.includes(member) && member.storageVersion !== undefined,
   )
-  const unready = ahead.find(({ storageVersion = '' }) => compareMinors(storageVersion, to) > 0)
-  if (unready !== undefined && !answersOnOldMinor) {
-    const early = known.filter((member) => !ahead.includes(member))
+  const withNewerData = onNewerMinor.find(({ storageVersion = '' }) => compareMinors(storageVersion, to) > 0)
+  if (withNewerData !== undefined && !answersOnOldMinor) {
+    const onOldMinor = members.filter((member) => !onNewerMinor.includes(member))
     return {
       ...refuseUpgrade(
-        `${memberNames(early)} cannot start on ${minorOf(to)}, because the data has the format of ${minorOf(unready.version)}`,
-        `first deploy ${unready.version}, then downgrade with allow-downgrade set to true`,
+        `${memberNames(onOldMinor)} cannot start on ${minorOf(to)}, because the data has the format of ${minorOf(withNewerData.version)}`,
+        `first deploy ${withNewerData.version}, then downgrade with allow-downgrade set to true`,
       ),
-      advice: { set: { version: unready.version }, isFirst: true },
+      advice: { set: { version: withNewerData.version }, isFirst: true },
     }
   }
-  const changing = known.filter(({ keepsVersion }) => !keepsVersion)
-  const newer = changing.filter(
+  const changing = members.filter(({ keepsVersion }) => !keepsVersion)
+  const onNewerPatch = changing.filter(
     ({ version }) => minorOf(version) === minorOf(to) && compareReleases(version, to) > 0,
   )
   const notes = [
-    ...ahead
+    ...onNewerMinor
       .filter((member) => changing.includes(member))
       .map(
         ({ member, version }) =>
           `${member} is downgraded from ${version}, which etcd allows only while another member still runs ${minorOf(to)}`,
       ),
-    ...(newer.length === 0
+    ...(onNewerPatch.length === 0
       ? []
       : [
-          `${newer.map(({ member }) => member).join(', ')} ${newer.length === 1 ? 'is' : 'are'} downgraded from ${[
-            ...new Set(newer.map(({ version }) => version)),
+          `${onNewerPatch.map(({ member }) => member).join(', ')} ${onNewerPatch.length === 1 ? 'is' : 'are'} downgraded from ${[
+            ...new Set(onNewerPatch.map(({ version }) => version)),
           ].join(', ')} to ${to}: fixes made in between are lost`,
         ]),
   ]
@@ -318,7 +323,7 @@ const checkPatchChange = (known: readonly MemberVersion[], to: string): UpgradeC
  */
 const checkMinorUpgrade = (
   { to, facts = {} }: UpgradeRequest,
-  known: readonly MemberVersion[],
+  members: readonly MemberVersion[],
   oldest: string,
 ): UpgradeCheck => {
   const hop = HOPS.find(({ from }) => from === minorOf(oldest))
@@ -335,11 +340,11 @@ const checkMinorUpgrade = (
       path,
     )
   }
-  const old = known.filter(({ version }) => minorOf(version) === hop.from)
-  const below = old.filter(({ version }) => compareReleases(version, hop.minimumFrom) < 0)
-  if (below.length > 0) {
+  const old = members.filter(({ version }) => minorOf(version) === hop.from)
+  const tooOld = old.filter(({ version }) => compareReleases(version, hop.minimumFrom) < 0)
+  if (tooOld.length > 0) {
     return refuseWithPath(
-      `${below.map(({ member, version }) => `${member} runs ${version}`).join(', ')}, and ${hop.to} accepts members only from ` +
+      `${tooOld.map(({ member, version }) => `${member} runs ${version}`).join(', ')}, and ${hop.to} accepts members only from ` +
         `${hop.minimumFrom} on: ${hop.why}`,
       path,
     )
@@ -363,7 +368,7 @@ export const describePointOfNoReturn = (to: string, moment = `once the last memb
   return `${moment}, none can downgrade to ${from}${exception}`
 }
 
-/** `old` lists the members to upgrade. */
+/** `old` lists the members that still run the older minor. */
 const minorUpgradeNotes = (
   hop: Hop,
   to: string,

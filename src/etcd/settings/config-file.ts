@@ -95,10 +95,10 @@ export const isNestedTooDeeply = (text: string): boolean => {
 
 /**
  * Returns a YAML map as pairs of lower-case name and text, in etcd's order: keys written in upper case first.
- * Lists are joined by commas. A nested map (`group`) gives `group.name`. Deeper maps are skipped: they are
+ * Lists are joined by commas. A nested map gives `group.name`. Deeper maps are skipped: they are
  * not settings, and may be aliases of their parent.
  */
-const flattenSettings = (document: Document, map: YAMLMap, group = false): Entries =>
+const flattenSettings = (document: Document, map: YAMLMap, isNested = false): Entries =>
   map.items
     .map(
       ({ key, value }) => [scalarText(key), yaml().isAlias(value) ? value.resolve(document) : value] as const,
@@ -108,7 +108,7 @@ const flattenSettings = (document: Document, map: YAMLMap, group = false): Entri
       const name = key?.toLowerCase()
       if (name === undefined) return []
       if (yaml().isMap(value)) {
-        if (group) return []
+        if (isNested) return []
         return flattenSettings(document, value, true).map(
           ([inner, text]) => [`${name}.${inner}`, text] as const,
         )

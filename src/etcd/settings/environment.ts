@@ -186,14 +186,15 @@ const matchesNoProxy = (rule: string, { address, port }: Host): boolean => {
   const network = makeNetwork(start, Number(bits))
   if (network) {
     // The largest IPv6 networks contain all mapped IPv4 addresses, but Go does not match those.
-    const isSix = isIPv6(start) && Number(bits) < MAPPED_BITS
-    return containsAddress(network, address) && !(isSix && containsAddress(allOfIpv4(), address))
+    const coversMappedIpv4 = isIPv6(start) && Number(bits) < MAPPED_BITS
+    return containsAddress(network, address) && !(coversMappedIpv4 && containsAddress(allOfIpv4(), address))
   }
-  const [, bracketed, bare, wanted = ''] = HOST_AND_PORT.exec(text) ?? []
+  const [, bracketed, bare, rulePort = ''] = HOST_AND_PORT.exec(text) ?? []
   const host = bracketed ?? bare ?? text
-  if (host === '' || (wanted !== '' && wanted !== String(port))) return false
-  const one = makeNetwork(host)
-  if (one || isIP(address) !== 0) return one !== undefined && containsAddress(one, address)
+  if (host === '' || (rulePort !== '' && rulePort !== String(port))) return false
+  const ruleAddress = makeNetwork(host)
+  if (ruleAddress || isIP(address) !== 0)
+    return ruleAddress !== undefined && containsAddress(ruleAddress, address)
   const domain = host.replace(/^\*(?=\.)/, '')
   const name = address.toLowerCase()
   return domain.startsWith('.') ? name.endsWith(domain) : name === domain || name.endsWith(`.${domain}`)

@@ -73,14 +73,14 @@ export const servesClientsWithTls = (settings: readonly EtcdFlag[]): boolean =>
 export const isEveryAddress = (address: string): boolean => ['', '0.0.0.0', '::'].includes(address)
 
 /**
- * Checks whether an open socket may be the one that a listen URL asks for (`named`). A host name there may
+ * Checks whether an open socket may be the `configured` one of a listen URL. A host name there may
  * stand for any address.
  */
-const matchesListenAddress = (named: Socket, { address, port }: Socket): boolean => {
-  if (named.port !== port) return false
-  if (isEveryAddress(named.address)) return isEveryAddress(address)
-  if (named.address === 'localhost') return isLoopbackAddress(address)
-  return named.address === address || !isIpAddress(named.address)
+const matchesListenAddress = (configured: Socket, { address, port }: Socket): boolean => {
+  if (configured.port !== port) return false
+  if (isEveryAddress(configured.address)) return isEveryAddress(address)
+  if (configured.address === 'localhost') return isLoopbackAddress(address)
+  return configured.address === address || !isIpAddress(configured.address)
 }
 
 const describeSocket = ({ address, port }: Socket): string =>
@@ -91,14 +91,14 @@ const describeSocket = ({ address, port }: Socket): string =>
  * socket and each missing one. Reports the check as not made if the sockets or a port are unknown.
  */
 const checkSockets = (settings: readonly EtcdFlag[], sockets: ObservedEtcd['sockets']): SettingsCheck => {
-  const named = Object.entries(LISTENERS).flatMap(([flag, fallback]) =>
+  const configured = Object.entries(LISTENERS).flatMap(([flag, fallback]) =>
     socketsIn((lastFlag(settings, flag) ?? '') || fallback).map((socket) => ({ ...socket, flag })),
   )
   // The kernel chooses a port for 0.
-  if (sockets === undefined || named.some(({ port }) => !port))
+  if (sockets === undefined || configured.some(({ port }) => !port))
     return { mismatches: [], unchecked: ['at which addresses it listens'] }
-  const surplus = sockets.filter((socket) => !named.some((one) => matchesListenAddress(one, socket)))
-  const missing = named.filter((one) => !sockets.some((socket) => matchesListenAddress(one, socket)))
+  const surplus = sockets.filter((socket) => !configured.some((one) => matchesListenAddress(one, socket)))
+  const missing = configured.filter((one) => !sockets.some((socket) => matchesListenAddress(one, socket)))
   const mismatches: SettingsCheck['mismatches'] = [
     ...surplus.map((socket) => ({
       kind: 'port-still-open' as const,

@@ -77,20 +77,20 @@ const hasOnlyPublicSettings = (line: string): boolean => {
 
 /** Hides possible secrets in each line of a unit, including continued lines and comments. */
 export const redactUnitLines = (lines: readonly string[]): readonly string[] => {
-  // Tracks the setting that the next line continues. A comment may be a setting that was commented out.
-  const open = { setting: '', comment: '' }
+  // The key that the next line continues. Comments are tracked apart: they may be commented-out settings.
+  const openKeys = { setting: '', comment: '' }
   return lines.map((line) => {
     const blanks = line.length - line.trimStart().length
     const lead = line.slice(0, /^[#;]/.test(line.slice(blanks)) ? blanks + 1 : blanks)
     const text = line.slice(lead.length)
     const kind = lead.trim() === '' ? 'setting' : 'comment'
-    const before = open[kind]
-    const [, head = '', name = ''] = before === '' ? (/^(\s*([A-Za-z]+)\s*=\s*)/.exec(text) ?? []) : []
-    const key = before || name
-    open[kind] = /\\\r?$/.test(text) ? key : ''
+    const continuedKey = openKeys[kind]
+    const [, head = '', name = ''] = continuedKey === '' ? (/^(\s*([A-Za-z]+)\s*=\s*)/.exec(text) ?? []) : []
+    const key = continuedKey || name
+    openKeys[kind] = /\\\r?$/.test(text) ? key : ''
     const value = text.slice(head.length)
     if (key === '' || value === '') return line
-    return lead + head + (before === '' ? redactValue(key, value) : redactContinuation(key, value))
+    return lead + head + (continuedKey === '' ? redactValue(key, value) : redactContinuation(key, value))
   })
 }
 

@@ -81,13 +81,13 @@ export const resolveSettings = (sources: SettingSources): Settings => {
   const configSetting = given.findLast(({ name, value }) => name === 'config-file' && value !== '')
   if (configSetting === undefined) return buildSettings(sources, given, undefined)
   const { value: path = 'its config file' } = configSetting
-  const keys = sources
+  const configSettings = sources
     .readConfig?.(path)
     ?.map((key): Setting => ({ ...key, from: 'config file', source: path }))
-  return buildSettings(sources, keys ?? (sources.ignoresUnreadConfig ? given : []), {
+  return buildSettings(sources, configSettings ?? (sources.ignoresUnreadConfig ? given : []), {
     path: resolvePath(sources.folder, path),
     source: configSetting.from === 'variable' ? `${path} (${configSetting.source})` : path,
-    isRead: keys !== undefined,
+    isRead: configSettings !== undefined,
   })
 }
 
@@ -334,10 +334,10 @@ export const atCurrentAddress = (member: Member, host: ProcessFacts): Member =>
 export const atAddressIn = (settings: Settings | undefined, member: Member): Member => {
   if (settings === undefined) return member
   if (isAtAddressesOf(settings, member)) return member
-  const first = (...flags: readonly string[]): string | undefined =>
+  const firstUrl = (...flags: readonly string[]): string | undefined =>
     settings.urls(...flags).find((url) => !WILDCARD_ADDRESSES.includes(hostAndPort(url)?.host ?? '0.0.0.0'))
-  const clientUrl = first('advertise-client-urls', 'listen-client-urls') ?? member.clientUrl
-  const peerUrl = first('initial-advertise-peer-urls', 'listen-peer-urls') ?? member.peerUrl
+  const clientUrl = firstUrl('advertise-client-urls', 'listen-client-urls') ?? member.clientUrl
+  const peerUrl = firstUrl('initial-advertise-peer-urls', 'listen-peer-urls') ?? member.peerUrl
   return { ...member, address: hostAndPort(clientUrl)?.host ?? member.address, clientUrl, peerUrl }
 }
 

@@ -9,6 +9,7 @@ import type { TlsStep } from '../../cluster/target.js'
 import { isOnValue } from '../flags/catalogue.js'
 import { socketsIn, usesAutoTls } from './in-force.js'
 
+/** In order: add a TLS listener for clients, move the peers to TLS, then close plain HTTP for clients. */
 export const TLS_STEPS: readonly TlsStep[] = ['listen', 'peers', 'close']
 
 /** The TLS step that a member must reach, and the certificate flags that it lacks. */
@@ -124,12 +125,12 @@ export const tlsEdits = (settings: Flags, request: TlsRequest | undefined, keeps
     ])
     return { name, value: [...new Set(urls)].join(',') }
   }
-  const closes = step === 'close'
+  const closesPlain = step === 'close'
   const forClients = [
-    edit('listen-client-urls', (url) => !closes || (keepsLoopback && isOnLoopback(url))),
+    edit('listen-client-urls', (url) => !closesPlain || (keepsLoopback && isOnLoopback(url))),
     // Patroni and clients with auto-sync follow the advertised URLs, even if they have no certificate yet.
     // The flag is always set, because etcd does not start with listeners and no advertised URL.
-    edit('advertise-client-urls', () => !closes, closes),
+    edit('advertise-client-urls', () => !closesPlain, closesPlain),
   ]
   const forPeers = [edit('listen-peer-urls', () => false), edit('initial-advertise-peer-urls', () => false)]
   return [

@@ -144,20 +144,20 @@ export const knownMembers = (
 ): StoredMembers => {
   const bucket = readDatabase(lines)
   const rows = moves.reduce(withMove, [...(bucket('members')?.values() ?? [])].flatMap(parseMemberRow))
-  const state = bucket('meta')?.get('confState')
-  const configuration = state === undefined ? [] : parseConfState(state)
+  const confState = bucket('meta')?.get('confState')
+  const configuration = confState === undefined ? [] : parseConfState(confState)
   const members = configuration.flatMap((entry) => {
     const row = rows.find(({ id }) => id === entry.id)
     return row === undefined ? [] : [{ ...row, ...entry }]
   })
-  const isCurrent = members.some(({ id }) => id === ownId) && members.length === configuration.length
-  if (!isCurrent) return { rows, members: rows, perhaps: [] }
+  const isConfigValid = members.some(({ id }) => id === ownId) && members.length === configuration.length
+  if (!isConfigValid) return { rows, members: rows, perhaps: [] }
   const isKnown = (row: MemberListed): boolean =>
     members.some(({ id, peerUrls }) => id === row.id || peerUrls.some((url) => hasPeerUrl(row, url)))
   return { rows, members: nameStartedMembers(members, rows), perhaps: rows.filter((row) => !isKnown(row)) }
 }
 
-/** Returns the rows with one member's new peer URLs, unless another has one: etcd refuses such a move. */
+/** Applies a change of peer URLs, unless another member has one of them: etcd refuses such a change. */
 const withMove = (rows: readonly MemberListed[], { id, peerUrls }: MemberPeerUrls): readonly MemberListed[] =>
   rows.some((row) => row.id !== id && peerUrls.some((url) => hasPeerUrl(row, url)))
     ? rows

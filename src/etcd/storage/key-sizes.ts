@@ -64,8 +64,8 @@ const countRevision = ({ tree, table, rewritten, largest, counts }: Totals, fiel
   const hash = hashOfKey(key, length)
   // The golden ratio gives each revision of a key a different pseudo-random number.
   const { id: node } = tree.add(key, bytes, (hash / 2 ** 53 + revision * 0.618033988749895) % 1)
-  const known = table.add(hash, { revision, bytes, isDeletion: value < 0, lease, node })
-  if (known && known.revisions > 1) rewritten.offer(hash, key, known.revisions, known.allBytes)
+  const keyStats = table.add(hash, { revision, bytes, isDeletion: value < 0, lease, node })
+  if (keyStats && keyStats.revisions > 1) rewritten.offer(hash, key, keyStats.revisions, keyStats.allBytes)
   if (value > 0) largest.offer(hash, key, value, value)
   counts.revision = Math.max(counts.revision, revision)
   if (lease !== 0) counts.leasedRevisions++
@@ -85,12 +85,12 @@ const countLiveKeys = (nodes: readonly PrefixNode[], table: Totals['table']): vo
     sample.revisions += revisions
     sample.bytes += allBytes
   })
-  const scaled = (part: number, whole: number, all: number): number =>
+  const extrapolate = (part: number, whole: number, all: number): number =>
     table.oneIn() === 1 ? part : Math.min(all, Math.round(whole === 0 ? all : (all * part) / whole))
   for (const node of nodes) {
     const { keys, liveBytes, revisions, bytes } = samples[node.id]!
-    node.keys = scaled(keys, revisions, node.revisions)
-    node.liveBytes = scaled(liveBytes, bytes, node.bytes)
+    node.keys = extrapolate(keys, revisions, node.revisions)
+    node.liveBytes = extrapolate(liveBytes, bytes, node.bytes)
   }
 }
 

@@ -184,8 +184,8 @@ export const recordsInWalTail = (tail: Buffer): readonly WalRecord[] => {
     // This is preallocated space, or the middle of a record.
     if (size <= 0) continue
     const next = at + 8 + Math.ceil(size / 8) * 8
-    const reaches = chained.has(next) || next === last || (next < last && recordSizeAt(tail, next) === 0)
-    const record = reaches ? decodeRecord(tail.subarray(at + 8, at + 8 + size)) : undefined
+    const reachesEnd = chained.has(next) || next === last || (next < last && recordSizeAt(tail, next) === 0)
+    const record = reachesEnd ? decodeRecord(tail.subarray(at + 8, at + 8 + size)) : undefined
     if (record === undefined) continue
     chained.set(at, { next, ...record })
     first = at

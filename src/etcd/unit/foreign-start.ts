@@ -1,4 +1,7 @@
-/** Reads the settings of a member whose unit another tool wrote, with or without this action's drop-in. */
+/**
+ * Reads how systemd starts an adopted member, whose unit another tool wrote. etcd-deploy may have added a
+ * drop-in to that unit.
+ */
 import { flagsInConfig, isBooleanFlag } from '../settings/config-keys.js'
 import type { Variable } from '../settings/environment.js'
 import {
@@ -170,37 +173,37 @@ const firstNonFlagIndex = ({ args }: StartLine): number => {
  * come from the command line of the running process, which may run with or without our drop-in.
  */
 export const execStartFlags = (start: ForeignStart, line: StartLine): readonly Setting[] => {
-  const running = parseFlags(start.argv ?? [])
-  const inEffect = parseStartLine(start.units)
+  const processFlags = parseFlags(start.argv ?? [])
+  const currentLine = parseStartLine(start.units)
   /**
    * Splits the running process's values of a flag. `expanded` came from a word such as `$DAEMON_ARGS`.
    * `unwritten` is the value of a flag that is in the unit, but has a variable or specifier in its value.
    */
   const valuesOf = (flag: string) => {
     const isThisFlag = ({ name }: Argument): boolean => name === flag
-    const words = inEffect.args.filter(isThisFlag)
-    const values = [...(running.get(`--${flag}`) ?? [])]
-    const at = inEffect.args.slice(0, firstNonFlagIndex(inEffect)).filter(isThisFlag).length
-    const expanded = values.splice(at, Math.max(values.length - words.length, 0))
+    const unitArgs = currentLine.args.filter(isThisFlag)
+    const values = [...(processFlags.get(`--${flag}`) ?? [])]
+    const expansionStart = currentLine.args.slice(0, firstNonFlagIndex(currentLine)).filter(isThisFlag).length
+    const expanded = values.splice(expansionStart, Math.max(values.length - unitArgs.length, 0))
     return {
       expanded,
-      unwritten: values[words.findLastIndex(({ value }) => value === undefined)] ?? values[0],
+      unwritten: values[unitArgs.findLastIndex(({ value }) => value === undefined)] ?? values[0],
     }
   }
   const mayHaveExpansions = line.program === '' || line.args.some(({ name }) => name === '')
   const source = line.path
-  const expanded = [...running.keys()]
+  const expanded = [...processFlags.keys()]
     .filter((flag) => mayHaveExpansions && !isPositional(flag))
     .map((flag) => flag.slice(2))
     .flatMap((name) =>
       valuesOf(name).expanded.map((value): Setting => ({ name, value, source, from: 'expansion' })),
     )
-  const written = (args: readonly Argument[]) =>
+  const toSettings = (args: readonly Argument[]) =>
     args
       .filter(({ name }) => name !== '')
       .map(({ name, value = valuesOf(name).unwritten }): Setting => ({ name, value, source, from: 'flag' }))
   const at = firstNonFlagIndex(line)
-  return [...written(line.args.slice(0, at)), ...expanded, ...written(line.args.slice(at))]
+  return [...toSettings(line.args.slice(0, at)), ...expanded, ...toSettings(line.args.slice(at))]
 }
 
 /** The settings of a start by another tool's unit. The source of a flag is the file that has it. */

@@ -84,8 +84,8 @@ export const startSettings = memoizeByObject((start: EtcdStart): Settings | unde
   const variables = [...values].map(([name, value]) => ({ name, value, source: name }))
   if (config !== undefined) {
     // The host has found the file, even if the command line shows it only through an unknown variable.
-    const named = [argv[0] ?? '', `--config-file=${config.path}`]
-    return resolveSettings({ argv: named, folder, readConfig: () => settingsInConfig(config) })
+    const configArgv = [argv[0] ?? '', `--config-file=${config.path}`]
+    return resolveSettings({ argv: configArgv, folder, readConfig: () => settingsInConfig(config) })
   }
   // If no config file could be read, flags and variables are at least a hint.
   return resolveSettings({ argv, variables, folder, ignoresUnreadConfig: true })

@@ -131,8 +131,8 @@ export const quoteBinaryPath = (path: string): string => quoteWord(path)
  * doubled, so that systemd expands no specifier.
  */
 export const quoteWord = (text: string): string => {
-  const specified = quotePath(text)
-  return PLAIN.test(specified) ? specified : `"${[...specified].map(escapeCharacter).join('')}"`
+  const escaped = quotePath(text)
+  return PLAIN.test(escaped) ? escaped : `"${[...escaped].map(escapeCharacter).join('')}"`
 }
 
 /** Escapes specifiers for a setting whose whole value is a path, such as WorkingDirectory=. */

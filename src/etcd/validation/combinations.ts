@@ -27,7 +27,7 @@ const conflictIf = (
 const isFlagOn = ({ get }: StartContext, name: string): boolean | undefined =>
   parseGoBoolean(get(name, 'false') ?? '')
 
-const fiveHeartbeats: Combination = ({ get, names }) => {
+const needsFiveHeartbeats: Combination = ({ get, names }) => {
   const heartbeat = parseGoInteger(get('heartbeat-interval', '100') ?? '')
   const election = parseGoInteger(get('election-timeout', '1000') ?? '')
   if (heartbeat === undefined || election === undefined || 5n * heartbeat <= election) return []
@@ -107,17 +107,17 @@ const PERSIST = `${CHECKPOINT}-persist`
 const persistNeedsCheckpoint: Combination = (context) => {
   const { get, names } = context
   const gates = new Map(gateEntries(get(GATES) ?? ''))
-  const stateOf = (gate: string, flag: string): boolean | undefined => {
+  const isEnabled = (gate: string, flag: string): boolean | undefined => {
     if (names.includes(flag)) return isFlagOn(context, flag)
     const isKnown = get(flag) !== undefined && get(GATES) !== undefined
     return gates.get(gate) ?? (isKnown ? gates.get('AllAlpha') === true : undefined)
   }
-  const isGate = !names.includes(PERSIST)
+  const isSetByGate = !names.includes(PERSIST)
   return conflictIf(
-    stateOf('LeaseCheckpointPersist', PERSIST) && stateOf('LeaseCheckpoint', CHECKPOINT) === false,
-    isGate ? [GATES, CHECKPOINT] : [PERSIST, CHECKPOINT, GATES],
+    isEnabled('LeaseCheckpointPersist', PERSIST) && isEnabled('LeaseCheckpoint', CHECKPOINT) === false,
+    isSetByGate ? [GATES, CHECKPOINT] : [PERSIST, CHECKPOINT, GATES],
     'persists lease checkpoints, which are disabled',
-    `also set ${isGate ? 'LeaseCheckpoint' : `--${CHECKPOINT}`}=true`,
+    `also set ${isSetByGate ? 'LeaseCheckpoint' : `--${CHECKPOINT}`}=true`,
   )
 }
 
@@ -247,7 +247,7 @@ const logRotation: Combination = (context) => {
 }
 
 export const COMBINATIONS: readonly Combination[] = [
-  fiveHeartbeats,
+  needsFiveHeartbeats,
   onlyTls13,
   http2CipherSuite,
   onePeerFilter,

@@ -41,9 +41,9 @@ const INTEGER_UNITS: readonly (readonly [flags: RegExp, unit: string, convert: (
 const checkInteger = ({ name, value }: EtcdFlag): Objection | undefined => {
   const [min, max] = RANGES.get(name.replace(/^experimental-/, '')) ?? UNSIGNED
   const isInRange = (number: number | bigint): boolean => number >= min && number <= max
-  const inRange = `use a number from ${min} to ${max}`
+  const rangeAdvice = `use a number from ${min} to ${max}`
   const parsed = parseGoInteger(value)
-  if (parsed !== undefined && !isInRange(parsed)) return { problem: 'is out of range', next: inRange }
+  if (parsed !== undefined && !isInRange(parsed)) return { problem: 'is out of range', next: rangeAdvice }
   // strconv.ParseUint accepts no sign.
   if (parsed !== undefined)
     return min >= 0n && /^[+-]/.test(value)
@@ -56,7 +56,7 @@ const checkInteger = ({ name, value }: EtcdFlag): Objection | undefined => {
     ? 'starts with 0, so etcd reads it as an invalid octal number'
     : `is not a whole number${unit === undefined ? '' : ` of ${unit}`}`
   if (!Number.isSafeInteger(intended)) return { problem, next: 'use only digits' }
-  return { problem, next: isInRange(intended) ? `use ${intended}` : inRange }
+  return { problem, next: isInRange(intended) ? `use ${intended}` : rangeAdvice }
 }
 
 export const durationAdvice = (value: string): string => {

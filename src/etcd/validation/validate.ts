@@ -59,18 +59,20 @@ const findRejected = (
       return given.has(name) || !isComplete ? given.get(name) : fallback
     },
   })
-  const all = contextWithout([])
+  const fullContext = contextWithout([])
   const invalid = [...given].flatMap(([name, value]): readonly FlagConflict[] => {
-    const objection = value === undefined ? undefined : checkFlagValue({ name, value }, all)
+    const objection = value === undefined ? undefined : checkFlagValue({ name, value }, fullContext)
     return objection ? [{ ...objection, flags: [name] }] : []
   })
-  const valid = contextWithout(invalid.map(({ flags }) => flags[0]))
-  return [...invalid, ...COMBINATIONS.flatMap((rule) => rule(valid))].map(({ flags, problem, next }) => ({
-    flags,
-    problem: visibleLine(problem),
-    next: visibleLine(next),
-    shown: showFlag(flags[0], given.get(flags[0])),
-  }))
+  const validContext = contextWithout(invalid.map(({ flags }) => flags[0]))
+  return [...invalid, ...COMBINATIONS.flatMap((rule) => rule(validContext))].map(
+    ({ flags, problem, next }) => ({
+      flags,
+      problem: visibleLine(problem),
+      next: visibleLine(next),
+      shown: showFlag(flags[0], given.get(flags[0])),
+    }),
+  )
 }
 
 /**

@@ -26,16 +26,16 @@ export const ONE_CLUSTER = clusterRule({
     // The member list also has the ID.
     return (input.state.clusterId === '' && gapIfNoneAnswers(input)) || knownSignal(input.state.clusterId)
   },
-  evaluate: (actual, input) => {
-    const expected = input.expected.clusterId
-    const split = clusterIdConflicts(input)
+  evaluate: (actualId, input) => {
+    const expectedId = input.expected.clusterId
+    const conflicts = clusterIdConflicts(input)
     const ids = input.answers?.endpoints.map((endpoint) => responderIds(endpoint)?.clusterId) ?? []
-    const isWrong = expected !== '' && actual !== expected && !ids.includes(expected)
-    const wrongCluster = actual
-      ? `this is cluster ${actual}, expected cluster ${expected}`
-      : `no endpoint reports the expected cluster ${expected}`
+    const isWrong = expectedId !== '' && actualId !== expectedId && !ids.includes(expectedId)
+    const wrongCluster = actualId
+      ? `this is cluster ${actualId}, expected cluster ${expectedId}`
+      : `no endpoint reports the expected cluster ${expectedId}`
     const strays = strayMembers(ids, input)
-    const errors = clusterErrors('cluster', [...split, ...(isWrong ? [wrongCluster] : [])], {
+    const errors = clusterErrors('cluster', [...conflicts, ...(isWrong ? [wrongCluster] : [])], {
       next: 'list the members of one cluster, and check expect-cluster-id',
     }).map((error) => (strays.length === 0 ? error : { ...error, ...strayMemberAdvice(strays, input) }))
     return [...errors, ...splitWithEqualIds(input)]
@@ -54,7 +54,7 @@ const splitWithEqualIds = ({ answers }: RuleInput): readonly HealthFinding[] => 
     describeDisagreement(
       endpoints,
       'are separate clusters with the same IDs, as they list one member differently',
-      ownListEntry,
+      selfListing,
     ),
   )
   return clusterErrors('cluster', causes, {
@@ -63,7 +63,7 @@ const splitWithEqualIds = ({ answers }: RuleInput): readonly HealthFinding[] => 
   }).map((error) => ({ ...error, explains: { kinds: ['members', 'peer-link'], members: [] } }))
 }
 
-const ownListEntry = (endpoint: EndpointAnswers): string | undefined => {
+const selfListing = (endpoint: EndpointAnswers): string | undefined => {
   const listed = endpoint.ownList?.ok ? endpoint.ownList.value.members : []
   const entry = listed.find(({ id }) => id === responderIds(endpoint)?.memberId)
   return entry && `${entry.name} at ${entry.clientUrls.join(', ')}`
@@ -118,12 +118,12 @@ export const ONE_LEADER = clusterRule({
       )
     const isUnlisted =
       state.leader !== '' && answers.members.ok && !state.members.some(({ id }) => id === state.leader)
-    const unlisted = isUnlisted ? [`the leader ${state.leader} is not in the member list`] : []
+    const unlistedCauses = isUnlisted ? [`the leader ${state.leader} is not in the member list`] : []
     return [
       ...leaderless,
       ...clusterErrors(
         'leader',
-        [...disagreeOn('do not agree on a leader', 'leader'), ...unlisted],
+        [...disagreeOn('do not agree on a leader', 'leader'), ...unlistedCauses],
         slownessAdvice(),
       ),
       ...clusterErrors('term', disagreeOn('disagree on the raft term', 'raftTerm'), slownessAdvice()),

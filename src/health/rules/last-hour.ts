@@ -1,4 +1,7 @@
-/** Reports outages that ended within the last hour. Other rules report those that are still going on. */
+/**
+ * Reports outages that ended within the last hour. A downtime is a period in which one member did not serve,
+ * and an outage is one without a quorum or leader. Other rules report those that are still going on.
+ */
 import { lastFlag } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
 import { count } from '../../text.js'
@@ -21,7 +24,7 @@ import {
 /** An election with one split vote takes less than this. */
 const ELECTION_MS = 3000
 
-/** How long a member may be down without a finding, if the cluster keeps its quorum. */
+/** How long a member may be down without a finding, if the cluster keeps its quorum. -1: always reported. */
 const TOLERATED_MS: Readonly<Record<Downtime['reason'], number>> = {
   'no-leader': 10_000,
   stop: MINUTE_MS,
@@ -55,7 +58,7 @@ const isStop = ({ reason }: Downtime): boolean => reason !== 'no-leader'
 const memberDowntimes = ({ journal, health }: CheckedMember): readonly Downtime[] =>
   journal?.ok ? findDowntimes(journal.value).filter((downtime) => hasEnded(downtime) || health.down) : []
 
-/** Each stop is extended by `ELECTION_MS`, because an election may follow the member's restart. */
+/** Checks whether only etcd-deploy had members stopped during `span`, or up to one election before it. */
 const isCausedByDeploy = (span: Span, downtimes: readonly Downtime[]): boolean => {
   const stops = downtimes.filter(
     (stop) => isStop(stop) && overlaps({ ...stop, to: stop.to + ELECTION_MS }, span),
@@ -65,24 +68,26 @@ const isCausedByDeploy = (span: Span, downtimes: readonly Downtime[]): boolean =
 
 /** Returns the periods without a quorum or leader, except ordinary elections and etcd-deploy's restarts. */
 const clusterOutages = (members: readonly (readonly Downtime[])[]) => {
-  const stopped = timesWithoutQuorum(members.map((downtimes) => downtimes.filter(isStop)))
-  const certain = timesWithoutQuorum(members)
-    .filter((span) => span.to - span.from >= ELECTION_MS || stopped.some((one) => overlaps(one, span)))
+  const stopOutages = timesWithoutQuorum(members.map((downtimes) => downtimes.filter(isStop)))
+  const certainOutages = timesWithoutQuorum(members)
+    .filter((span) => span.to - span.from >= ELECTION_MS || stopOutages.some((one) => overlaps(one, span)))
     .filter((span) => hasEnded(span) && !isCausedByDeploy(span, members.flat()))
-  const possible = members.map((downtimes) =>
+  // The start of a power loss is not known exactly, so each outage also gets its earliest possible start.
+  const widestDowntimes = members.map((downtimes) =>
     downtimes.map(({ from, to, earliest }) => ({ from: earliest ?? from, to })),
   )
-  return timesWithoutQuorum(possible).flatMap((span) => {
-    const first = certain.find((one) => overlaps(one, span))
+  return timesWithoutQuorum(widestDowntimes).flatMap((span) => {
+    const first = certainOutages.find((one) => overlaps(one, span))
     return first && hasEnded(span) ? { from: first.from, to: span.to, earliest: span.from } : []
   })
 }
 
+/** Selects a member's stops during an outage, its long downtimes and its repeated clean stops. */
 const reportedDowntimes = (downtimes: readonly Downtime[], outages: readonly Span[]): readonly Downtime[] => {
-  const external = downtimes.filter((downtime) => hasEnded(downtime) && !downtime.isByDeploy)
+  const notByDeploy = downtimes.filter((downtime) => hasEnded(downtime) && !downtime.isByDeploy)
   // The rule `restarts` counts crashes.
-  const cleanStops = external.filter(({ reason }) => reason === 'stop' || reason === 'reboot')
-  return external.filter((downtime) =>
+  const cleanStops = notByDeploy.filter(({ reason }) => reason === 'stop' || reason === 'reboot')
+  return notByDeploy.filter((downtime) =>
     outages.some((outage) => overlaps(outage, downtime))
       ? isStop(downtime)
       : downtime.to - downtime.from > TOLERATED_MS[downtime.reason] ||

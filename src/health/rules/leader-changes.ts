@@ -49,7 +49,7 @@ const METRICS_RULE = metricsRule({
     ),
 })
 
-/** A long uptime hides a burst in the average of the metrics, so the journals take precedence. */
+/** Prefers the journals to the metrics, whose average over a long uptime hides a burst of elections. */
 export const STABLE_LEADER: HealthRule = {
   ...METRICS_RULE,
   check: (input) => {

@@ -31,15 +31,15 @@ export const NO_MAINTENANCE = clusterRule({
   title: 'No other run is working on the cluster',
   subject: 'other runs',
   signal: ({ otherRun }) => otherRun && knownSignal(otherRun),
-  evaluate: (holder) => [
+  evaluate: (lockHolder) => [
     {
       kind: 'maintenance',
       severity: 'warning',
       members: [],
       cause: 'another run of etcd-deploy has locked the cluster for maintenance',
-      evidence: describeLockHolder(holder),
+      evidence: describeLockHolder(lockHolder),
       next: 'let that run finish without changing anything by hand, and then check again',
-      ...(!NON_DISRUPTIVE_OPERATIONS.includes(holder.operation ?? '') && { explains: DISRUPTION }),
+      ...(!NON_DISRUPTIVE_OPERATIONS.includes(lockHolder.operation ?? '') && { explains: DISRUPTION }),
     },
   ],
 })

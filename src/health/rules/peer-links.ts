@@ -19,13 +19,13 @@ const disconnectedMembers = (
   links: readonly PeerReport[],
   { state, members }: RuleInput,
 ): readonly MemberListed[] => {
-  const connected = links.flatMap(({ peers }) => (peers ? [peers] : []))
+  const peerLists = links.flatMap(({ peers }) => (peers ? [peers] : []))
   const isChecked = ({ name, memberId }: PeerReport): boolean =>
     members.some((one) => one.name === name || one.health.memberId === memberId)
-  const ids = links.filter((link) => !isChecked(link)).map(({ memberId }) => memberId)
-  return connected.length === 0
+  const uncheckedIds = links.filter((link) => !isChecked(link)).map(({ memberId }) => memberId)
+  return peerLists.length === 0
     ? []
-    : state.members.filter(({ id }) => ids.includes(id) && !connected.flat().includes(id))
+    : state.members.filter(({ id }) => uncheckedIds.includes(id) && !peerLists.flat().includes(id))
 }
 
 /** If two members are connected only through a third, the cluster loses its quorum when the third fails. */
@@ -53,15 +53,17 @@ export const PEER_LINKS = clusterRule({
   },
   gaps: (links, { members }) => {
     if (links.length === 1) return []
-    const unlisted = links.map(({ name }) => name).filter((name) => !members.some((one) => one.name === name))
+    const uncheckedNames = links
+      .map(({ name }) => name)
+      .filter((name) => !members.some((one) => one.name === name))
     return [
       ...memberGaps(
         LINKS,
         members,
         members.map(({ metrics }) => metrics),
       ),
-      ...(unlisted.length > 0
-        ? [ruleGap(LINKS, expectedGap(`endpoints has no URL of ${unlisted.join(', ')}`))]
+      ...(uncheckedNames.length > 0
+        ? [ruleGap(LINKS, expectedGap(`endpoints has no URL of ${uncheckedNames.join(', ')}`))]
         : []),
     ]
   },

@@ -61,9 +61,9 @@ const isStuckStarting = ({ activeState }: ServiceSignals, { members }: RuleInput
   activeState === 'activating' && members.some(({ health }) => health.healthy)
 
 /**
- * Chooses the wording for a member that is already reported. A manual start resets the restart counter, so
- * any recorded restart means a crash. `hasCrashed` is stricter and requires two restarts, so that it reports
- * no member during a cold start of the cluster, in which all members wait for a quorum.
+ * Like `hasCrashed`, but one automatic restart is enough, because a manual start resets that counter. Use it
+ * only to word a finding: `hasCrashed` requires two restarts so that it reports no member during a cold start
+ * of the cluster, in which all members wait for a quorum.
  */
 const isDownAfterCrash = (service: ServiceSignals): boolean =>
   hasCrashed(service) || (service.activeState === 'activating' && service.restarts > 0)
@@ -217,8 +217,8 @@ const fileObstacles = (member: string, missing: readonly string[]): readonly Boo
         ],
       ]
 
-const ownerObstacles = (member: string, foreign: BootSignals['unwritable']): readonly BootObstacle[] =>
-  foreign.map(({ path, uid }) => [
+const ownerObstacles = (member: string, paths: BootSignals['unwritable']): readonly BootObstacle[] =>
+  paths.map(({ path, uid }) => [
     `another user owns ${path}, so etcd cannot write there and may crash at any time`,
     `run ${shell`chown -R ${uid} ${path}`} on ${member}`,
   ])

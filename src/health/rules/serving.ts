@@ -39,7 +39,7 @@ export const SERVING = clusterRule({
       return clusterErrors('endpoints', ['there is no endpoint to check'], { next: 'set hosts or endpoints' })
     return members.flatMap(({ name, health }, index) =>
       (answers
-        ? answerProblems(answers.endpoints[index]!, state.alarms ?? [], areAllRejected(answers))
+        ? answerProblems(answers.endpoints[index]!, state.alarms ?? [], doAllFailTls(answers))
         : selfCheckProblems(health, ports![index]!, ports!)
       ).map((problem) => withAdvice(problem, [name], input)),
     )
@@ -107,12 +107,12 @@ const selfCheckProblems = (
   all: readonly MetricsAnswers[],
 ): readonly HealthProblem[] => {
   if (!health.down) return []
-  const state = isPortInaccessible(health.error) ? 'cannot be checked' : 'is unhealthy'
+  const predicate = isPortInaccessible(health.error) ? 'cannot be checked' : 'is unhealthy'
   const mayBeUp = [NO_SESSION, NO_FORWARDING].includes(health.error) && !areInaccessibleDown(all)
   return [
     {
       kind: mayBeUp ? 'status' : 'down',
-      ...endpointCause(health, `${state}: ${health.error}`),
+      ...endpointCause(health, `${predicate}: ${health.error}`),
       ...(health.error === NO_SESSION && { symptom: 'host-unreachable' }),
       ...(health.error === NO_FORWARDING && { symptom: 'no-forwarding' }),
       ...(report.ok && !report.value.hasLeader && { symptom: 'no-leader' }),
@@ -124,9 +124,9 @@ const uncheckedAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly Unc
   const withoutCheck = ports
     .filter(({ report, check }) => report.ok && check === undefined)
     .map(({ name }) => name)
-  const quorum = `a read through ${withoutCheck.join(', ')}: before etcd 3.4.29 the metrics port only shows that there is a leader`
+  const quorumText = `a read through ${withoutCheck.join(', ')}: before etcd 3.4.29 the metrics port only shows that there is a leader`
   return [
-    ...(withoutCheck.length > 0 ? [{ kind: 'quorum', text: quorum }] : []),
+    ...(withoutCheck.length > 0 ? [{ kind: 'quorum', text: quorumText }] : []),
     { kind: 'client-port', text: 'whether clients can connect: the client port and its TLS' },
     { kind: 'writes', text: 'whether a write succeeds: the metrics port only serves a read' },
   ]
@@ -143,20 +143,22 @@ const answerProblems = (
 ): readonly HealthProblem[] => {
   const { health } = answers
   const status = answers.identity ?? answers.status
-  const ownError = healthError(health, [])
+  const endpointError = healthError(health, [])
   if (isLoginSlow(answers))
-    return [{ kind: 'down', ...endpointCause(answers, `${SLOW_LOGIN}: ${ownError}`), symptom: 'slow-login' }]
-  if (ownError === NO_ALARM_LIST)
+    return [
+      { kind: 'down', ...endpointCause(answers, `${SLOW_LOGIN}: ${endpointError}`), symptom: 'slow-login' },
+    ]
+  if (endpointError === NO_ALARM_LIST)
     return [
       {
         kind: 'latency',
-        ...endpointCause(answers, `serves reads, but a write through it timed out: ${ownError}`),
+        ...endpointCause(answers, `serves reads, but a write through it timed out: ${endpointError}`),
       },
     ]
-  if (ownError !== '') {
+  if (endpointError !== '') {
     const cause = health.ok && health.value.cause !== '' ? ` (${health.value.cause})` : ''
-    const message = `${ownError}${cause}`
-    return alarms.length > 0 && ownError.startsWith(ALARM_PREFIX)
+    const message = `${endpointError}${cause}`
+    return alarms.length > 0 && endpointError.startsWith(ALARM_PREFIX)
       ? []
       : [
           {
@@ -203,7 +205,7 @@ const TLS_ERROR = /(?:tls|x509): /
 const CONNECTION_RESET = 'connection reset by peer'
 
 /** Checks for a TLS error at every endpoint, as a client certificate for the wrong cluster would cause. */
-const areAllRejected = ({ endpoints }: ClusterAnswers): boolean =>
+const doAllFailTls = ({ endpoints }: ClusterAnswers): boolean =>
   endpoints.every(
     ({ health }) =>
       problemKindOfError(

@@ -19,7 +19,7 @@ const SYNC_TYPES = ['logSyncs', 'databaseCommits'] as const
 type SyncType = keyof typeof SYNC_LABELS
 type Span = keyof typeof SPAN_TEXT
 
-/** Busy hosts often exceed etcd's recommended p99, so only syncs that threaten raft's timeouts count. */
+/** Reports only syncs that threaten raft's timeouts, as busy hosts often exceed etcd's recommended p99. */
 export const FAST_DISKS: HealthRule = memberRule({
   kind: 'slow-disk',
   title: 'Every disk keeps up',
@@ -37,6 +37,7 @@ export const FAST_DISKS: HealthRule = memberRule({
       : metrics
   },
   evaluate: (members, input) =>
+    // One error for the members that their disk has taken down, and one warning for the others.
     [true, false].flatMap((isOutage) =>
       combinedFinding(
         members.filter(
@@ -63,7 +64,7 @@ export const slowDiskEvidence = (member: MeasuredMember, input: RuleInput): stri
   return slowSyncsNow(signal) ?? (input.reportsPast ? slowSyncsSinceStart(signal, true) : undefined)
 }
 
-/** The counters since the start are evidence only while the window has slow syncs too. */
+/** Describes the slow syncs between the two readings (the window), or returns undefined if there are none. */
 export const slowSyncsNow = (signal: MetricsSignal): string | undefined => {
   if (signal.stalls.window > 0) return describeStalls(signal, 'window')
   const type = SYNC_TYPES.find(
@@ -101,8 +102,8 @@ const hasOtherCause = ({ name, signal }: MeasuredMember, { links = [] }: RuleInp
   slowRoundTrips(signal).length > 0 ||
   deadLinks(links).some((link) => link.from === name || link.to.includes(name))
 
-/** Without `reportsPast`, slow syncs have to be frequent. */
-export const slowSyncsSinceStart = (signal: MetricsSignal, reportsPast: boolean): string | undefined => {
+/** Describes the slow syncs since etcd started. Unless `includeRare` is set, they have to be frequent. */
+export const slowSyncsSinceStart = (signal: MetricsSignal, includeRare: boolean): string | undefined => {
   const { speed, stalls } = signal
   const { sinceStart } = speed.logSyncs
   if (stalls.sinceStart >= sinceStart.samples / 100 && isFrequent(stalls.sinceStart, signal, 15 * MINUTE_MS))
@@ -111,7 +112,7 @@ export const slowSyncsSinceStart = (signal: MetricsSignal, reportsPast: boolean)
     isFrequent(
       countHarmfulSyncs(speed[candidate].sinceStart, candidate),
       signal,
-      reportsPast ? Infinity : MINUTE_MS,
+      includeRare ? Infinity : MINUTE_MS,
     ),
   )
   return type && describeSyncs(signal, type, 'sinceStart')

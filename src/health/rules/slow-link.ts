@@ -28,15 +28,15 @@ export const FAST_LINKS: HealthRule = memberRule({
     )
     if (links.length === 0) return []
     const { signal } = links[0]!
-    const ends = [...new Set(links.flatMap(({ from, to }) => [from, to]))]
-    const common = ends.filter((name) => links.every(({ from, to }) => from === name || to === name))
+    const linkEnds = [...new Set(links.flatMap(({ from, to }) => [from, to]))]
+    const inAllLinks = linkEnds.filter((name) => links.every(({ from, to }) => from === name || to === name))
     // etcd wants a heartbeat of about one round trip, and accepts an election timeout of 50 s at most.
     const heartbeatMs = Math.min(5000, 100 * Math.ceil(Math.max(...links.map(({ ms }) => ms)) / 100))
     return [
       {
         severity: 'warning',
-        members: common.length === 1 ? common : ends,
-        cause: `the network ${common.length === 1 ? `to ${common[0]}` : `between ${ends.join(', ')}`} is too slow for this cluster's timeouts`,
+        members: inAllLinks.length === 1 ? inAllLinks : linkEnds,
+        cause: `the network ${inAllLinks.length === 1 ? `to ${inAllLinks[0]}` : `between ${linkEnds.join(', ')}`} is too slow for this cluster's timeouts`,
         evidence: `a round trip takes ${links.map(({ from, to, ms }) => `${shortMs(ms)} from ${from} to ${to}`).join(', ')}; an election timeout of ${signal.electionMs} ms allows ${shortMs(roundTripLimitMs(signal))}`,
         next: `look for other traffic on that link; if it is the distance, deploy with the lines --heartbeat-interval=${heartbeatMs} and --election-timeout=${10 * heartbeatMs} in etcd-args`,
       },

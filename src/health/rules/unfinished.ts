@@ -22,8 +22,8 @@ export const CLUSTER_VERSION = clusterRule({
     )
   },
   evaluate: ({ downgradeTo, heldAt, endpoints }) => {
-    const ahead = endpoints.filter(({ version }) => version !== '' && minorOf(version) !== heldAt)
-    const versionLag = `the cluster version is still ${heldAt}, but a newer release runs on ${ahead.map(({ name, endpoint }) => name || endpoint).join(', ')}`
+    const newerMembers = endpoints.filter(({ version }) => version !== '' && minorOf(version) !== heldAt)
+    const versionLag = `the cluster version is still ${heldAt}, but a newer release runs on ${newerMembers.map(({ name, endpoint }) => name || endpoint).join(', ')}`
     const finding = { kind: 'cluster-version', severity: 'warning', members: [] } as const
     if (downgradeTo !== undefined) {
       const cause = `a downgrade to etcd ${downgradeTo} is enabled, and the cluster accepts no new members until it is finished${heldAt === undefined ? '' : `; ${versionLag}`}`

@@ -14,8 +14,8 @@ import { emptyInventory, type Inventory, INVENTORY_LIMITS } from './model.js'
 import { type EtcdHost, resolveEtcdHosts } from './resolve.js'
 import { EXPORT_ADVICE, parseYamlInventory } from './yaml.js'
 
-/** The errors of a list quote its items, so even a broken inventory must be recognized. */
-const SIGNS: readonly RegExp[] = [
+/** Signs of an inventory, even a broken one. Parsed as a list, its lines and passwords would be quoted. */
+const INVENTORY_SIGNS: readonly RegExp[] = [
   /^\[ ?[\p{L}_][\p{L}\d_-]*(?:[:：]\w+)? ?(?:\]|$)/u,
   /^etcd(?::\w+)?\]$/,
   /^["']?(?:all|children|vars|plugin)["']? *:(?:\s|$)/,
@@ -33,7 +33,7 @@ const hasInventorySign = (text: string): boolean => {
   let first = ''
   for (const [line] of text.matchAll(/[^\r\n]+/g)) {
     const content = withoutComment(line)
-    if (SIGNS.some((sign) => sign.test(content))) return true
+    if (INVENTORY_SIGNS.some((sign) => sign.test(content))) return true
     // On the first line, `hosts:` or `etcd:` can be the title of a pasted list.
     if (first !== '' && /^["']?hosts["']? *:/.test(content)) return true
     if (/^["']?etcd["']? ?:$/.test(first) && /^[^\s:]+ *:(?:\s|$)/.test(content)) return true

@@ -118,8 +118,8 @@ export const inventoryMemberLine = (
     return value
   }
 
-  const ownName = SETTINGS.sshHost.normalize(host.name)
-  const sshHost = read(SETTINGS.sshHost) ?? ownName ?? ''
+  const nameAsAddress = SETTINGS.sshHost.normalize(host.name)
+  const sshHost = read(SETTINGS.sshHost) ?? nameAsAddress ?? ''
   if (sshHost === '' && errors.length === 0) {
     const problem = describeComputedValue(host.name) ?? 'not an IP address or a DNS name'
     const rule = `has a host whose name is ${problem}; correct it, or set ansible_host`
@@ -128,7 +128,7 @@ export const inventoryMemberLine = (
   const isIpv6 = read(SETTINGS.hasIpv4) === 'false'
   // kubeasz advertises the inventory name, which is an IP address, even if SSH connects elsewhere.
   const advertised = isIpv6 ? SETTINGS.address6 : SETTINGS.address
-  const address = read(advertised) ?? (ownName && isIP(ownName) ? ownName : sshHost)
+  const address = read(advertised) ?? (nameAsAddress && isIP(nameAsAddress) ? nameAsAddress : sshHost)
   const listen = read(isIpv6 ? SETTINGS.listen6 : SETTINGS.listen) ?? address
   const [name, user, port] = [read(SETTINGS.name), read(SETTINGS.user), read(SETTINGS.port)]
   // kubespray's second cluster has the same hosts (roles/etcd/templates/etcd-events.env.j2).
@@ -168,10 +168,10 @@ const addressWarnings = (
       },
     ]
   // Up to 2.27, etcd_address comes between access_ip and ip (kubespray's role kubespray-defaults).
-  const listenOnly = findHostVariable(host, ['etcd_address'])
-  if (!listenOnly || source?.name.includes('access') || [address, EVERY_ADDRESS].includes(listen)) return []
+  const etcdAddress = findHostVariable(host, ['etcd_address'])
+  if (!etcdAddress || source?.name.includes('access') || [address, EVERY_ADDRESS].includes(listen)) return []
   const rule =
     'sets etcd_address, which is only the listen address here, although kubespray 2.27 and earlier also advertise it; ' +
     'set etcd_access_address to the address to advertise'
-  return [{ line: listenOnly.line, rule }]
+  return [{ line: etcdAddress.line, rule }]
 }

@@ -45,12 +45,12 @@ export const resolveEtcdHosts = (inventory: Inventory): readonly EtcdHost[] => {
   return [...hosts].map((host) => {
     const direct = groups.filter((group) => group.hosts.has(host) && group.name !== 'ungrouped')
     const inherited = reachableGroups(direct, 'parents')
-    const own = ranked.filter((group) => inherited.has(group))
-    const scopes = [...own.map(({ variables }) => variables), ...host.entries]
+    const hostGroups = ranked.filter((group) => inherited.has(group))
+    const scopes = [...hostGroups.map(({ variables }) => variables), ...host.entries]
     return {
       name: host.name,
       line: host.line,
-      groups: own,
+      groups: hostGroups,
       variable: (name) => scopes.findLast((scope) => scope.has(name))?.get(name),
     }
   })
@@ -68,12 +68,12 @@ const reachableGroups = (start: readonly Group[], direction: 'children' | 'paren
 
 /** Returns each group's longest distance from `all`. Groups in or below a cycle are missing. */
 const groupDepths = (groups: readonly Group[], all: Group): ReadonlyMap<Group, number> => {
-  const waiting = new Map(groups.map((group) => [group, group.parents.size]))
+  const parentsLeft = new Map(groups.map((group) => [group, group.parents.size]))
   const depths = new Map<Group, number>(all.parents.size === 0 ? [[all, 0]] : [])
   for (const [group, depth] of depths)
     for (const child of group.children) {
-      waiting.set(child, waiting.get(child)! - 1)
-      if (waiting.get(child) === 0) depths.set(child, depth + 1)
+      parentsLeft.set(child, parentsLeft.get(child)! - 1)
+      if (parentsLeft.get(child) === 0) depths.set(child, depth + 1)
     }
   return depths
 }

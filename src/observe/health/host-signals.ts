@@ -42,6 +42,7 @@ export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promi
   )
   const settings = runningSettings({ ...facts, config: discovery?.config })
   const signals = parseHostSignals(stdout, {
+    // An etcd that no unit runs has `pid:…` in place of a service name.
     serviceName: layout.serviceName.startsWith('pid:') ? undefined : layout.serviceName,
     isInContainer: Boolean(discovery?.process?.container),
     hasUnknownPaths:

@@ -74,7 +74,7 @@ export const timePipelined = (
     if (connection.destroyed) return closed()
     const timer = setTimeout(() => reject(new Error(`no answer within ${timeoutMs / 1000} s`)), timeoutMs)
     const arrivals: Arrival[] = []
-    let [missing, rest, isSameTick] = [requests.length, '', false]
+    let [responsesLeft, rest, isSameTick] = [requests.length, '', false]
     const outgoing = requests.map(formatRequest).join('')
     const began = performance.now()
     const receive = (piece: Buffer): void => {
@@ -88,7 +88,7 @@ export const timePipelined = (
         arrivals.push({ atMs, responses: responses + 1 })
         if (!isSameTick) setImmediate(() => (isSameTick = false))
         isSameTick = true
-        if (--missing === 0) return resolve(toTimings(arrivals))
+        if (--responsesLeft === 0) return resolve(toTimings(arrivals))
         timer.refresh()
       }
     }

@@ -1,4 +1,7 @@
-/** Queries the endpoints for a health check, and waits for the cluster to become healthy. */
+/**
+ * Queries the endpoints for a health check, and waits for the cluster to become healthy. Here, a runner is a
+ * function that runs etcdctl on one machine.
+ */
 
 import { parseAlarms } from '../../cluster/status/alarms.js'
 import {
@@ -83,18 +86,18 @@ export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<Clus
       ...(runner !== ownRunner && { askedBy: runner }),
     }
   }
-  const checked = Promise.all(checks)
-  const listed = checked.then((all) =>
+  const pendingChecks = Promise.all(checks)
+  const pendingMembers = pendingChecks.then((all) =>
     queryIfReached(
       all.find(({ health }) => isHealthy(health)) ?? all.find(({ health }) => isReached(health)) ?? all[0]!,
       MEMBERS,
     ),
   )
-  const [members, ...rows] = await Promise.all([listed, ...endpoints.map(collectAnswers)])
-  const inStatuses = alarmsFromStatuses(rows)
-  const statusDenied = (await checked).find((_, index) => rows[index]!.identity?.ok)
-  const alarms = inStatuses.ok || !statusDenied ? inStatuses : await queryIfReached(statusDenied, ALARMS)
-  return { endpoints: await withOwnLists(rows, await checked), members, alarms }
+  const [members, ...rows] = await Promise.all([pendingMembers, ...endpoints.map(collectAnswers)])
+  const statusAlarms = alarmsFromStatuses(rows)
+  const deniedCheck = (await pendingChecks).find((_, index) => rows[index]!.identity?.ok)
+  const alarms = statusAlarms.ok || !deniedCheck ? statusAlarms : await queryIfReached(deniedCheck, ALARMS)
+  return { endpoints: await withOwnLists(rows, await pendingChecks), members, alarms }
 }
 
 /** The result if no host can run etcdctl. An adopted member's TLS files are known only while etcd runs. */
@@ -164,22 +167,22 @@ const checkEndpoint = async (
     const route = routeVia({ ...probe, commandTimeoutMs }, target, runner)
     return { health: await withCause(await queryEndpoint(route, HEALTH), route), route, runner }
   }
-  const own = target.ownRunner === undefined ? undefined : await checkFrom(target.ownRunner)
-  if (own && isReached(own.health)) return own
+  const ownCheck = target.ownRunner === undefined ? undefined : await checkFrom(target.ownRunner)
+  if (ownCheck && isReached(ownCheck.health)) return ownCheck
   const others = [...probe.runners.keys()].filter((runner) => runner !== target.ownRunner)
-  let failed = own
+  let firstFailure = ownCheck
   for (const offset of others.keys()) {
     const runner = others[(attempt + offset) % others.length]!
-    const other = await checkFrom(runner, own?.health.ok ? SECOND_HOST_MS : undefined)
-    failed ??= other
+    const other = await checkFrom(runner, ownCheck?.health.ok ? SECOND_HOST_MS : undefined)
+    firstFailure ??= other
     if (!other.health.ok) continue
     // An endpoint without a name is queried from the CI runner.
     if (other.health.value.healthy || target.name === '') return other
-    const ownHealth = own?.health
+    const ownHealth = ownCheck?.health
     if (ownHealth?.ok) break
     return { ...other, health: withFirewallHint(other.health.value, target, ownHealth?.reason) }
   }
-  return failed!
+  return firstFailure!
 }
 
 /** Some builds of etcdctl 3.4 do not log why they could not connect, which hides a TLS error. */
@@ -211,8 +214,11 @@ const withFirewallHint = (
   { isHostUp }: ProbedEndpoint,
   ownReason: string | undefined,
 ): Answer<HealthEntry> => {
-  const own = `its own host could not query it${ownReason === undefined ? '' : `: ${ownReason}`}`
-  const withHint = (hint = '') => ({ ...entry, cause: [entry.cause, own, hint].filter(Boolean).join('; ') })
+  const ownCause = `its own host could not query it${ownReason === undefined ? '' : `: ${ownReason}`}`
+  const withHint = (hint = '') => ({
+    ...entry,
+    cause: [entry.cause, ownCause, hint].filter(Boolean).join('; '),
+  })
   // A host without etcdctl has probably lost etcd too.
   if (ownReason?.includes('No such file or directory')) return { ok: true, value: withHint() }
   if (isHostUp) return { ok: true, value: withHint(FIREWALL_HINT) }
@@ -243,8 +249,8 @@ export const comparableMembers = ({ endpoints, members }: ClusterAnswers): reado
     if (!status.ok || !isHealthy(health)) return []
     // Endpoints with one member ID would get one name.
     const listed = members.ok && !ownList ? members.value.members : []
-    const known = name || listed.find(({ id }) => id === status.value.memberId)?.name
-    return [{ name: known || endpoint, status: status.value }]
+    const memberName = name || listed.find(({ id }) => id === status.value.memberId)?.name
+    return [{ name: memberName || endpoint, status: status.value }]
   })
 
 /** Returns the status and hash queries for comparing the members' data, on the routes that gave `answers`. */
@@ -308,11 +314,11 @@ export const waitHealthy = async ({
   isHopeless,
   signal,
 }: WaitHealthyOptions): Promise<HealthVerdict> => {
-  let reported = ''
+  let lastText = ''
   const report = ({ problems }: HealthVerdict): void => {
     const text = problemTexts(problems).join('; ')
-    if (text !== reported) onWaiting(text)
-    reported = text
+    if (text !== lastText) onWaiting(text)
+    lastText = text
   }
   const end = performance.now() + timeoutMs
   for (let checks = 1; ; checks++) {

@@ -111,17 +111,17 @@ export const watchReadLatency = async (
 export const withStalls = (measured: ReadLatency | undefined, durations: readonly number[]): ReadLatency => {
   const sorted = [...durations].sort((a, b) => b - a)
   let leftMs = sorted.reduce((sum, ms) => sum + ms + WATCH_PAUSE_MS, 0) / 4
-  const slowMs = sorted.find((ms) => (leftMs -= ms + WATCH_PAUSE_MS) <= 0)!
+  const p75Ms = sorted.find((ms) => (leftMs -= ms + WATCH_PAUSE_MS) <= 0)!
   const [slowestMs, fastestMs] = [sorted[0]!, sorted.at(-1)!]
   if (!measured)
-    return { latencyMs: rounded(slowMs), latencyMethod: 'request', slowestReadMs: rounded(slowestMs) }
+    return { latencyMs: rounded(p75Ms), latencyMethod: 'request', slowestReadMs: rounded(slowestMs) }
   // The fastest read shows how long the path from the runner is at most.
   const pathMs = Math.max(0, fastestMs - measured.latencyMs)
-  const stalled = (ms: number, otherwise: number): number =>
+  const withStall = (ms: number, otherwise: number): number =>
     ms - fastestMs < MIN_STALL_MS ? otherwise : Math.max(otherwise, rounded(ms - pathMs))
   return {
     ...measured,
-    latencyMs: stalled(slowMs, measured.latencyMs),
-    slowestReadMs: stalled(slowestMs, measured.slowestReadMs ?? measured.latencyMs),
+    latencyMs: withStall(p75Ms, measured.latencyMs),
+    slowestReadMs: withStall(slowestMs, measured.slowestReadMs ?? measured.latencyMs),
   }
 }

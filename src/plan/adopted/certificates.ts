@@ -1,7 +1,7 @@
 /**
- * Plans the certificate renewals of an adopted member. Certificates are renewed in place with the same
- * contents, if they are due and the run can sign them, or if an input requests a change. CA files never
- * change.
+ * Plans the certificate renewals of an adopted member (one that another tool installed). A certificate is
+ * renewed in place if it is due and the run can sign it, or if an input requests a change. CA files never
+ * change. A "pair" is a key and its certificate.
  */
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { FileAtPath } from '../../cluster/facts/files.js'
@@ -14,7 +14,7 @@ import { differencesFromRequest, reviewValidity } from '../../pki/review.js'
 import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
 import { reviewReissuedCas } from '../certificates/outdated-ca.js'
 import { type HostFinding, when } from '../findings.js'
-import { orOwnLayout } from '../state/adopted.js'
+import { orMigrateAdvice } from '../state/adopted.js'
 
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
 interface FoundKeyPair {
@@ -79,10 +79,10 @@ const sharesKeyWithOthers = ({ leaf }: FoundKeyPair, others: readonly HostObserv
 const requestedChanges = (desired: Desired, pair: FoundKeyPair, others: readonly HostObserved[]) => {
   const request = renewalRequestFor(desired, pair)
   const key = isGiven(desired, 'certificate-key') ? pair.leaf.key : request.key
-  const wantsOwn = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'per-member'
+  const wantsUniqueKey = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'per-member'
   return [
     ...differencesFromRequest({ ...pair.leaf, key }, request),
-    ...when(wantsOwn && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
+    ...when(wantsUniqueKey && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
   ]
 }
 
@@ -171,7 +171,7 @@ const keyWarnings = (
   return [
     ...when(
       /[4-7]$/.test(mode),
-      `${path} has mode 0${mode}, which lets every user read it; change that${orOwnLayout(host)}`,
+      `${path} has mode 0${mode}, which lets every user read it; change that${orMigrateAdvice(host)}`,
     ),
     ...when(
       isSharedAfter && !wantsShared,
@@ -201,14 +201,14 @@ const decidePairRenewal = (
     reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, requested.length > 0)
   const renews = reasons.length > 0 && obstacle === undefined
   const warnings = keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others))
-  const kept = { pairs: [], renew: [], findings: [], warnings }
+  const noRenewal = { pairs: [], renew: [], findings: [], warnings }
   if (renews)
-    return { ...kept, pairs: [{ ...pair, request: renewalRequestFor(desired, pair) }], renew: reasons }
-  if (obstacle === undefined) return kept
+    return { ...noRenewal, pairs: [{ ...pair, request: renewalRequestFor(desired, pair) }], renew: reasons }
+  if (obstacle === undefined) return noRenewal
   const problem = `${reasons.join('; ')}, and is not renewed, because ${obstacle.why}`
   return requested.length === 0 || obstacle.needsOtherRun
-    ? { ...kept, warnings: [`${problem}; ${obstacle.next}`, ...warnings] }
-    : { ...kept, findings: [{ kind: 'adopted-pair-not-renewable', problem, next: obstacle.next }] }
+    ? { ...noRenewal, warnings: [`${problem}; ${obstacle.next}`, ...warnings] }
+    : { ...noRenewal, findings: [{ kind: 'adopted-pair-not-renewable', problem, next: obstacle.next }] }
 }
 
 /**
@@ -222,19 +222,19 @@ export const adoptedRenewal = (
   now: Date,
 ): AdoptedRenewal => {
   const others = hosts.filter(({ member, hasMemberData }) => member !== host.member && hasMemberData)
-  const decided = keyPairsOf(host).map((pair) => decidePairRenewal(desired, pair, { host, others, now }))
-  const pairs = decided.flatMap((one) => one.pairs)
-  const findings = new Map(decided.flatMap((one) => one.findings).map((one) => [one.problem, one]))
+  const decisions = keyPairsOf(host).map((pair) => decidePairRenewal(desired, pair, { host, others, now }))
+  const pairs = decisions.flatMap((one) => one.pairs)
+  const findings = new Map(decisions.flatMap((one) => one.findings).map((one) => [one.problem, one]))
   const renewed = pairs.map(({ certificate }) => certificate.path)
   const reissued = reviewReissuedCas(desired, host, renewed, now)
   return {
     pairs,
-    renew: [...new Set(decided.flatMap((one) => one.renew))],
+    renew: [...new Set(decisions.flatMap((one) => one.renew))],
     findings: [...unrelatedCaFindings(desired, host), ...reissued.findings, ...findings.values()],
     notes: when(
       pairs.length > 0 && host.foreignEtcd.length > 0,
       'another etcd on its host that reads the same files gets the new certificate too, without a restart',
     ),
-    warnings: [...new Set(decided.flatMap((one) => one.warnings)), ...reissued.warnings],
+    warnings: [...new Set(decisions.flatMap((one) => one.warnings)), ...reissued.warnings],
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Compares an adopted member with the inputs. Only inputs that are set are compared, and a single systemd
- * drop-in applies both the release and the settings.
+ * Compares an adopted member (one that another tool installed) with the inputs. Only inputs that are set are
+ * compared, and a single systemd drop-in applies both the release and the settings.
  */
 import { type EtcdFlag, isGiven } from '../../cluster/desired.js'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
@@ -22,7 +22,7 @@ import { type HostFinding, when } from '../findings.js'
 import type { FileChange } from '../plan.js'
 import type { Restarted } from '../stage.js'
 import { tlsRequestFor } from '../state/added-tls.js'
-import { type AdoptedMember, orOwnLayout, startConfigOf } from '../state/adopted.js'
+import { type AdoptedMember, orMigrateAdvice, startConfigOf } from '../state/adopted.js'
 import { type MovedMember, movedReason } from '../state/moved-members.js'
 import { servedVersion } from '../state/versions.js'
 import { adoptedRenewal } from './certificates.js'
@@ -36,15 +36,15 @@ import { layoutFindings, dropInRemarks, adoptedUnitWarnings } from './remarks.js
 const planDropIns = (desired: TargetState, member: Member, host: AdoptedMember, runningVersion: string) => {
   const { layout, release, etcd } = desired
   const start = startConfigOf(host)
-  const present = {
+  const common = {
     folder: parentOf(overridePaths(layout).dropIn),
     runs: runningVersion,
-    orElse: orOwnLayout(host),
+    orElse: orMigrateAdvice(host),
   }
   const metricsUrls = () =>
     memberFlags(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value
   const requested = planDropIn(start, {
-    ...present,
+    ...common,
     version: release.version,
     program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
     args: etcd.args,
@@ -53,7 +53,7 @@ const planDropIns = (desired: TargetState, member: Member, host: AdoptedMember, 
     metricsUrls: isGiven(desired, 'metrics-urls') ? metricsUrls() : undefined,
     localHttpListener: isGiven(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
   })
-  return { requested, baseline: planDropIn(start, { ...present, version: runningVersion }) }
+  return { requested, baseline: planDropIn(start, { ...common, version: runningVersion }) }
 }
 
 const dropInFingerprint = ({ changes, findings, program }: DropInPlan): string =>
@@ -161,9 +161,9 @@ export const adoptedChange = (
   const dropIn =
     keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested
   const parts = restartParts(desired, host, version, dropIn)
-  const relisted = moved.filter((one) => one.member.name === member.name).flatMap(movedReason)
-  if (relisted.length > 0) parts.set('address', relisted)
-  const pending = [...pendingEditFindings(host), ...forceFlagFindings(desired, host)]
+  const addressReasons = moved.filter((one) => one.member.name === member.name).flatMap(movedReason)
+  if (addressReasons.length > 0) parts.set('address', addressReasons)
+  const restartBlockers = [...pendingEditFindings(host), ...forceFlagFindings(desired, host)]
   const remarks = dropInRemarks(host, version, dropIn ? undefined : baseline)
   const renewal = adoptedRenewal(desired, host, hosts, now)
   const isActive = host.service.activeState === 'active'
@@ -194,13 +194,13 @@ export const adoptedChange = (
       ...layoutFindings(desired, host),
       ...renewal.findings,
       ...(dropIn?.findings ?? []),
-      ...(parts.size > 0 ? pending : []),
+      ...(parts.size > 0 ? restartBlockers : []),
     ],
     unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
     override: { flags: requested.flags, config: dropIn?.files?.config },
     rewritesUnit: parts.has('unit'),
     warnings: [
-      ...pending.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
+      ...restartBlockers.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
       ...remarks.warnings,
       ...renewal.warnings,
       ...when(

@@ -23,11 +23,13 @@ export const flagsForPeers = (
   if (!settings.urls('initial-advertise-peer-urls').every(isLocalUrl)) return undefined
   const listening = settings.urls('listen-peer-urls')
   // etcd listens only at IP addresses.
-  const own = isIpAddress(address) ? peerUrl : originOf(new URL(peerUrl), '0.0.0.0')
-  const isOpen = listening.some((url) => url === own || url.includes('//0.0.0.0:') || url.includes('//[::]:'))
+  const listenUrl = isIpAddress(address) ? peerUrl : originOf(new URL(peerUrl), '0.0.0.0')
+  const isOpen = listening.some(
+    (url) => url === listenUrl || url.includes('//0.0.0.0:') || url.includes('//[::]:'),
+  )
   return [
     { name: 'initial-advertise-peer-urls', value: peerUrl },
-    ...when(!isOpen, { name: 'listen-peer-urls', value: own }),
+    ...when(!isOpen, { name: 'listen-peer-urls', value: listenUrl }),
   ]
 }
 

@@ -17,7 +17,7 @@ export const withRecordedArgs = (plan: Plan, request: Desired, { hosts }: Observ
   const recorded = hosts
     .filter(isAdopted)
     .flatMap((host) => readDropIn(startConfigOf(host).units.find(isOurOverrideFile)?.text ?? '').args ?? [])
-  const complete = (advice: string, setsFlags: readonly string[] | undefined): string => {
+  const withOtherFlags = (advice: string, setsFlags: readonly string[] | undefined): string => {
     const others = recorded
       .filter(({ name }) => setsFlags?.includes(name) === false)
       .map(({ name, value }) => `--${name}=${redactValue(`--${name}`, value)}`)
@@ -30,11 +30,13 @@ export const withRecordedArgs = (plan: Plan, request: Desired, { hosts }: Observ
       ...plan,
       findings: plan.findings.map((finding) => ({
         ...finding,
-        next: complete(finding.next, finding.setsFlags),
+        next: withOtherFlags(finding.next, finding.setsFlags),
       })),
     }
   const inWarning = (warning: Message): Message =>
-    typeof warning === 'string' ? warning : { ...warning, text: complete(warning.text, warning.setsFlags) }
+    typeof warning === 'string'
+      ? warning
+      : { ...warning, text: withOtherFlags(warning.text, warning.setsFlags) }
   const inWarnings = <S extends StepPlan>(step: S): S =>
     step.warnings === undefined ? step : { ...step, warnings: step.warnings.map(inWarning) }
   return { ...inWarnings(plan), ...(plan.steps && { steps: plan.steps.map(inWarnings) }) }

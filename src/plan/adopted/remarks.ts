@@ -1,4 +1,7 @@
-/** Findings, warnings and notes on what an adopted member keeps from the other tool, and how to change it. */
+/**
+ * An adopted member was installed by another tool, and keeps that tool's unit and paths. This file reports
+ * the consequences. Some advise `layout: own`, which migrates the member to etcd-deploy's unit and paths.
+ */
 import { shell } from '../../advised-command.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -10,7 +13,7 @@ import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
 import { giveToRootAdvice } from '../checks/ownership-advice.js'
 import { type HostFinding, when } from '../findings.js'
-import { fitsOwnLayout, type AdoptedMember, orOwnLayout, startConfigOf } from '../state/adopted.js'
+import { canGetOurLayout, type AdoptedMember, orMigrateAdvice, startConfigOf } from '../state/adopted.js'
 import { hiddenEditAdvice } from './hidden-edits.js'
 
 /** Returns a key's last value in a member's unit and drop-ins, in any section; empty if there is none. */
@@ -21,7 +24,7 @@ const hasSandbox = (host: AdoptedMember): boolean =>
   ['strict', 'full'].includes(unitValue(host, 'ProtectSystem'))
 
 /**
- * Reports a member that runs as root, while another user controls its data directory, as KubeKey leaves it. A
+ * Reports a member that runs as root while another user controls its data directory, as with KubeKey. A
  * restore works there as the service's user, and root must not work where other users can swap files.
  */
 export const unsafeDataDirectoryFindings = ({
@@ -30,9 +33,9 @@ export const unsafeDataDirectoryFindings = ({
   exposed = [],
 }: HostObserved): readonly HostFinding[] => {
   if (adopted?.layout.serviceUser !== 'root') return []
-  const owned = when(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir)
-  const open = exposed.filter(({ of }) => of === 'data' || of === 'wal').map(({ path }) => path)
-  return [...new Set([...open, ...owned])].map((path) => ({
+  const ownedByOthers = when(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir)
+  const writableByOthers = exposed.filter(({ of }) => of === 'data' || of === 'wal').map(({ path }) => path)
+  return [...new Set([...writableByOthers, ...ownedByOthers])].map((path) => ({
     kind: 'unsafe-directory',
     problem: `runs etcd as root, but another user can write to ${path}, so a restore cannot safely work there`,
     next: `unless another program needs that permission, ${giveToRootAdvice(path)}`,
@@ -65,7 +68,7 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
     .map(([input, requested, found]) => ({
       kind: 'needs-own-layout',
       problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${requested || 'none'}`,
-      next: `leave ${input} out${orOwnLayout(host)}`,
+      next: `leave ${input} out${orMigrateAdvice(host)}`,
       // A new layout is a migration of its own, and refuses many changes that the same run may ask for.
       advice: { set: { [input]: '' } },
     }))
@@ -76,7 +79,7 @@ export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): read
   const theirBinDir = parentOf(host.adopted.program.path)
   const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {}
   const settings = foreignSettings(startConfigOf(host))
-  const [sandbox, guard, move] = fitsOwnLayout(host)
+  const [sandboxAdvice, emptyStartAdvice, moveAdvice] = canGetOurLayout(host)
     ? ['layout: own gives it one', 'layout: own prevents that', '; layout: own moves its files there']
     : [
         MANUAL_SANDBOX_ADVICE,
@@ -84,11 +87,11 @@ export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): read
         '',
       ]
   return [
-    ...when(!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; ${sandbox}`),
+    ...when(!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; ${sandboxAdvice}`),
     ...when(
       !unitRequiresWal(host.service.unit?.text ?? '', layout) &&
         settings.value('initial-cluster-state') !== 'existing',
-      `etcd would bootstrap an empty cluster if most members lost their disks; ${guard}`,
+      `etcd would bootstrap an empty cluster if most members lost their disks; ${emptyStartAdvice}`,
     ),
     ...unsafeDataDirectoryFindings(host).map(({ problem, next }) => `${problem}; ${next}`),
     ...when(
@@ -97,7 +100,7 @@ export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): read
     ),
     ...when(
       binDir !== theirBinDir || caDir !== layout.caDir,
-      `bin-dir and ca-dir are only used to query it${move}`,
+      `bin-dir and ca-dir are only used to query it${moveAdvice}`,
     ),
   ]
 }
@@ -112,36 +115,36 @@ const TOOL_SIGNATURES: readonly (readonly [tool: string, trace: RegExp])[] = [
   ['Salt', /^#.*\bsalt\b/im],
 ]
 
-const ownerNote = (host: AdoptedMember): string => {
+const managingToolNote = (host: AdoptedMember): string => {
   const { units, config } = host.adopted
   const path = units[0]?.path ?? ''
   const text = [...units.map(({ unitText }) => unitText), config?.lines ?? ''].join('\n')
-  const other = /^(?:\/usr)?\/lib\//.test(path) ? 'a package' : 'another tool'
-  const tool = TOOL_SIGNATURES.find(([, trace]) => trace.test(text))?.[0] ?? other
-  const changes =
+  const fallback = /^(?:\/usr)?\/lib\//.test(path) ? 'a package' : 'another tool'
+  const tool = TOOL_SIGNATURES.find(([, trace]) => trace.test(text))?.[0] ?? fallback
+  const howToChange =
     parseStartLine(startConfigOf(host).units).program === ''
       ? 'it starts etcd through a script, so no drop-in can apply version or etcd-args'
       : 'version and etcd-args go into a drop-in, which outlasts a rewrite of that unit'
-  return `${path} appears to be managed by ${tool}, and is left unchanged; ${changes}`
+  return `${path} appears to be managed by ${tool}, and is left unchanged; ${howToChange}`
 }
 
 /**
- * Returns notes and warnings for an adopted member: which tool wrote its unit, which binary and later edits
- * our drop-in hides, and the findings and unmet inputs of `baseline`. `baseline` is the drop-in planned
- * without inputs, and is undefined if this run replaces the drop-in.
+ * Returns notes and warnings on an adopted member's unit. They name the tool that manages it, and report if
+ * our drop-in overrides that tool's binary or later edits. `baseline` is the drop-in planned without inputs,
+ * so its changes are settings that are not in effect. It is undefined if this run replaces the drop-in.
  */
 export const dropInRemarks = (host: AdoptedMember, version: string, baseline: DropInPlan | undefined) => {
   const { program, layout } = host.adopted
   const { dropIn } = overridePaths(layout)
-  const isHidden = layout.adopted?.program !== program.path && program.version !== ''
-  const isNewer = isHidden && version !== '' && isDowngrade([program.version], version)
-  const hidden = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`
+  const isUnused = layout.adopted?.program !== program.path && program.version !== ''
+  const isNewer = isUnused && version !== '' && isDowngrade([program.version], version)
+  const unusedNote = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`
   const { changes = [], findings = [], unmet = [] } = baseline ?? {}
   const inputs = unmet.join(' and ')
   return {
-    notes: [ownerNote(host), ...when(isHidden && !isNewer, hidden)],
+    notes: [managingToolNote(host), ...when(isUnused && !isNewer, unusedNote)],
     warnings: [
-      ...when(isNewer, `${hidden}; set version to ${program.version} to follow it`),
+      ...when(isNewer, `${unusedNote}; set version to ${program.version} to follow it`),
       ...findings.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
       ...when(
         changes.length > 0 && findings.length === 0,

@@ -17,7 +17,7 @@ import { count } from '../../text.js'
 import { refusalOfDivergence, blockedIfAny, blocked } from '../blocked.js'
 import { listMismatches } from '../locate/choose-cluster.js'
 import { aboutInput, aboutMembers, type Finding, type Plan, OWN_LAYOUT_FIRST } from '../plan.js'
-import { allFitOwnLayout } from '../state/adopted.js'
+import { allCanGetOurLayout } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
 
 const STILL_WORKS = 'health, backup and defrag still work'
@@ -130,7 +130,7 @@ export const refusalOfIncompleteAdopted = (desired: Desired, observed: Observed)
       kind: 'adopted-without-unit' as const,
       about,
       problem,
-      ...(!allFitOwnLayout(observed.hosts)
+      ...(!allCanGetOurLayout(observed.hosts)
         ? { next: 'correct its address in hosts, or restore its unit' }
         : {
             next: 'correct its address in hosts, or restore its unit; to change an address, first deploy with the old one and layout set to own',

@@ -46,12 +46,12 @@ export const newMemberFindings = (
     ...conflictingEtcdFindings(desired, member, host),
     ...sharedDirectoryFindings(desired, host, 'ours'),
     ...(expectsFiles ? [] : contentFindings(desired, host)),
-    ...checkHost({ desired, observed, host, tasks: bootstrapWork(desired, host) }),
+    ...checkHost({ desired, observed, host, tasks: bootstrapTasks(desired, host) }),
     ...(desired.layout.adopted ? [] : environmentFindings(desired, member, host)),
   ])
 }
 
-const bootstrapWork = (desired: Desired, host: HostObserved): ReadonlySet<HostTask> =>
+const bootstrapTasks = (desired: Desired, host: HostObserved): ReadonlySet<HostTask> =>
   new Set<HostTask>(['bootstrap', ...when(releaseDifferences(desired, host).length > 0, 'install')])
 
 const conflictingEtcdFindings = (
@@ -179,7 +179,7 @@ export const planBootstrap = (
       desired,
       observed,
       firstStarts: hosts,
-      skipsVerdict: false,
+      skipsVerify: false,
     }),
     summary: `${verb} ${describeCluster(desired)}`,
     units: hosts.map(({ member, host }) => ({

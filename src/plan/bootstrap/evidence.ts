@@ -23,13 +23,13 @@ import { presentMemberOn } from '../state/present-members.js'
 import { keptDirectories } from '../unset-inputs/kept-inputs.js'
 
 /**
- * The traces of etcd on one host.
+ * The traces of etcd on one host. The marker is a file in which a bootstrap records its inputs.
  * - `bare`: none, or only our disabled unit of a member that has left the cluster or never joined it.
  * - `marked`: the marker of this bootstrap, and no data.
  * - `started`: that marker and data.
  * - `other-bootstrap`: data, and the marker of a bootstrap with other inputs.
  * - `member`: data without a marker.
- * - `lost`: no data, but a unit that requires a log, so there once was one.
+ * - `lost`: no data, but a unit that requires a WAL, so the member once had data.
  * - `unlinked`: our member runs, but its data was deleted.
  * - `foreign`: no data in our directory, but some other etcd.
  */
@@ -123,14 +123,16 @@ export const classifyHost = (desired: Desired, observed: Observed, member: Membe
   }
   // Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
   const { cluster } = observed
-  const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !findListedMember(cluster, member.peerUrl)
-  const lostLog = hasLeft ? undefined : describeLostLog(desired, member, host)
+  const wasRemoved =
+    hasRetiredUnit(host) && cluster !== undefined && !findListedMember(cluster, member.peerUrl)
+  const lostLog = wasRemoved ? undefined : describeLostLog(desired, member, host)
   if (lostLog !== undefined) return evidence('lost', lostLog)
-  const etcd =
+  const otherEtcd =
     runningOtherEtcds(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(conflictsWithMember) ??
-    (hasLeft ? undefined : serviceWithDataElsewhere(desired, member, host, hasOurMarker)) ??
+    (wasRemoved ? undefined : serviceWithDataElsewhere(desired, member, host, hasOurMarker)) ??
     unexplainedListener(desired, observed, member, host, hasOurMarker)
-  if (etcd !== undefined) return { ...evidence('foreign', etcd.clause, etcd.next), advice: etcd.advice }
+  if (otherEtcd !== undefined)
+    return { ...evidence('foreign', otherEtcd.clause, otherEtcd.next), advice: otherEtcd.advice }
   if (hasOurMarker) return evidence('marked', 'was prepared for this bootstrap and holds no data')
   return evidence('bare', `holds no data in ${dataDir}`)
 }
@@ -216,10 +218,10 @@ const unexplainedListener = (
   hasOurMarker: boolean,
 ): UnexpectedEtcd | undefined => {
   const link = links.find(({ to, outcome }) => to === name && outcome === 'reached')
-  const explained = host.process !== undefined || host.listeners.some(({ port }) => port === etcd.peerPort)
+  const hasListener = host.process !== undefined || host.listeners.some(({ port }) => port === etcd.peerPort)
   // Between two attempts of a member that keeps failing, the port opens and closes during the observation.
   const restarting = hasOurMarker && host.service.activeState === 'activating'
-  if (link === undefined || explained || restarting) return undefined
+  if (link === undefined || hasListener || restarting) return undefined
   return {
     clause: `runs no etcd, but ${peerUrl} answers (asked from ${link.from})`,
     next: 'first find out which machine has that address (ip neigh on the host that asked), or choose another host or peer-port',

@@ -21,12 +21,12 @@ import { type Evidence, layoutInUnit, stoppedEtcdEvidence, classifyHost, FINDING
 /** The share of hosts that still have usable data. */
 type RemainingData = 'none' | 'minority' | 'quorum'
 
-interface HostState {
+interface HostDataState {
   readonly evidence: Evidence
   readonly member: Member
   readonly listed: MemberListed | undefined
-  readonly lost: boolean
-  /** The reason why this host's data cannot count toward the quorum; undefined if it can, or has none. */
+  readonly isLost: boolean
+  /** Why the host's data cannot count toward the quorum. Undefined if it counts, or if there is no data. */
   readonly unusable: UnusableData | undefined
   /** True if its service has a process, which may be about to create its log. */
   readonly isRunning: boolean
@@ -50,64 +50,66 @@ export const reportLostMembers = (
 ): { readonly summary: string; readonly findings: readonly Finding[] } | undefined => {
   const { cluster } = observed
   const survivors = cluster === undefined ? findSurvivors(desired, observed) : undefined
-  const all = evidence.flatMap((entry): readonly HostState[] => {
+  const allHosts = evidence.flatMap((entry): readonly HostDataState[] => {
     const member = desired.members.find(({ name }) => name === entry.member)
     const listed = cluster && member && findListedMember(cluster, member.peerUrl)
-    const empty = entry.kind === 'bare' || entry.kind === 'marked'
-    const gone = entry.kind === 'lost' || entry.kind === 'unlinked'
+    const isEmpty = entry.kind === 'bare' || entry.kind === 'marked'
+    const hadData = entry.kind === 'lost' || entry.kind === 'unlinked'
     if (member === undefined) return []
     const host = hostOf(observed, member)
-    const [deleted] = gone ? [] : deletedDataFindings(desired, observed, host)
+    const [deletedDb] = hadData ? [] : deletedDataFindings(desired, observed, host)
     const unusable =
       whyDataIsUnusable(host, cluster?.clusterId ?? survivors?.clusterId, survivors) ??
-      (deleted && { kind: deleted.kind, clause: 'runs without its database file', next: deleted.next })
+      (deletedDb && { kind: deletedDb.kind, clause: 'runs without its database file', next: deletedDb.next })
     return [
       {
         evidence: entry,
         member,
         listed,
         isRunning: host.process !== undefined,
-        lost: gone || empty,
+        isLost: hadData || isEmpty,
         unusable,
       },
     ]
   })
-  const holdsData = ({ evidence: { kind } }: HostState): boolean => kind === 'member' || kind === 'started'
+  const holdsData = ({ evidence: { kind } }: HostDataState): boolean =>
+    kind === 'member' || kind === 'started'
   // A cluster that answers knows its members. Other hosts have no part in its quorum.
-  const hosts = all.filter(({ listed }) => cluster === undefined || listed !== undefined)
-  if (!hosts.some(({ lost }) => lost) || !all.every((host) => host.lost || holdsData(host))) return undefined
-  const usableCount = hosts.filter((host) => holdsData(host) && host.unusable === undefined).length
-  const quorum = survivors?.quorum ?? quorumOf(hosts.length)
+  const quorumHosts = allHosts.filter(({ listed }) => cluster === undefined || listed !== undefined)
+  if (!quorumHosts.some(({ isLost }) => isLost) || !allHosts.every((host) => host.isLost || holdsData(host)))
+    return undefined
+  const usableCount = quorumHosts.filter((host) => holdsData(host) && host.unusable === undefined).length
+  const quorum = survivors?.quorum ?? quorumOf(quorumHosts.length)
   const remaining: RemainingData = usableCount === 0 ? 'none' : usableCount < quorum ? 'minority' : 'quorum'
   return {
-    summary: SUMMARY[remaining](hosts.length - usableCount, usableCount, quorum),
-    findings: all
-      .filter((host) => hosts.includes(host) || host.evidence.kind === 'unlinked' || holdsData(host))
+    summary: SUMMARY[remaining](quorumHosts.length - usableCount, usableCount, quorum),
+    findings: allHosts
+      .filter((host) => quorumHosts.includes(host) || host.evidence.kind === 'unlinked' || holdsData(host))
       .map((host) => ({
         kind: host.unusable?.kind ?? FINDING_KINDS[host.evidence.kind],
         about: aboutMembers(host.evidence.member),
         problem: (host.unusable?.clause ?? host.evidence.clause) + membershipClause(cluster, host),
-        next: host.lost
+        next: host.isLost
           ? adviceToHostWithoutData(remaining, desired, host)
           : adviceToHostWithData(remaining, desired, host),
-        ...(!host.lost && differentCaCause(desired, hostOf(observed, host.member), observed.hosts)),
+        ...(!host.isLost && differentCaCause(desired, hostOf(observed, host.member), observed.hosts)),
       })),
   }
 }
 
-const SUMMARY: Readonly<Record<RemainingData, (lost: number, held: number, quorum: number) => string>> = {
+const SUMMARY: Readonly<Record<RemainingData, (lost: number, usable: number, quorum: number) => string>> = {
   none: () =>
     'the cluster existed before, but no host has its data; no new cluster is bootstrapped in its place',
-  minority: (lost, held, quorum) =>
-    `${describeLostCount(lost, held)}, and the ${held} that ${held === 1 ? 'does is' : 'do are'} fewer than the quorum of ${quorum}; no new cluster is bootstrapped in its place`,
-  quorum: (lost, held, quorum) =>
-    `${describeLostCount(lost, held)}; the ${held} that ${held === 1 ? 'does is' : 'do are'} enough for the quorum of ${quorum}, and nothing is changed while one is missing`,
+  minority: (lost, usable, quorum) =>
+    `${describeLostCount(lost, usable)}, and the ${usable} that ${usable === 1 ? 'does is' : 'do are'} fewer than the quorum of ${quorum}; no new cluster is bootstrapped in its place`,
+  quorum: (lost, usable, quorum) =>
+    `${describeLostCount(lost, usable)}; the ${usable} that ${usable === 1 ? 'does is' : 'do are'} enough for the quorum of ${quorum}, and nothing is changed while one is missing`,
 }
 
-const describeLostCount = (lost: number, held: number): string =>
-  `${lost} of ${lost + held} hosts ${lost === 1 ? 'holds' : 'hold'} no data of ${lost === 1 ? 'its member' : 'their members'}`
+const describeLostCount = (lost: number, usable: number): string =>
+  `${lost} of ${lost + usable} hosts ${lost === 1 ? 'holds' : 'hold'} no data of ${lost === 1 ? 'its member' : 'their members'}`
 
-const membershipClause = (cluster: Observed['cluster'], { listed }: HostState): string => {
+const membershipClause = (cluster: Observed['cluster'], { listed }: HostDataState): string => {
   if (cluster === undefined) return ''
   return listed === undefined
     ? `, and is not a member of ${clusterNamed(cluster.clusterId)}`
@@ -117,7 +119,7 @@ const membershipClause = (cluster: Observed['cluster'], { listed }: HostState): 
 const adviceToHostWithoutData = (
   remaining: RemainingData,
   { layout }: Desired,
-  { evidence, listed, isRunning }: HostState,
+  { evidence, listed, isRunning }: HostDataState,
 ): string => {
   const { serviceName } = layout
   if (evidence.kind === 'unlinked') {
@@ -140,7 +142,7 @@ const adviceToHostWithoutData = (
 const adviceToHostWithData = (
   remaining: RemainingData,
   { layout }: Desired,
-  { isRunning, unusable }: HostState,
+  { isRunning, unusable }: HostDataState,
 ): string => {
   const keep = `keep ${layout.dataDir} as it is`
   if (unusable?.next !== undefined) return `${keep}, and ${unusable.next}`
@@ -195,11 +197,11 @@ export const classifySituation = (desired: Desired, observed: Observed): Situati
     )
   }
   // No member can be lost if there was never a cluster, or only an unfinished bootstrap.
-  const lost =
+  const lostReport =
     every('bare', 'marked') || every('started', 'marked')
       ? undefined
       : reportLostMembers(desired, observed, fullEvidence)
-  if (lost !== undefined) return { kind: 'mixed', ...lost }
+  if (lostReport !== undefined) return { kind: 'mixed', ...lostReport }
   if (every('bare', 'marked')) {
     if (observed.cluster !== undefined) return { kind: 'existing', evidence }
     // A marked host was checked for other etcds before it got its marker.
@@ -209,14 +211,14 @@ export const classifySituation = (desired: Desired, observed: Observed): Situati
       : mixedSituation(OTHER_ETCD_SUMMARY, withOthers, OTHER_ETCD_ADVICE)
   }
   if (every('started', 'marked')) {
-    const lost = lostDataDespiteMarker(desired, observed, evidence)
-    return lost ?? { kind: 'unfinished', evidence }
+    const lostData = lostDataDespiteMarker(desired, observed, evidence)
+    return lostData ?? { kind: 'unfinished', evidence }
   }
   if (every('member', 'started')) return { kind: 'existing', evidence }
   // The members use another data directory than the requested one. That is planned as an ordinary difference.
   if (every('bare', 'marked', 'foreign') && observed.cluster) return { kind: 'existing', evidence }
-  const unfit = checkNewHostsCanJoin(desired, observed, fullEvidence)
-  if (unfit !== undefined) return unfit
+  const joinRefusal = checkNewHostsCanJoin(desired, observed, fullEvidence)
+  if (joinRefusal !== undefined) return joinRefusal
   if (some('other-bootstrap') && !some('member')) {
     return mixedSituation(
       'an unfinished bootstrap with different inputs was found',
@@ -246,10 +248,10 @@ const checkNewHostsCanJoin = (
   if (cluster === undefined) return undefined
   const isListed = (entry: Evidence): boolean =>
     desired.members.some(({ name, peerUrl }) => name === entry.member && findListedMember(cluster, peerUrl))
-  const unfit = evidence.filter((entry) => !isListed(entry) && !['bare', 'lost'].includes(entry.kind))
-  if (unfit.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
+  const unfitHosts = evidence.filter((entry) => !isListed(entry) && !['bare', 'lost'].includes(entry.kind))
+  if (unfitHosts.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
     return undefined
-  const described = unfit.map((entry) => {
+  const described = unfitHosts.map((entry) => {
     const host = hostOf(observed, { name: entry.member })
     const { dataOf, process } = host
     if (entry.kind === 'foreign' && ourMemberHoldsData(host))
@@ -265,7 +267,7 @@ const checkNewHostsCanJoin = (
     }
   })
   return mixedSituation(
-    `${clusterNamed(cluster.clusterId)} answers, but ${count(unfit.length, 'host')} cannot join it`,
+    `${clusterNamed(cluster.clusterId)} answers, but ${count(unfitHosts.length, 'host')} cannot join it`,
     withMembership(desired, observed, described),
     ADVICE,
   )
@@ -285,8 +287,8 @@ const adviceOnFormerMember = (layout: Desired['layout']): string => {
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts'
 
 /**
- * Changes a host's evidence to `foreign` if its kind is in `kinds` and the host has a conflicting stopped
- * etcd, whose place a new, empty member would take. Returns the same array if nothing changes.
+ * Marks hosts as `foreign` if they have a conflicting stopped etcd, so that no empty member takes its place.
+ * Only evidence of the given `kinds` is checked. Returns the same array if nothing changes.
  */
 const withStoppedEtcds = (
   desired: Desired,
@@ -316,17 +318,17 @@ const lostDataDespiteMarker = (
   observed: Observed,
   evidence: readonly Evidence[],
 ): Situation | undefined => {
-  const empty = evidence.filter(({ kind }) => kind === 'marked').map(({ member }) => member)
-  const lost = desired.members.filter(({ name, peerUrl }) => {
+  const emptyNames = evidence.filter(({ kind }) => kind === 'marked').map(({ member }) => member)
+  const lostMembers = desired.members.filter(({ name, peerUrl }) => {
     // A member publishes its client URLs once it is up (etcd server/etcdserver/server.go publishV3).
     const listed = observed.cluster && findListedMember(observed.cluster, peerUrl)
-    return empty.includes(name) && listed !== undefined && listed.clientUrls.length > 0
+    return emptyNames.includes(name) && listed !== undefined && listed.clientUrls.length > 0
   })
-  const withData = desired.members.filter(({ name }) => !empty.includes(name))
+  const withData = desired.members.filter(({ name }) => !emptyNames.includes(name))
   // Type=notify: a unit is active only once its member has had a quorum (etcd server/etcdmain/etcd.go).
   const wasReady = withData.some((member) => hostOf(observed, member).service.activeState === 'active')
-  const minority = withData.length < quorumOf(desired.members.length)
-  if (lost.length === 0 && !(wasReady && minority)) return undefined
+  const isMinority = withData.length < quorumOf(desired.members.length)
+  if (lostMembers.length === 0 && !(wasReady && isMinority)) return undefined
   return mixedSituation(
     'the members have been a cluster before, and some hosts have lost its data since',
     withMembership(desired, observed, evidence),

@@ -28,7 +28,7 @@ import { when } from '../findings.js'
 import { aboutInput, type Finding, type Plan, type RunRemedy } from '../plan.js'
 import { peerCaOn } from '../state/hosts.js'
 import { mostCommon } from '../state/present-members.js'
-import { hasNoOwnWork } from '../step.js'
+import { onlyCleansUp } from '../step.js'
 import { subjectOfCertificate } from './forecast-certificate.js'
 
 type Subject = DesiredCertificates['subject']
@@ -81,8 +81,8 @@ export interface NameStep {
 }
 
 /**
- * Returns the inputs that the next step must follow, so that no member rejects another; undefined if the
- * request can be applied directly.
+ * Returns the inputs for the next step of a name change, so that no member rejects another; undefined if the
+ * request can be applied directly. An allowed name of '' means that the peer port accepts every name.
  */
 export const nextNameStep = (request: Desired, { hosts, cluster }: Observed): NameStep | undefined => {
   // A bootstrap restarts all its members at once, and other tools' members keep their flags.
@@ -104,29 +104,29 @@ export const nextNameStep = (request: Desired, { hosts, cluster }: Observed): Na
   }
   const subject = admittedSubject(request, members, isAdmitted)
   if (subject === undefined) return undefined
-  const waiting = { ...request, certificates: { ...request.certificates, subject } }
-  return { kind: 'admit', desired: withAllowedNames(waiting, allowedMeanwhile(commonNameIn(subject))) }
+  const withOldSubject = { ...request, certificates: { ...request.certificates, subject } }
+  return { kind: 'admit', desired: withAllowedNames(withOldSubject, allowedMeanwhile(commonNameIn(subject))) }
 }
 
 /**
  * Returns the subject that members keep until all allow the new name: the most common one that all allow and
- * trust. An older release of this action may have given them a name that their flag rejects. The result is
- * then the new subject with the allowed name. Undefined if they agree on no name, as after an edit of one
- * unit.
+ * trust. There may be none, because older releases of this action could issue a name that the flag rejects.
+ * The new subject with the allowed name is used then. Returns undefined if the members allow no common name
+ * alike, as after an edit of one unit.
  */
 const admittedSubject = (
   { certificates }: Desired,
   members: readonly HostObserved[],
   isAdmitted: (name: string) => boolean,
 ): Subject | undefined => {
-  const present = members
+  const subjects = members
     .flatMap(({ files }) => files.peerCertificate ?? [])
     .filter(({ text }) =>
       members.every(({ files: { ca } }) => ca === undefined || isTrustedBy(text, ca.text)),
     )
     .map((file) => subjectOfCertificate(file) ?? [])
     .filter((subject) => isAdmitted(commonNameIn(subject)) && checkSubject(subject).length === 0)
-  if (present[0]) return mostCommon(present, present[0])
+  if (subjects[0]) return mostCommon(subjects, subjects[0])
   const areAllLimited = members.length > 1 && members.every((host) => allowedNamesOn(host).length > 0)
   const name = areAllLimited ? allowedNamesOn(members[0]!)[0]?.split(',').find(isAdmitted) : undefined
   const others = certificates.subject.filter(([attribute]) => attribute !== 'CN')
@@ -140,7 +140,7 @@ const admittedSubject = (
 export const explainNameStep = (plan: Plan, { kind }: NameStep, request: Desired): Plan => {
   if (plan.kind === 'blocked') return plan
   const name = describeName(commonNameIn(request.certificates.subject))
-  if (kind === 'admit' && hasNoOwnWork(plan)) {
+  if (kind === 'admit' && onlyCleansUp(plan)) {
     const problem = `has ${name}, which members reject because of a --${ALLOWED_CN} that is not in their units`
     const next = 'remove that setting (see systemctl cat of the service), or keep the present common name'
     return blocked(NAMES_REFUSED, {
@@ -182,7 +182,7 @@ const EMPTY_VALUE_CAVEAT =
 export const peerNameFindings = (desired: Desired, { hosts }: Observed): readonly Finding[] => {
   if (desired.layouts) return adoptedPeerNameFindings(desired, hostsOfMembers(hosts))
   const [allowed, name] = [requestedAllowedNames(desired), commonNameIn(desired.certificates.subject)]
-  const isLeftToUs = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'))
+  const isFlagUnset = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'))
   const canBeWritten = canBeAllowed(name) && !/\s/.test(name)
   return [
     ...when(!admitsName(allowed, name), {
@@ -191,7 +191,7 @@ export const peerNameFindings = (desired: Desired, { hosts }: Observed): readonl
       problem: `with --${ALLOWED_CN}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
       ...(canBeWritten ? adviceToAllow(desired, name) : adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT)),
     }),
-    ...when(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
+    ...when(desired.etcd.membersOnly === true && isFlagUnset && allowed === '', {
       kind: 'peer-name-missing',
       about: aboutInput('certificate-subject'),
       problem: `has ${name === '' ? 'no common name' : 'a comma in its common name'}, so the peer port could no longer tell members from clients`,

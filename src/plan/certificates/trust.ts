@@ -38,32 +38,37 @@ export interface TrustCheck {
  * (client/pkg/transport/listener.go). So a CA is never removed while members have certificates from it, and a
  * new CA signs only once every member trusts it.
  */
-export const checkTrust = (desired: TargetState, all: readonly HostObserved[], now: Date): TrustCheck => {
+export const checkTrust = (
+  desired: TargetState,
+  allHosts: readonly HostObserved[],
+  now: Date,
+): TrustCheck => {
   const { certificates, layout } = desired
-  const wanted = certificates.caPem
-  const hosts = all.filter((host) => !isDownWithForeignCa(host, all))
-  const present = hosts.map(({ files }) => files.ca?.text ?? '')
-  const ours = hosts.filter(({ member: name }) => layoutOf(desired, { name }).adopted === undefined)
-  const isCaChanging = wanted !== '' && !ours.every(({ files }) => sameCaBundle(files.ca?.text ?? '', wanted))
-  const issuer = certificates.issuerPem ?? wanted
+  const wantedCas = certificates.caPem
+  const hosts = allHosts.filter((host) => !isDownWithForeignCa(host, allHosts))
+  const presentCas = hosts.map(({ files }) => files.ca?.text ?? '')
+  const inOurLayout = hosts.filter(({ member: name }) => layoutOf(desired, { name }).adopted === undefined)
+  const isCaChanging =
+    wantedCas !== '' && !inOurLayout.every(({ files }) => sameCaBundle(files.ca?.text ?? '', wantedCas))
+  const issuer = certificates.issuerPem ?? wantedCas
   const mayRenew = hosts.every(
     ({ files, process }) => bundleContains(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true,
   )
-  const refused = hosts.filter(({ files }) => {
+  const rejectedHosts = hosts.filter(({ files }) => {
     const leaf = files.peerCertificate?.text ?? ''
     // A certificate that no member trusts now is no worse off afterwards.
-    return isCaChanging && present.some((ca) => isTrustedBy(leaf, ca)) && !isTrustedBy(leaf, wanted)
+    return isCaChanging && presentCas.some((ca) => isTrustedBy(leaf, ca)) && !isTrustedBy(leaf, wantedCas)
   })
-  const accepted = removedButAccepted(desired, ours, now)
-  const dropped = isCaChanging ? present.flatMap((ca) => casMissingFrom(ca, wanted)) : []
-  const lockedOut = dropped.filter((one) => !accepted.some(({ ca }) => isSameCa(ca, one)))
+  const acceptedCas = removedButAccepted(desired, inOurLayout, now)
+  const droppedCas = isCaChanging ? presentCas.flatMap((ca) => casMissingFrom(ca, wantedCas)) : []
+  const lockedOut = droppedCas.filter((one) => !acceptedCas.some(({ ca }) => isSameCa(ca, one)))
   return {
     mayRenew,
     // Members that reject each other cannot be restarted one at a time with another CA file.
     remedy: haveAllIssuersExpired(hosts, now)
       ? `the members' CA has expired: ${expiredCaAdvice(layout.serviceName, tlsFilePaths(layout).ca)}`
       : 'set ca-cert and ca-key to a CA that all members trust',
-    findings: refused.map(({ member }) => ({
+    findings: rejectedHosts.map(({ member }) => ({
       kind: 'ca-still-in-use',
       about: aboutMembers(member),
       problem:
@@ -71,16 +76,16 @@ export const checkTrust = (desired: TargetState, all: readonly HostObserved[], n
       next: 'put both the old and the new CA in ca-cert and deploy once; then take the old one out again, so that the change pauses until you have prepared the clients and set ca-rotation to finish',
     })),
     notes:
-      refused.length > 0
+      rejectedHosts.length > 0
         ? []
         : caNames(writeBundle(lockedOut)).map(
             (name) => `clients with a certificate from ${name} are rejected once their member is restarted`,
           ),
-    stillAccepted: [...new Set(accepted.map(describeStillAccepted))],
+    stillAccepted: [...new Set(acceptedCas.map(describeStillAccepted))],
   }
 }
 
-/** A CA that is removed from the members' CA file, and the CAs above it that stay. */
+/** A CA that is removed from the CA file, but whose clients are still accepted through the CAs `above` it. */
 interface AcceptedCa {
   readonly ca: CertificateFacts
   readonly above: readonly CertificateFacts[]

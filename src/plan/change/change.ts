@@ -158,11 +158,13 @@ interface Assessment {
   /** The changes that need a restart. */
   readonly restarting: readonly MemberChange[]
   readonly trust: TrustCheck
+  /** The effect of `stop-after`, which may hold members back for a later run. */
   readonly limit: Omit<LimitedChanges, 'changes'>
   readonly raftSnapshots: Omit<SnapshotLimitedChanges, 'changes'>
   readonly voters: QuorumCheck
   /** There is no quorum, and new certificates or tools may bring it back. */
   readonly repairsQuorum: boolean
+  /** The member on whose host a snapshot is taken first. */
   readonly snapshotOn: MemberChange | undefined
   readonly readiness: Readiness
   /** Undefined if no member is restarted, or if members on different versions all keep theirs. */
@@ -184,11 +186,11 @@ const assessChange = (
 ): Assessment => {
   const releases = laterReleases(desired, laterTargets)
   const trust = checkTrust(desired, observed.hosts, now)
-  const wanted = desired.members.map((member) =>
+  const allChanges = desired.members.map((member) =>
     memberChange(desired, observed, member, { trust, now, moved }),
   )
-  const { changes: staged, ...limit } = limitRollout(desired, observed, wanted, releases)
-  const { changes, ...raftSnapshots } = limitChangesUntilRaftSnapshots(desired, observed, staged)
+  const { changes: withinLimit, ...limit } = limitRollout(desired, observed, allChanges, releases)
+  const { changes, ...raftSnapshots } = limitChangesUntilRaftSnapshots(desired, observed, withinLimit)
   const restarting = changes.filter(({ parts }) => parts.size > 0)
   const voters = checkQuorum(desired, observed, changes, restarting)
   const repairsQuorum = !voters.held && mayRestoreQuorum(changes)
@@ -198,7 +200,7 @@ const assessChange = (
     !versionChanges &&
     changes.some(({ keepsVersion, version }) => keepsVersion && version !== desired.release.version)
   const snapshotOn = hasRestarts ? snapshotMember(desired, changes, versionChanges) : undefined
-  const possible = repairsQuorum ? changes.map(limitWithoutQuorum) : changes
+  const possibleChanges = repairsQuorum ? changes.map(limitWithoutQuorum) : changes
   return {
     desired,
     observed,
@@ -212,7 +214,7 @@ const assessChange = (
     voters,
     repairsQuorum,
     snapshotOn,
-    readiness: checkReadiness(desired, observed, possible, { snapshotOn, rolls: 1 + releases.length }),
+    readiness: checkReadiness(desired, observed, possibleChanges, { snapshotOn, rolls: 1 + releases.length }),
     release: hasRestarts && !staysMixed ? checkRelease(desired, observed, changes, releases) : undefined,
     staleAdvice: staleVersionAdvice(
       desired.release.version,
@@ -228,13 +230,14 @@ const deadLinkFindings = (
   observed: Observed,
   changes: readonly MemberChange[],
 ): readonly Finding[] => {
-  const restored = changes.flatMap(({ member, repairedLinks, cutOff, down, parts, renew }) => {
+  const repairs = changes.flatMap(({ member, repairedLinks, cutOff, down, parts, renew }) => {
     const comesBack = cutOff || (down && parts.size + renew.length > 0)
+    // `own`: the member's outgoing connections are restored.
     const links = repairedLinks ?? (comesBack ? 'own' : undefined)
     return links === undefined ? [] : [[member.name, links] as const]
   })
   const rejected = changes.flatMap(({ member, cutOff }) => (cutOff ? [member.name] : []))
-  return linkFindings(desired, observed, new Map(restored), rejected)
+  return linkFindings(desired, observed, new Map(repairs), rejected)
 }
 
 const refusalOfImpossibleChange = ({
@@ -259,7 +262,7 @@ const planQuorumRepair = (assessment: Assessment): ReadyPlan | undefined => {
   const changes = assessment.changes.map(limitWithoutQuorum)
   return {
     kind: 'ready',
-    stages: planStages({ ...NO_WORK, desired, observed, later: releases, changes, skipsVerdict: true }),
+    stages: planStages({ ...NO_WORK, desired, observed, later: releases, changes, skipsVerify: true }),
     ...summariseChange({
       clusterId: observed.cluster?.clusterId,
       changes,
@@ -331,7 +334,7 @@ const planAllowedChange = (assessment: Assessment): ReadyPlan => {
     upgrade,
     rollout,
     enablesDowngrade: enablesDowngrade(assessment),
-    skipsVerdict: false,
+    skipsVerify: false,
   })
   const units = plannedUnits(changes)
   const common = {
@@ -377,12 +380,12 @@ const notesAndWarnings = (
   const { desired, observed, laterTargets, changes, release, raftSnapshots, staleAdvice } = assessment
   const inOurLayout = changes.flatMap(({ member, override }) => (override ? [] : member))
   const environment = environmentNotesAndWarnings({ ...desired, members: inOurLayout }, observed)
-  const { clientEffects, ...known } = knownChangesFor(desired, observed, assessment.restarting)
+  const { clientEffects, ...knownChanges } = knownChangesFor(desired, observed, assessment.restarting)
   const oldLog = oldLogPrecaution(desired, observed, upgrade)
   const notes = [
     ...(release?.ok === true ? release.notes : []),
     ...(typeof oldLog === 'object' ? [oldLog.note] : []),
-    ...known.notes,
+    ...knownChanges.notes,
     ...snapshotCountNotes(desired, assessment.releases, observed),
     ...caNotes(desired, laterTargets, assessment.trust),
     ...assessment.trust.notes,
@@ -392,11 +395,11 @@ const notesAndWarnings = (
     ...environment.notes,
     ...otherEtcdNotes(desired, observed),
   ]
-  const mixed = desired.release.kept && describeMixedVersions(observed.cluster?.statuses ?? [])
+  const mixedVersions = desired.release.kept && describeMixedVersions(observed.cluster?.statuses ?? [])
   const warnings = [
-    ...(mixed ? [`${mixed}: to continue or undo it, set version`] : []),
+    ...(mixedVersions ? [`${mixedVersions}: to continue or undo it, set version`] : []),
     ...assessment.limit.warnings,
-    ...known.warnings,
+    ...knownChanges.warnings,
     ...(staleAdvice === undefined || enablesDowngrade(assessment)
       ? []
       : [

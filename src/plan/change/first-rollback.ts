@@ -1,7 +1,7 @@
 /*
- * The way back from a paused minor upgrade whose last old members are lost or leave. etcd adds no member
- * while a voter is down (server/etcdserver/server.go, mayAddMember), and removing them first would complete
- * the upgrade. So one upgraded member returns to the old version first, and keeps the cluster version there.
+ * Starts the rollback of a paused minor upgrade whose last old members are lost or leave. Removing them would
+ * complete the upgrade, and etcd adds no member while a voter is down (server/etcdserver/server.go,
+ * mayAddMember). So one upgraded member returns to the old version first, which holds the cluster version.
  */
 import { quorumOf } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -41,15 +41,15 @@ export const restartStopsWrites = (observed: Observed): boolean => {
 /** Plans or refuses to roll back the first member of `desired`, which has only the members that serve. */
 export const planFirstRollback = (desired: TargetState, observed: Observed, now: Date): Plan => {
   const trust = checkTrust(desired, observed.hosts, now)
-  const all = desired.members.map((member) => memberChange(desired, observed, member, { trust, now }))
-  const [first, ...others] = all
+  const changes = desired.members.map((member) => memberChange(desired, observed, member, { trust, now }))
+  const [first, ...others] = changes
   // Everything else waits until all members are up.
   const parts = new Map([...first!.parts].filter(([part]) => part === 'release' || part === 'unit'))
   const change = { ...first!, parts, renew: [], correct: [], tools: [] }
   const { name } = change.member
   const to = desired.release.version
-  const from = all.map(({ member, version }) => ({ member: member.name, version }))
-  // The member that is about to be removed still counts for etcd.
+  const from = changes.map(({ member, version }) => ({ member: member.name, version }))
+  // The nameless entry stands for the old member that is about to be removed, which etcd still counts.
   const release = checkUpgrade({ from: [...from, { member: '', version: to }], to, flags: [] })
   const snapshotOn = snapshotMember(desired, [change], true)
   const readiness = checkReadiness(desired, observed, [change], { snapshotOn, rolls: 1 })
@@ -81,7 +81,7 @@ export const planFirstRollback = (desired: TargetState, observed: Observed, now:
       observed,
       changes: [change],
       snapshotOn: snapshotBeforeRestarts(snapshotOn),
-      skipsVerdict: true,
+      skipsVerify: true,
     }),
     units: [{ member: name, settled: change.unit, ...change.override }],
     quorum: {

@@ -61,7 +61,7 @@ const changeInOurLayout = (
   const host = hostOf(observed, member)
   const moves = moved.filter((entry) => entry.member.name === member.name)
   const status = observed.cluster?.statuses?.find((candidate) => candidate.member === member.name)
-  const active = host.service.activeState === 'active'
+  const isActive = host.service.activeState === 'active'
   const unit = unitForExistingMember(desired, member, host, observed.cluster)
   const differences = differencesOf(desired, member, host, {
     phase: 'cluster',
@@ -73,11 +73,11 @@ const changeInOurLayout = (
     matchingDetails(differences, 'restart', aspects)
   const liveReasons = (...aspects: readonly Aspect[]): readonly string[] =>
     matchingDetails(differences, 'nothing', aspects)
-  const reasons = liveReasons('certificate')
+  const certificateReasons = liveReasons('certificate')
   const isRejected =
-    reasons.length > 0 &&
+    certificateReasons.length > 0 &&
     (isCutOff(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host))
-  const renewal = decideRenewal(desired, host, reasons, { trust, isRefused: isRejected })
+  const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRefused: isRejected })
   const cutOff = renewal.renew.length > 0 && isRejected
   // A process that waits for its peers needs no restart once they accept its certificate.
   const waitsForPeers = cutOff && host.process !== undefined
@@ -85,11 +85,11 @@ const changeInOurLayout = (
   // be done first. A member that moves gets the certificate together with its new address.
   const hasExited =
     cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0
-  const current = atCurrentAddress(member, host)
+  const atOldAddress = atCurrentAddress(member, host)
   // A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
   // certificate change in one restart.
-  const canSwapWhileRunning = (active && current === member) || waitsForPeers || hasExited
-  const links = proxyReasons(desired, observed, member)
+  const canSwapWhileRunning = (isActive && atOldAddress === member) || waitsForPeers || hasExited
+  const linkReasons = proxyReasons(desired, observed, member)
   const parts = new Map<Restarted, readonly string[]>(
     (
       [
@@ -99,19 +99,22 @@ const changeInOurLayout = (
         ['ca', restartReasons('ca')],
         // Without a process there is no connection to verify the certificate on, so the start does that.
         ['certificate', canSwapWhileRunning ? [] : renewal.renew],
-        ['process', !active && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...links]],
+        [
+          'process',
+          !isActive && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...linkReasons],
+        ],
       ] as const
     ).filter(([, reasons]) => reasons.length > 0),
   )
-  const inherited = environmentFindings(desired, member, host)
-  const restarts = parts.size > 0
+  const envFindings = environmentFindings(desired, member, host)
+  const needsRestart = parts.size > 0
   return {
     member,
     host,
     down: isMemberDown(observed, member),
     cutOff: cutOff && canSwapWhileRunning,
     isLeader: status?.isLeader ?? false,
-    repairedLinks: restarts ? linksRepairedByRestart(desired, observed, member) : undefined,
+    repairedLinks: needsRestart ? linksRepairedByRestart(desired, observed, member) : undefined,
     version: servedVersion(host, observed.cluster),
     parts,
     correct: liveReasons('modes', 'directories', 'boot', 'unit'),
@@ -121,12 +124,14 @@ const changeInOurLayout = (
       ...memberIdentityFindings(desired, member, host, observed.cluster !== undefined || moves.length > 0),
       ...foreignDataFindings(desired, member, host, observed.cluster),
       ...renewal.findings,
-      ...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
+      ...(needsRestart && envFindings.length > 0
+        ? envFindings
+        : dropInFindings(host, restartReasons('flags'))),
     ],
     unit,
     rewritesUnit: differences.some(({ aspect }) => aspect === 'unit'),
     warnings: [
-      ...(restarts ? [] : inherited).map(({ problem, next, setsFlags }) => ({
+      ...(needsRestart ? [] : envFindings).map(({ problem, next, setsFlags }) => ({
         text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,
         setsFlags,
       })),

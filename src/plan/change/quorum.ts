@@ -24,7 +24,7 @@ import { type ManualFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding, type QuorumPlan } from '../plan.js'
 
 /**
- * Explains a member that is down because it uses a CA that no other member has, where a start would not help.
+ * Explains a member that is down because it uses a CA that no other member has. A start would not help it.
  * Returns fields that override those of the "member is down" finding, or {} if this is not the cause.
  */
 export const differentCaCause = (
@@ -58,9 +58,9 @@ const listedWithOtherScheme = (
 }
 
 /**
- * Explains a member that is down because the peer scheme was changed by hand, but not in the member list.
- * Returns fields that override those of the finding, or {}. A single such member, which an interrupted run
- * can leave, still connects to the others, so at least two are required.
+ * Explains a member that is down because its peer scheme was changed by hand, but not in the member list.
+ * Returns fields that override those of the finding, or {}. At least two members must be affected: a single
+ * one, as after an interrupted run, still connects to the others.
  */
 const peerSchemeCause = (
   observed: Observed,
@@ -111,7 +111,7 @@ export const checkQuorum = (
   const tolerance = faultTolerance(voters)
   const down = changes.filter((change) => change.down)
   const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff)
-  const running = restarting.filter(({ host }) => host.service.activeState === 'active')
+  const activeToRestart = restarting.filter(({ host }) => host.service.activeState === 'active')
   const held = voters - down.length >= quorum
   const downClause = ({ member, host: { service } }: MemberChange): string => {
     if (service.activeState !== 'active') return `its service is ${service.activeState}`
@@ -125,7 +125,7 @@ export const checkQuorum = (
       voters,
       quorum,
       tolerance,
-      note: describeDowntime({ voters, quorum, tolerance }, running.length, health),
+      note: describeDowntime({ voters, quorum, tolerance }, activeToRestart.length, health),
     },
     findings: [
       ...(!held
@@ -140,7 +140,7 @@ export const checkQuorum = (
             ...peerSchemeCause(observed, change, changes),
           }))
         : []),
-      ...(tolerance > 0 && held && running.some((change) => !change.down)
+      ...(tolerance > 0 && held && activeToRestart.some((change) => !change.down)
         ? stayingDown.map((change) => ({
             kind: 'restart-while-member-down' as const,
             about: aboutMembers(change.member.name),
@@ -161,7 +161,7 @@ export const checkQuorum = (
             }))
         : []),
       ...downtimeFindings(roll, {
-        members: running.map(({ member }) => member.name),
+        members: activeToRestart.map(({ member }) => member.name),
         voters,
         cause: 'must be restarted',
       }),
@@ -243,7 +243,7 @@ const plannedWork = (
   { member, host, parts, tools, renew, correct }: MemberChange,
   isSnapshotTaken: boolean,
 ): WorkOnHost => {
-  const works: readonly HostTask[] = [
+  const tasks: readonly HostTask[] = [
     ...when(parts.size > 0, 'restart'),
     ...when(parts.has('release') || tools.length > 0, 'install'),
     ...when(renew.length > 0, 'renew'),
@@ -254,7 +254,7 @@ const plannedWork = (
     desired: desiredFor(desired, member),
     observed,
     host,
-    tasks: new Set(works),
+    tasks: new Set(tasks),
     snapshotOf: isSnapshotTaken ? dbSize : undefined,
   }
 }

@@ -1,6 +1,7 @@
 /*
- * Staged rollouts. `stop-after` limits how many members have the requested version and settings. Hosts store
- * nothing about stages: each run counts the members that need no restart, so repeating a run changes nothing.
+ * A staged rollout changes some members now, and the others in later runs. `stop-after` limits how many get
+ * the requested version and settings. Hosts store no progress: each run counts the members that need no
+ * restart, so repeating a run changes nothing.
  */
 import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -44,12 +45,12 @@ export const limitRollout = (
   const pending = inRolloutOrder(desired, wanted.filter(needsChange))
   const updated = wanted.filter((change) => !pending.includes(change))
   // Members that join later in the run count toward `stop-after`, so it can exceed the current members.
-  const total = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1)
-  const held = pending.slice(Math.max(0, total - updated.length))
-  const remaining = wanted.filter((change) => held.includes(change))
+  const limit = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1)
+  const heldBack = pending.slice(Math.max(0, limit - updated.length))
+  const remaining = wanted.filter((change) => heldBack.includes(change))
   return {
-    changes: wanted.map((change) => (held.includes(change) ? holdBack(change) : change)),
-    rollout: held.length === 0 ? undefined : { updated: namesOf(updated), remaining: namesOf(remaining) },
+    changes: wanted.map((change) => (heldBack.includes(change) ? holdBack(change) : change)),
+    rollout: heldBack.length === 0 ? undefined : { updated: namesOf(updated), remaining: namesOf(remaining) },
     findings: [...cannotPauseFindings(desired, observed, wanted), ...remaining.flatMap(cannotStartFindings)],
     warnings: heldOnNewerVersionWarnings(desired, remaining),
   }
@@ -65,10 +66,11 @@ const needsChange = (change: MemberChange): boolean =>
   change.parts.has('release') || change.parts.has('unit') || (change.parts.size > 0 && !isStopped(change))
 
 /**
- * Members that already have the release, or else more of the settings, come first, so that the change reaches
- * no more members than the limit. Members on another minor version come last. Ties go to members that are
- * down, then to the order of `hosts`. Leadership must not affect the order, or an election would change the
- * plan.
+ * Orders the members that still need the change. Leadership is ignored, or an election would change the plan.
+ * 1. Members that already have the release, then those on the same minor version, then the others.
+ * 2. Members that already have more of the settings, so that the change reaches no more than the limit.
+ * 3. Members that are down.
+ * 4. The order of `hosts`.
  */
 const inRolloutOrder = (
   { release, etcd }: TargetState,

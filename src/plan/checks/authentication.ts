@@ -24,11 +24,11 @@ export const authenticationFindings = (
   { refused = [], silent = [] }: Pick<Observed, 'refused' | 'silent'>,
   purpose = 'restart members one at a time',
 ): readonly Finding[] => {
-  const known = refused.flatMap(({ members }) => members)
-  const onlySilent = silent.flatMap(({ member, reason }) =>
-    when(!known.includes(member), { members: [member], user: '', reason }),
+  const refusingNames = refused.flatMap(({ members }) => members)
+  const silentRefusals = silent.flatMap(({ member, reason }) =>
+    when(!refusingNames.includes(member), { members: [member], user: '', reason }),
   )
-  return [...refused, ...onlySilent].flatMap(({ members, user, reason }): readonly Finding[] => {
+  return [...refused, ...silentRefusals].flatMap(({ members, user, reason }): readonly Finding[] => {
     const refusal = authenticationRefusal(reason)
     if (refusal === undefined) return []
     const who = user === '' || refusal.cause === 'no-name' ? 'this action' : `the user ${user}`
@@ -51,9 +51,9 @@ export const deniesAccess = ({ silent = [] }: Pick<Observed, 'silent'>, name: st
   silent.some(({ member, reason }) => member === name && authenticationRefusal(reason) !== undefined)
 
 /**
- * Returns a refusal in place of the last step of a run, if the members reject every request of the action.
- * The final health check would fail, and any other refusal would be based on members that only seem down. A
- * step that `renews` certificates is allowed, because they may have a name that etcd accepts.
+ * Refuses the last step of a run if the members reject every request of the action. The final health check
+ * would fail, and any other refusal would be based on members that only seem down. A step that `renews`
+ * certificates is allowed if etcd only lacks a user of the present name, because the new name may be a user.
  */
 export const refusalOfLockedOut = (observed: Observed, renews: boolean): Plan | undefined => {
   const causes = [...(observed.refused ?? []), ...(observed.silent ?? [])]

@@ -188,13 +188,13 @@ export const privatePathsCheck: HostCheck = {
   find: ({ desired, host: { exposed = [] }, tasks, snapshotOf }) => {
     // Root follows no link in the data directories of an adopted member (sh/lib/user-owned-paths.sh).
     const skipsDataDirectories = hasForeignDirectories(desired.layout)
-    const relevant = exposed
+    const exposedPaths = exposed
       .filter(({ of }) => !(skipsDataDirectories && (of === 'data' || of === 'wal')))
       .filter(({ of }) =>
         tasks.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined,
       )
     // One directory may be a parent of several.
-    return [...new Map(relevant.map((fact) => [fact.path, fact])).values()].map((fact) =>
+    return [...new Map(exposedPaths.map((fact) => [fact.path, fact])).values()].map((fact) =>
       unsafeDirectoryFinding(desired, fact),
     )
   },

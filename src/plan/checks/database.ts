@@ -34,19 +34,19 @@ const adviceOnDeletedData = (desired: Desired, { hosts, cluster }: Observed, hos
       hasMemberData && !deleted && cluster?.statuses?.some((status) => status.member === member),
   )
   const { serviceName } = layoutOf(desired, { name: host.member })
-  const replace = `run the backup operation, then ${shell`systemctl stop ${serviceName}`} on that host, then the deploy operation, which replaces the member`
+  const replaceAdvice = `run the backup operation, then ${shell`systemctl stop ${serviceName}`} on that host, then the deploy operation, which replaces the member`
   const isReplaceable = intact.length >= quorumOf(voters)
   if (!host.deleted?.isRewritable) {
     return isReplaceable
-      ? replace
+      ? replaceAdvice
       : 'do not stop it: run the backup operation now, then restore that snapshot (docs/restore.md)'
   }
-  const defragment =
+  const defragCommand =
     (cluster?.statuses?.length ?? 0) < voters
       ? 'etcdctl defrag against that member'
       : `the defrag operation${faultTolerance(voters) === 0 ? ' with allow-downtime' : ''}`
-  const rewrite = `run ${defragment}, which writes the file again`
-  return isReplaceable ? `${rewrite}; or ${replace}` : `do not stop it: ${rewrite}`
+  const rewriteAdvice = `run ${defragCommand}, which writes the file again`
+  return isReplaceable ? `${rewriteAdvice}; or ${replaceAdvice}` : `do not stop it: ${rewriteAdvice}`
 }
 
 export const deletedDataCheck: HostCheck = {

@@ -181,9 +181,9 @@ const variableConflictFindings = (
   { variables }: NextStart,
   flags: readonly string[],
 ): readonly HostFinding[] => {
-  const taken = new Map(flags.map((flag) => [variableForFlag(flag), flag]))
+  const flagByVariable = new Map(flags.map((flag) => [variableForFlag(flag), flag]))
   return variables.flatMap((variable) => {
-    const flag = taken.get(variable.name)
+    const flag = flagByVariable.get(variable.name)
     if (flag === undefined) return []
     return [
       {
@@ -282,25 +282,25 @@ export const tlsPolicyWarnings = (
   const { source, value } = variable
   // The last value of a repeated setting wins.
   const settings = new Map(value.split(',').map((one) => splitSetting(one)))
-  const unknown = Object.entries(TLS_POLICIES).flatMap(([name, values]) => {
+  const invalidWarnings = Object.entries(TLS_POLICIES).flatMap(([name, values]) => {
     const policy = settings.get(name) ?? ''
     return when(
       policy !== '' && !(values as readonly string[]).includes(policy),
       `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run ${shell`systemctl daemon-reload`}`,
     )
   })
-  if (settings.get('tlsauth') !== 'no256ecc') return unknown
-  const refuses = `GODEBUG has tlsauth=no256ecc (${source}), with which newer releases of etcd reject`
+  if (settings.get('tlsauth') !== 'no256ecc') return invalidWarnings
+  const rejectionPrefix = `GODEBUG has tlsauth=no256ecc (${source}), with which newer releases of etcd reject`
   const ca = readCertificate(certificates.issuerPem ?? certificates.caPem)?.key ?? ''
   return [
-    ...unknown,
+    ...invalidWarnings,
     ...when(
       REJECTED_KEY_TYPES.includes(certificates.key),
-      `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run ${shell`systemctl daemon-reload`}`,
+      `${rejectionPrefix} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run ${shell`systemctl daemon-reload`}`,
     ),
     ...when(
       REJECTED_KEY_TYPES.includes(ca),
-      `${refuses} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run ${shell`systemctl daemon-reload`}`,
+      `${rejectionPrefix} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run ${shell`systemctl daemon-reload`}`,
     ),
   ]
 }
@@ -327,6 +327,7 @@ export const environmentNotesAndWarnings = (desired: Desired, observed: Observed
     const host = hostOf(observed, member)
     const next = relevantVariables(nextStartOf(desired, host)?.variables ?? [])
     const now = runningVariables(host)
+    // `now` has the variables of the process (undefined if unknown), and `next` those of the next start.
     return { member: member.name, now, next, used: now ?? next }
   })
   const names = [...new Set(members.flatMap(({ used, next }) => [...used, ...next].map(({ name }) => name)))]
@@ -376,8 +377,8 @@ export const environmentNotesAndWarnings = (desired: Desired, observed: Observed
 
 /** Returns the `relevantVariables` of the running process; undefined if they are unknown. */
 const runningVariables = ({ environment }: HostObserved): readonly Variable[] | undefined => {
-  const now = environment && processVariables(environment)
-  return now && relevantVariables(now)
+  const variables = environment && processVariables(environment)
+  return variables && relevantVariables(variables)
 }
 
 /**

@@ -1,4 +1,7 @@
-/** Decides how `restart` revives frozen members: those whose process exists but does not answer. */
+/**
+ * Decides how `restart` revives frozen members, whose process is suspended or hung. A frozen member is
+ * restarted before all others, unless it is suspended and the quorum needs it: then it is resumed (thawed).
+ */
 import { shell } from '../../advised-command.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { quorumOf } from '../../cluster/member.js'
@@ -33,10 +36,7 @@ const othersServeAsQuorum = ({ members }: Desired, { cluster, silent = [] }: Obs
   (cluster?.statuses ?? []).filter(({ member, raft }) => raft && !silent.some((one) => one.member === member))
     .length >= quorumOf(members.length)
 
-/**
- * Returns the suspended members that the quorum needs. They are resumed instead of restarted, because the
- * checks before a restart need a cluster that answers.
- */
+/** Returns the members to resume: those that the quorum needs, because a restart needs a serving cluster. */
 export const hostsToThaw = (desired: Desired, observed: Observed): readonly HostObserved[] =>
   othersServeAsQuorum(desired, observed) ? [] : observed.hosts.filter(({ process }) => process?.suspended)
 

@@ -54,17 +54,19 @@ const lostDataFindings = (desired: Desired, member: Member, host: HostObserved):
     return []
   // The same goes for a member that runs in another unit.
   if (conflictingEtcds(desired, member, host).some(({ relation }) => relation === 'member')) return []
-  const lost =
+  const restoreDiskAdvice =
     'bring its disk back (is it mounted?): a member that has lost its data must not start with its old ID'
   if (!host.hasMemberData || !host.dataDir.exists) {
-    return [{ kind: 'data-missing', problem: `holds no member data in ${layout.dataDir}`, next: lost }]
+    return [
+      { kind: 'data-missing', problem: `holds no member data in ${layout.dataDir}`, next: restoreDiskAdvice },
+    ]
   }
   return when(
     layout.walDir !== '' && (host.walDir === undefined || !host.walDir.exists || host.walDir.empty),
     {
       kind: 'log-missing',
       problem: `holds data in ${layout.dataDir}, but no log in ${layout.walDir}`,
-      next: lost,
+      next: restoreDiskAdvice,
     },
   )
 }
@@ -172,11 +174,12 @@ const serviceUserFindings = (
 }
 
 /**
- * Reports a host's data that is not from the running cluster, and so must not be started. Members that lost
+ * Reports data on a host that is not from the running cluster, and so must not be started. Members that lost
  * their disks may have bootstrapped a new cluster with the old IDs, which depend only on URLs and the token.
- * Raft would not notice that an old member's entries differ. Such data is recognized by a member list entry
- * without a client URL or, for a stopped member, by a missing entry, another cluster ID, or a raft snapshot
- * ahead of the cluster. File times are not reliable, because disks are copied and restored.
+ * Raft would not notice that an old member's entries differ.
+ *
+ * The signs are a member list entry without a client URL and, for a stopped member, a missing entry, another
+ * cluster ID, or a raft snapshot ahead of the cluster. File times are no sign, because disks get copied.
  */
 export const foreignDataFindings = (
   { layout, members }: Desired,
@@ -186,7 +189,7 @@ export const foreignDataFindings = (
 ): readonly HostFinding[] => {
   if (cluster === undefined || !host.hasMemberData) return []
   const listed = findListedMember(cluster, member.peerUrl)
-  const stopped = host.service.activeState !== 'active'
+  const isStopped = host.service.activeState !== 'active'
   const report = (kind: KindWithoutRun, why: string, next: string): readonly HostFinding[] => [
     {
       kind,
@@ -195,7 +198,7 @@ export const foreignDataFindings = (
     },
   ]
   if (listed === undefined) {
-    if (!stopped) return []
+    if (!isStopped) return []
     return report(
       'data-of-unlisted-member',
       `no member of ${clusterNamed(cluster.clusterId)} is at ${member.peerUrl}: it is the data of another cluster, or of a member that was removed`,
@@ -223,7 +226,7 @@ export const foreignDataFindings = (
       replaceAdvice,
     )
   }
-  if (!stopped) return []
+  if (!isStopped) return []
   const { dataOf } = host
   if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
     return report(
@@ -253,10 +256,12 @@ const newerMinorVersions = (
   { binaries }: HostObserved,
   { statuses = [] }: ClusterObserved,
 ): readonly string[] => {
-  const own = binaries.etcd?.version ?? ''
-  return own === ''
+  const installed = binaries.etcd?.version ?? ''
+  return installed === ''
     ? []
-    : statuses.flatMap(({ version }) => (version !== '' && compareMinors(version, own) > 0 ? [version] : []))
+    : statuses.flatMap(({ version }) =>
+        version !== '' && compareMinors(version, installed) > 0 ? [version] : [],
+      )
 }
 
 const keepDataAdvice = (dataDir: string): string =>
@@ -277,14 +282,14 @@ export const isAheadOfCluster = ({ raftSnapshot }: HostObserved, cluster: Cluste
 
 /** Returns the highest term and index that any member reports; undefined if none does. */
 const highestRaftPosition = ({ statuses = [] }: ClusterObserved) => {
-  const seen = statuses.flatMap(({ raft }) => (raft === undefined ? [] : [raft]))
+  const positions = statuses.flatMap(({ raft }) => (raft === undefined ? [] : [raft]))
   const highest = (values: readonly bigint[]): bigint =>
     values.reduce((max, value) => (value > max ? value : max))
-  return seen.length === 0
+  return positions.length === 0
     ? undefined
     : {
-        term: highest(seen.map(({ term }) => BigInt(term))),
-        index: highest(seen.map(({ index }) => BigInt(index))),
+        term: highest(positions.map(({ term }) => BigInt(term))),
+        index: highest(positions.map(({ index }) => BigInt(index))),
       }
 }
 

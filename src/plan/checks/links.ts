@@ -20,30 +20,30 @@ import { isAdopted } from '../state/adopted.js'
 import { hostOf, peerCaOn } from '../state/hosts.js'
 
 /**
- * Checks whether a member's certificate files already cut it off from the cluster. That is the case if its
- * peer key or certificate is missing, broken, invalid on all clocks, or accepted by no member, or if its
- * server certificate has expired. etcd reads the files at each handshake (client/pkg/transport/listener.go),
- * so replacing them is then safe. Returns false if in doubt.
+ * Checks whether a member's certificate files already cut it off from the cluster. Replacing them is then
+ * safe, because etcd reads them at each handshake (client/pkg/transport/listener.go). A member is cut off if
+ * its peer key or certificate is missing, broken, invalid on all clocks or accepted by no member, or if its
+ * server certificate has expired. Returns false if in doubt.
  */
 export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now: Date): boolean => {
   const { handshake, pairRefused } = host
   const { peerCertificate: certificate, peerKey: key } = host.files
   if (handshake?.kind === 'broken' || pairRefused !== undefined) return true
   const clocks = [now, ...hosts.map((other) => hostTime(other, now))]
-  const [leaf, served] = [certificate, host.files.serverCertificate].map((file) =>
+  const [peerCert, serverCert] = [certificate, host.files.serverCertificate].map((file) =>
     readCertificate(file?.text ?? ''),
   )
   const isUnused = (port: 'client' | 'peer'): boolean =>
     isAdopted(host) && listensOnlyPlain(nextStartFlags(host), port)
   // An expired server certificate also takes the member out of service.
-  const inUse = [...when(!isUnused('peer'), leaf), ...when(!isUnused('client'), served)]
+  const inUse = [...when(!isUnused('peer'), peerCert), ...when(!isUnused('client'), serverCert)]
   if (inUse.some((one) => one && clocks.every((clock) => one.notAfter <= clock))) return true
   // Adopted members that use plain HTTP or auto-TLS for peers need no key pair.
   if (host.adopted?.layout.adopted?.files.peerCertificate.path === '') return false
   // etcd does not start if a configured key pair is missing, even if no port uses it.
-  if (leaf === undefined || key === undefined) return true
+  if (peerCert === undefined || key === undefined) return true
   if (isUnused('peer')) return false
-  if (isNameRejected(host, hosts) || clocks.every((clock) => leaf.notBefore > clock)) return true
+  if (isNameRejected(host, hosts) || clocks.every((clock) => peerCert.notBefore > clock)) return true
   // The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start.
   const areCasKnown = hosts.every(
     ({ files, process, adopted }) =>
@@ -138,8 +138,9 @@ export const proxyWarnings = (desired: Desired, observed: Observed, member: Memb
 
 /**
  * Reports members without a connection to a running peer, which could lose the leader during a restart.
- * `repaired` has the members whose restart repairs their connections. For them one direction is enough, and
- * between two of them none is needed. Members in `rejected` get a new certificate first, and are not checked.
+ * `repaired` lists the members whose restart repairs their connections. Such a member needs a connection in
+ * only one direction, and none to another such member. Members in `rejected` get a new certificate first, and
+ * are not checked.
  */
 export const linkFindings = (
   desired: Desired,
@@ -147,7 +148,7 @@ export const linkFindings = (
   repaired: ReadonlyMap<string, LinksFixedByRestart>,
   rejected: readonly string[] = [],
 ): readonly Finding[] => {
-  const uncovered = desired.members.flatMap(({ name }) =>
+  const withRejectedSource = desired.members.flatMap(({ name }) =>
     when(uncoveredSourceAddresses(hostOf(observed, { name })).length > 0, name),
   )
   const unreached = new Map(
@@ -159,7 +160,11 @@ export const linkFindings = (
     const others = (unreached.get(name) ?? []).filter((other) => {
       if (rejected.includes(name) || rejected.includes(other.name)) return false
       // The peer whose address is rejected gets the finding.
-      if (uncovered.includes(other.name) && !uncovered.includes(name) && unreached.get(other.name)?.length)
+      if (
+        withRejectedSource.includes(other.name) &&
+        !withRejectedSource.includes(name) &&
+        unreached.get(other.name)?.length
+      )
         return false
       const [isRepaired, isOtherRepaired] = [repaired.has(name), repaired.has(other.name)]
       if (isRepaired && isOtherRepaired) return false

@@ -173,10 +173,10 @@ const unsetCheck: HostCheck = {
   find: ({ desired: { layout, etcd }, host: { offers, environment } }) => {
     const version = offers?.systemd ?? UNSET_SINCE
     if (!layout.adopted || environment === undefined || version >= UNSET_SINCE) return []
-    const set = nextStartVariables(environment)
+    const variables = nextStartVariables(environment)
     return etcd.args.flatMap(({ name }) =>
       when(
-        set.some((variable) => variable.name === variableForFlag(name)),
+        variables.some((variable) => variable.name === variableForFlag(name)),
         {
           kind: 'systemd-too-old',
           problem: `its systemd ${version} cannot unset ${variableForFlag(name)} for --${name}, which needs ${UNSET_SINCE}`,

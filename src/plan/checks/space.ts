@@ -44,7 +44,7 @@ export interface WorkOnHost {
   readonly tasks: ReadonlySet<HostTask>
   /** The size in bytes of the database whose snapshot is taken on this host; absent if none is taken. */
   readonly snapshotOf?: number | undefined
-  /** The number of releases that this run installs one after another. Defaults to 1. */
+  /** The number of rolling restarts in this run, one for each release that it installs. Defaults to 1. */
   readonly rolls?: number
 }
 
@@ -90,7 +90,7 @@ const SMALL_FILES_BYTES = MIB
 /** A key and a certificate, each written beside the one that it replaces. */
 const KEY_PAIR_BYTES = 64 * 1024
 
-const FEW_FILES = 16
+const MIN_FREE_INODES = 16
 
 const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves'
 
@@ -104,16 +104,16 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
     : hasTask('renew', 'install')
       ? KEY_PAIR_BYTES
       : 0
-  const files = hasTask('bootstrap', 'restart', 'renew', 'install') ? FEW_FILES : 0
+  const smallInodes = hasTask('bootstrap', 'restart', 'renew', 'install') ? MIN_FREE_INODES : 0
   // Every start creates a WAL segment.
-  const dataFiles = hasTask('start', 'rework') ? FEW_FILES : files
+  const dataInodes = hasTask('start', 'rework') ? MIN_FREE_INODES : smallInodes
   const usesData = hasTask('bootstrap', 'restart', 'start', 'correct', 'rework')
   const need = (
     path: string,
     fact: DirectoryFact | undefined,
     isUsed: boolean,
     bytes: number,
-    inodes = files,
+    inodes = smallInodes,
     why = '',
   ): readonly SpaceNeed[] => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }])
   const { data, log } = dataAndLogBytes(planned)
@@ -145,10 +145,10 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
       host.dataDir,
       usesData,
       logIsInDataDir ? data + log : data,
-      dataFiles,
+      dataInodes,
       logIsInDataDir ? why : '',
     ),
-    ...need(layout.walDir, host.walDir, usesData, log, dataFiles, why),
+    ...need(layout.walDir, host.walDir, usesData, log, dataInodes, why),
     ...need(
       snapshot.dir,
       host.snapshotDir,
@@ -224,9 +224,9 @@ const byFileSystem = (needs: readonly SpaceNeed[]): readonly (readonly SpaceNeed
 const shortageFindings = (needs: readonly SpaceNeed[]): readonly HostFinding[] => {
   const all = totalNeed(needs)
   // Directories are reported together only if each would fit by itself.
-  const alone = needs.filter((need) => isShort(totalNeed([need])))
-  return alone.length > 0
-    ? alone.flatMap((need) => bytesOrInodesFindings(totalNeed([need])))
+  const tooLarge = needs.filter((need) => isShort(totalNeed([need])))
+  return tooLarge.length > 0
+    ? tooLarge.flatMap((need) => bytesOrInodesFindings(totalNeed([need])))
     : isShort(all)
       ? bytesOrInodesFindings(all)
       : []

@@ -70,7 +70,7 @@ export interface BackupAtEndpoints extends EndpointsObserved, Pick<Observed, 'so
  * diverged data without a majority.
  */
 export const planBackupFromEndpoints = (observed: BackupAtEndpoints, directory: string): Plan => {
-  const { verdict, cluster, source: compared } = observed
+  const { verdict, cluster, source: comparison } = observed
   const agreeing = agreeingMajority(cluster)
   const diverged = agreeing ? undefined : refusalOfDivergence({ hosts: [], links: [], cluster })
   if (diverged !== undefined) return diverged
@@ -93,9 +93,9 @@ export const planBackupFromEndpoints = (observed: BackupAtEndpoints, directory: 
     units: [],
     clusterId: cluster.clusterId,
     notes: [
-      ...(compared?.kind === 'same' ? [`${compared.members.join(', ')} hold the same data`] : []),
-      ...(compared?.kind === 'unknown'
-        ? [`the data of ${source.name} cannot be compared: ${compared.reason}`]
+      ...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
+      ...(comparison?.kind === 'unknown'
+        ? [`the data of ${source.name} cannot be compared: ${comparison.reason}`]
         : []),
       'no copy stays on a host, and no older snapshot is deleted',
     ],

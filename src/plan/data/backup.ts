@@ -75,23 +75,25 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
         ? 'all others use an outdated member list'
         : 'no other member is healthy',
   }
-  const { removals, ...kept } = planOldDataRemoval(desired, observed)
+  const { removals, ...oldDataPlan } = planOldDataRemoval(desired, observed)
   const warnings = [
-    ...kept.warnings,
+    ...oldDataPlan.warnings,
     ...backupWarnings(observed, cluster),
     ...divergenceWarnings(cluster, agreeing ?? []),
     ...restoreReleaseWarnings(source.status.version),
     ...outdated.map(({ member, says }) => `${member} ${says}; ${OUTDATED_LIST_ADVICE}`),
   ]
-  const compared = observed.source
+  const comparison = observed.source
   const notes = [
-    ...(compared?.kind === 'same' ? [`${compared.members.join(', ')} hold the same data`] : []),
-    ...(compared?.kind === 'unknown' ? [`the data of ${name} cannot be compared: ${compared.reason}`] : []),
+    ...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
+    ...(comparison?.kind === 'unknown'
+      ? [`the data of ${name} cannot be compared: ${comparison.reason}`]
+      : []),
     ...otherClustersNotes(observed),
   ]
   return {
     kind: 'ready',
-    stages: planStages({ ...NO_WORK, desired, observed, snapshotOn, removals, skipsVerdict: false }),
+    stages: planStages({ ...NO_WORK, desired, observed, snapshotOn, removals, skipsVerify: false }),
     summary: `take a snapshot of ${clusterNamed(cluster.clusterId)} on ${name}, without a restart`,
     units: [],
     clusterId: cluster.clusterId,
@@ -112,11 +114,11 @@ export const agreeingMajority = (cluster: ClusterObserved): readonly string[] | 
   )?.members
   if (majority === undefined || divergence?.shownBy === 'log') return undefined
   if (divergence?.shownBy === 'hashes' && !divergence.historiesDiffer) return majority
-  const newest = (isInside: boolean): bigint => {
-    const side = statuses.filter(({ member }) => majority.includes(member) === isInside)
+  const topRevision = (inMajority: boolean): bigint => {
+    const side = statuses.filter(({ member }) => majority.includes(member) === inMajority)
     return BigInt(highestRevision(side.map(({ revision = '0' }) => revision)))
   }
-  return newest(true) > newest(false) ? majority : undefined
+  return topRevision(true) > topRevision(false) ? majority : undefined
 }
 
 export const divergenceWarnings = (
@@ -151,9 +153,9 @@ export const snapshotSources = (
   members.flatMap((member) => {
     const host = hosts.find((one) => one.member === member.name)
     const status = cluster.statuses?.find((one) => one.member === member.name)
-    const isElsewhere = cluster.elsewhere?.some((one) => one.member === member.name) === true
+    const inOtherCluster = cluster.elsewhere?.some((one) => one.member === member.name) === true
     const isLearner = findListedMember(cluster, member.peerUrl)?.isLearner === true
-    return host === undefined || status?.raft === undefined || isElsewhere || isLearner
+    return host === undefined || status?.raft === undefined || inOtherCluster || isLearner
       ? []
       : [{ member, host, status, isLeader: status.isLeader }]
   })

@@ -185,12 +185,12 @@ const defragHostFindings = (
   // The size after a compaction is unknown, so a recovery is refused only if even an empty database cannot
   // fit.
   const compacts = recoversFromNoSpace(desired, observed)
-  const [free, least] = [host.dataDir.availableBytes, spaceForDefragment(0)]
-  const most = spaceNeededBy(observed, name)
-  if (free >= (compacts ? least : most)) return []
+  const [free, minBytes] = [host.dataDir.availableBytes, spaceForDefragment(0)]
+  const maxBytes = spaceNeededBy(observed, name)
+  if (free >= (compacts ? minBytes : maxBytes)) return []
   const needed = compacts
-    ? `at least ${inMebibytes(least)}, and up to ${inMebibytes(most)},`
-    : inMebibytes(most)
+    ? `at least ${inMebibytes(minBytes)}, and up to ${inMebibytes(maxBytes)},`
+    : inMebibytes(maxBytes)
   const problem = `${layout.dataDir} has ${inMebibytes(free)} free, and ${needed} are needed: etcd writes the new database beside the old one`
   return [
     {
@@ -224,24 +224,24 @@ const stillFullWarnings = (
   observed: Observed,
   members: readonly string[],
 ): readonly Message[] => {
-  const full = membersNearQuota(observed)
-  const near = (observed.cluster?.statuses ?? []).filter(({ member }) => full.includes(member))
+  const nearNames = membersNearQuota(observed)
+  const nearStatuses = (observed.cluster?.statuses ?? []).filter(({ member }) => nearNames.includes(member))
   const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
     !isNearQuota(dbSizeInUse, quotaOfMember(observed, member))
-  const stillFull = near.filter((status) => !members.includes(status.member) || !wouldShrink(status))
-  const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
+  const stillFull = nearStatuses.filter((status) => !members.includes(status.member) || !wouldShrink(status))
+  const meetsMinThreshold = ({ dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
     dbSizeInUse <= (1 - MIN_UNUSED_SHARE) * dbSize
-  const { next, setsFlags } = stillFull.every((status) => wouldShrink(status) && reachesAnyGain(status))
+  const { next, setsFlags } = stillFull.every((status) => wouldShrink(status) && meetsMinThreshold(status))
     ? {
         next: `run the defrag operation with defrag-threshold: ${MIN_DEFRAG_THRESHOLD}`,
         setsFlags: undefined,
       }
     : NEAR_QUOTA_ADVICE
-  const unused = defrag.recoverSpace
+  const recoverSpaceHint = defrag.recoverSpace
     ? '; recover-space deletes history only once the alarm NOSPACE is raised'
     : ''
   return when(stillFull.length > 0, {
-    text: `${stillFull.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
+    text: `${stillFull.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${recoverSpaceHint}; ${next}`,
     setsFlags,
   })
 }
@@ -254,7 +254,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
   const { cluster, hosts } = observed
   const refusal = refusalOfDivergence(observed)
   if (refusal) return refusal
-  const stages = planStages({ ...NO_WORK, desired, observed, skipsVerdict: false })
+  const stages = planStages({ ...NO_WORK, desired, observed, skipsVerify: false })
   const members = membersIn(stages, 'defragment')
   const findings = defragFindings(desired, observed, members)
   if (findings.length > 0) return blocked('no member can be defragmented now', { findings })
@@ -290,7 +290,8 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
  */
 const defragQuorumPlan = (voters: number): QuorumPlan => {
   const [quorum, tolerance] = [quorumOf(voters), faultTolerance(voters)]
-  const held = `1 at a time does not respond while it is defragmented, quorum ${quorum} held`
-  const note = tolerance > 0 ? held : `quorum ${quorum}: reads and writes may stop for as long as each takes`
+  const heldNote = `1 at a time does not respond while it is defragmented, quorum ${quorum} held`
+  const note =
+    tolerance > 0 ? heldNote : `quorum ${quorum}: reads and writes may stop for as long as each takes`
   return { voters, quorum, tolerance, note: `${count(voters, 'voter')}, ${note}` }
 }

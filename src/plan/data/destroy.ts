@@ -121,7 +121,7 @@ export const planDestroy = (desired: Desired, members: readonly MemberToDestroy[
     desired,
     observed: NOTHING_OBSERVED,
     destructions,
-    skipsVerdict: true,
+    skipsVerify: true,
   })
   const clientEffects = dependentEffects(
     stages,
@@ -184,7 +184,7 @@ const destroyFindings = (target: MemberToDestroy, clusterId: string): readonly F
   ])
 
 const sharedDataFindings = (target: MemberToDestroy): readonly HostFinding[] => {
-  // A new layout leaves the old unit disabled. Without a unit of its own, a member has no claim to the data.
+  // A disabled unit is harmless, as a new layout leaves one behind, unless the member has no unit itself.
   const sharer = target.sharers.find(({ isInUse }) => isInUse || target.unit === '')
   if (sharer === undefined) return []
   return when(target.data.length > 0, {
@@ -203,7 +203,7 @@ const unlistedMemberFindings = (
   found: readonly MemberToDestroy[],
   clusterId: string,
 ): readonly Finding[] => {
-  // Unlike `ranOnHost`, these URLs also match a member that has a name, and a host whose data has no readable ID.
+  // Matching by URL covers cases that `ranOnHost` misses: a named member, and data without a readable ID.
   const urls = [
     ...members.map(({ peerUrl }) => peerUrl),
     ...found.flatMap(({ home }) => home.peerUrls.split(',')),
@@ -212,7 +212,7 @@ const unlistedMemberFindings = (
   // The list of a stopped member may be out of date.
   const running = found.filter(({ isActive, members: rows }) => isActive && rows.length > 0)
   const rows = (running.length > 0 ? running : found).flatMap((one) => one.members)
-  const emptied = found
+  const emptyHosts = found
     .filter(({ data }) => data.length === 0)
     .map(({ member, recordedClusterId, addresses }) => ({
       member: members.find(({ name }) => name === member)!,
@@ -224,7 +224,7 @@ const unlistedMemberFindings = (
     .filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes(urlHostname(url))))
     .filter(
       (row) =>
-        !isInGoneMembers(destroy?.gone ?? [], row) && !emptied.some((host) => ranOnHost(host, row, rows)),
+        !isInGoneMembers(destroy?.gone ?? [], row) && !emptyHosts.some((host) => ranOnHost(host, row, rows)),
     )
     .map((row) => ({
       kind: 'destroy-unlisted' as const,

@@ -35,8 +35,8 @@ const directoriesOfEtcd = (etcd: EtcdCandidate): readonly string[] => {
 }
 
 /**
- * Returns the directories next to which the member `own` may have old data. `etcds` are all of the host's
- * etcds, including destroyed ones. On a host without another etcd, the directories from the inputs are
+ * Returns the paths next to which a member's etcd (`own`) may have old data. `etcds` are all etcds of the
+ * host, including destroyed ones. On a host without another etcd, the directories from the inputs are
  * included, because older releases of etcd-deploy did not record where data came from.
  */
 export const oldDataLocations = (

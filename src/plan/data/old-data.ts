@@ -72,10 +72,12 @@ export const planOldDataRemoval = (
   const reason = expired.length > 0 ? whyOldDataMustStay(observed) : undefined
   if (reason) return { removals: [], warnings: [`remove-old-data deletes nothing, because ${reason}`] }
   const removals = Object.entries(services).flatMap(([member, serviceName]) => {
-    const own = expired.filter((one) => one.member === member && !one.isShared)
-    const size = inMebibytes(own.reduce((sum, one) => sum + one.size, 0))
-    const reason = `${count(own.length, 'folder')} with ${size}, renamed more than ${formatAge(maxAgeMs)} ago`
-    return own.length === 0 ? [] : { member, serviceName, paths: own.map(({ path }) => path).sort(), reason }
+    const deletable = expired.filter((one) => one.member === member && !one.isShared)
+    const size = inMebibytes(deletable.reduce((sum, one) => sum + one.size, 0))
+    const reason = `${count(deletable.length, 'folder')} with ${size}, renamed more than ${formatAge(maxAgeMs)} ago`
+    return deletable.length === 0
+      ? []
+      : { member, serviceName, paths: deletable.map(({ path }) => path).sort(), reason }
   })
   const warnings = expired
     .filter(({ isShared }) => isShared)

@@ -1,6 +1,6 @@
 /*
  * Compares a member's files and process with the inputs, for both a bootstrap and a change. Each difference
- * has an aspect, and an action that removes it: no restart, a start or a restart, unless that is impossible.
+ * has an aspect (the part that differs), and the action that removes it (see `REMOVED_BY`).
  */
 import type { FileFact, DirectoryFact } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
@@ -173,8 +173,9 @@ export const processDifferences = (
   if (!isBootstrap && service.activeState !== 'active') {
     return [differs(`${name} is ${service.activeState} (${service.subState})`)]
   }
-  const otherBinary = process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256
-  const otherVersion = options.served !== undefined && options.served !== release.version
+  const runsOtherBinary =
+    process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256
+  const runsOtherVersion = options.served !== undefined && options.served !== release.version
   // If the unit is rewritten anyway, the next start brings the right flags.
   const flags =
     process === undefined || unitNeedsRestart(options)
@@ -182,7 +183,7 @@ export const processDifferences = (
       : flagChanges(process.argv, options.wanted, { isBootstrap })
   return [
     ...when(
-      etcd?.version === release.version && (otherBinary || otherVersion),
+      etcd?.version === release.version && (runsOtherBinary || runsOtherVersion),
       differs(`runs a different binary than the one at ${toolPath(layout, 'etcd')}`),
     ),
     ...when(
@@ -235,7 +236,10 @@ export const releaseDifferences = (
   })
 }
 
-/** The action that removes each aspect, by the member's phase. Aspects that are not listed are ignored. */
+/**
+ * The action that removes a difference in each aspect, by the member's phase. `nothing` means that it is
+ * fixed without a restart. Aspects that are not listed are ignored.
+ */
 const REMOVED_BY: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, RemovedBy>>>>> = {
   starting: {
     user: 'start',

@@ -1,4 +1,4 @@
-/** Finds the settings of an adopted member that were edited since it started. */
+/** Finds the settings that were edited since an adopted member (one that another tool installed) started. */
 import type { HostObserved } from '../../cluster/observed-host.js'
 import {
   flagForVariable,
@@ -26,16 +26,16 @@ export interface Edit {
 
 /** Returns the edits of etcd's variables. Those that matter only at the bootstrap are left out. */
 export const editedVariables = ({ environment }: HostObserved): readonly Edit[] => {
-  const now = environment && processVariables(environment)
-  if (environment === undefined || now === undefined) return []
+  const current = environment && processVariables(environment)
+  if (environment === undefined || current === undefined) return []
   const next = nextStartVariables(environment)
   const findVariable = (all: readonly Variable[], name: string) =>
     all.find((variable) => variable.name === name)
-  return [...new Set([...now, ...next].map(({ name }) => name))].flatMap((name) => {
+  return [...new Set([...current, ...next].map(({ name }) => name))].flatMap((name) => {
     const flag = flagForVariable(name)
     const { value = '', source = 'removed' } = findVariable(next, name) ?? {}
     // systemd expands specifiers such as %H.
-    const from = findVariable(now, name)?.value ?? ''
+    const from = findVariable(current, name)?.value ?? ''
     const isSame = value.includes('%') || value === from
     return isSame || flag === undefined || ONLY_AT_BOOTSTRAP.includes(`--${flag}`)
       ? []
@@ -47,7 +47,7 @@ export const editedVariables = ({ environment }: HostObserved): readonly Edit[] 
 const editedFlags = (host: AdoptedMember): readonly Edit[] => {
   const { path, program, args } = parseStartLine(startConfigOf(host).units)
   if (host.process === undefined || program === '') return []
-  const now = parseFlags(host.process.argv)
+  const current = parseFlags(host.process.argv)
   const next = new Map<string, string | undefined>(
     args.flatMap(({ name, value }) => (name === '' ? [] : [[`--${name}`, value] as const])),
   )
@@ -55,15 +55,15 @@ const editedFlags = (host: AdoptedMember): readonly Edit[] => {
   const isComplete = args.every(({ name }) => name !== '')
   return [
     ...[...next].flatMap(([flag, value]) =>
-      now.get(flag)?.some((one) => one === (value ?? one)) ? [] : flag,
+      current.get(flag)?.some((one) => one === (value ?? one)) ? [] : flag,
     ),
-    ...[...now.keys()].filter((flag) => isComplete && !isPositional(flag) && !next.has(flag)),
+    ...[...current.keys()].filter((flag) => isComplete && !isPositional(flag) && !next.has(flag)),
   ]
     .filter((flag) => !ONLY_AT_BOOTSTRAP.includes(flag))
     .map((flag) => ({
       kind: 'flag',
       name: flag.slice(2),
-      from: now.get(flag)?.at(-1) ?? '',
+      from: current.get(flag)?.at(-1) ?? '',
       to: next.get(flag) ?? '',
       shown: `${flag} (${path})`,
     }))

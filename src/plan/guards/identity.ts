@@ -52,21 +52,21 @@ export const refusalOfForeignWork = (
   { cluster, hosts }: GuardedState,
   finishes: (work: UnfinishedWork) => boolean,
 ): BlockedPlan | undefined => {
-  const own = expectClusterId || cluster?.clusterId
+  const ourId = expectClusterId || cluster?.clusterId
   // During and after a restore, hosts of one cluster have different IDs.
-  if (!own || hosts.some(({ unfinishedRestore }) => unfinishedRestore)) return undefined
+  if (!ourId || hosts.some(({ unfinishedRestore }) => unfinishedRestore)) return undefined
   const findings = hosts.flatMap(({ member, dataOf, moving, unconfirmed, unprovenSwitch }) => {
-    const other = dataOf?.clusterId
-    if (!other || other === own || isRestoredFrom(hosts, own, other)) return []
+    const idOnHost = dataOf?.clusterId
+    if (!idOnHost || idOnHost === ourId || isRestoredFrom(hosts, ourId, idOnHost)) return []
     const wouldChange =
       (moving && finishes('data-move')) ||
       (unconfirmed && finishes('member-change')) ||
-      (unprovenSwitch === other && finishes('authentication-switch'))
+      (unprovenSwitch === idOnHost && finishes('authentication-switch'))
     if (!wouldChange) return []
     return {
       kind: 'unexpected-cluster' as const,
       about: aboutMembers(member),
-      problem: `has the data and an unfinished change of ${clusterNamed(other)}, not of ${clusterNamed(own)}`,
+      problem: `has the data and an unfinished change of ${clusterNamed(idOnHost)}, not of ${clusterNamed(ourId)}`,
       next: 'remove it from hosts, and finish that change with a deploy of its own cluster',
     }
   })

@@ -1,4 +1,7 @@
-/** Derives the layout and the facts of another tool's member from its service and its files. */
+/**
+ * Derives the layout (paths, user and service name) and the facts of an adopted member, one that another tool
+ * installed, from its service and its files. A `Discovery` says how to query that member from its host.
+ */
 import type { AdoptedFile, Layout } from '../../cluster/desired.js'
 import { CLOCK_GRAIN_S } from '../../cluster/facts/file-changes.js'
 import type { EtcdStart } from '../../cluster/facts/etcds.js'
@@ -133,8 +136,10 @@ const etcdBinaryOf = (examined: ExaminedService, files: 'all' | 'theirs'): strin
   const running = etcd.running?.program ?? ''
   // For a bare name, prefer the running process's binary, unless it is stopped or runs our release.
   const runsOtherToolBinary = running !== '' && !running.startsWith(`${adoptedBinDir(service.serviceName)}/`)
-  const found = systemdPathCandidates(service, files).find((path) => usableFileAt(examined, path, 'release'))
-  return runsOtherToolBinary ? running : (found ?? running)
+  const onSystemdPath = systemdPathCandidates(service, files).find((path) =>
+    usableFileAt(examined, path, 'release'),
+  )
+  return runsOtherToolBinary ? running : (onSystemdPath ?? running)
 }
 
 /**
@@ -299,8 +304,8 @@ export const describeAdopted = (
   examined: ExaminedService,
   given: GivenPaths,
 ): { readonly discovery: Discovery; readonly facts: AdoptedHost } => {
-  const found = decideDiscovery(member, asRunningEtcd(examined), given, examined.files)
-  const layout = adoptedLayoutOf(examined, found)
+  const discovery = decideDiscovery(member, asRunningEtcd(examined), given, examined.files)
+  const layout = adoptedLayoutOf(examined, discovery)
   const { files } = layout.adopted
   const fileFact = ({ path, mode, owner }: AdoptedFile) => {
     const text = usableFileAt(examined, path, 'certificate')?.pem ?? ''
@@ -309,13 +314,13 @@ export const describeAdopted = (
   }
   return {
     discovery: {
-      ...found,
+      ...discovery,
       layout,
       dataDir: layout.dataDir,
-      toolkit: preferInstalledBinaries(examined, found.toolkit, layout.binDir),
+      toolkit: preferInstalledBinaries(examined, discovery.toolkit, layout.binDir),
     },
     facts: {
-      adopted: adoptedFactOf(examined, layout, found),
+      adopted: adoptedFactOf(examined, layout, discovery),
       unitText: joinUnits(examined.service.units),
       given: examined.service.environment.given,
       binaries: binariesOf(examined, given),

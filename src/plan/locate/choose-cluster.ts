@@ -61,18 +61,19 @@ const hostnameOf = ({ peerUrl }: Member): string => new URL(peerUrl).hostname
 const matchesGivenPort = (urls: readonly URL[], port: number | undefined): boolean =>
   port === undefined || urls.some((url) => portOf(url) === port)
 /** Checks whether `hosts` gives a member another name than the default for its address. */
-const hasOwnName = ({ name, address }: Member): boolean => name !== defaultMemberName(address)
+const hasCustomName = ({ name, address }: Member): boolean => name !== defaultMemberName(address)
 
 /**
- * Returns the layout of the first unit that is written like ours and has the inputs' ports; undefined if none
- * is written like ours. Returns `other`, so that the hosts are searched, if no unit has those ports, or if a
- * member without `name=` has another name in its unit.
+ * Reads the cluster's layout from its units, which avoids a search of the hosts. Returns the layout of the
+ * first unit that follows our conventions and has the inputs' ports; undefined if no unit follows them.
+ * Returns `other`, which asks for a search, if none has those ports, or if a member without `name=` has
+ * another name in its unit.
  */
 export const layoutInUnits = (
   { layout, etcd }: Pick<Desired, 'layout' | 'etcd'>,
   units: readonly { readonly member: Member; readonly unit: string }[],
 ): Layout | 'other' | undefined => {
-  const described = units.flatMap(({ member, unit }) => {
+  const candidates = units.flatMap(({ member, unit }) => {
     const { binDir, caDir, dataDir, walDir, hasOurNames, serviceUser, ...found } = inputsFromUnit(unit)
     if (!hasOurNames || binDir === undefined || caDir === undefined) return []
     return {
@@ -84,7 +85,7 @@ export const layoutInUnits = (
         walDir: walDir ?? '',
         serviceUser,
       },
-      hasName: hasOwnName(member) || found.name === member.name,
+      hasName: hasCustomName(member) || found.name === member.name,
       hasPorts:
         found.peerPort === etcd.peerPort &&
         found.clientPort === etcd.clientPort &&
@@ -94,9 +95,9 @@ export const layoutInUnits = (
           : found.metricsPort === METRICS_PORT),
     }
   })
-  if (described.length === 0) return undefined
-  if (!described.every(({ hasName }) => hasName)) return 'other'
-  return described.find(({ hasPorts }) => hasPorts)?.layout ?? 'other'
+  if (candidates.length === 0) return undefined
+  if (!candidates.every(({ hasName }) => hasName)) return 'other'
+  return candidates.find(({ hasPorts }) => hasPorts)?.layout ?? 'other'
 }
 
 export interface HostEtcds {
@@ -266,17 +267,17 @@ export const withAdvertisedUrls = (
   model: EtcdCandidate,
 ): Member => {
   const hostname = hostnameOf(member)
-  const forClients = member.peer === undefined ? hostname : urlHost(member.address)
+  const clientHost = member.peer === undefined ? hostname : urlHost(member.address)
   const atAddress = (url: URL | undefined, at = hostname) => url && originOf(url, at)
-  const best = (urls: readonly URL[], at = hostname) => {
+  const pickUrl = (urls: readonly URL[], at = hostname) => {
     const url = urls.find((one) => one.hostname === at) ?? urls[0]
     return url && originOf(url)
   }
   const clients = (etcd ? clientUrls(etcd) : []).filter((url) => !LOCAL_HOSTNAMES.includes(url.hostname))
   const clientUrl =
-    best(clients, forClients) ?? atAddress(clientUrls(model)[0], forClients) ?? member.clientUrl
+    pickUrl(clients, clientHost) ?? atAddress(clientUrls(model)[0], clientHost) ?? member.clientUrl
   const peerUrl = etcd
-    ? (best(peerUrlsOfEtcd(etcd)) ?? atAddress(peerUrlsOfEtcd(model)[0]) ?? DEFAULT_PEER_URL)
+    ? (pickUrl(peerUrlsOfEtcd(etcd)) ?? atAddress(peerUrlsOfEtcd(model)[0]) ?? DEFAULT_PEER_URL)
     : originOf(peerUrlsOfEtcd(model)[0] ?? new URL(DEFAULT_PEER_URL), hostname)
   return { ...member, clientUrl, peerUrl }
 }
@@ -286,9 +287,9 @@ export const isLocalUrl = (url: string): boolean =>
   URL.canParse(url) && LOCAL_HOSTNAMES.includes(new URL(url).hostname)
 
 /**
- * Returns a member with a peer URL that other hosts can reach: a local one, such as etcd's default, gets the
- * host of its client URL. The URL stays if the member has another tool's certificate, which may lack that
- * host.
+ * Replaces a loopback or wildcard peer URL, such as etcd's default, with one at the host of the client URL,
+ * so that other hosts can reach it. The URL stays if the member has another tool's certificate, which may not
+ * cover that host.
  */
 export const withReachablePeerUrl = (member: Member, etcd: EtcdCandidate): Member => {
   const certificate = startSettings(etcd)?.value('peer-cert-file') ?? ''
@@ -321,7 +322,7 @@ export const withListedNames = (
 ): readonly Member[] => {
   const names = members.map((member) => {
     const name = listed.find((row) => hasPeerAddress(row, member.peerUrl))?.name ?? ''
-    return hasOwnName(member) || !/^[\w.:@-]{1,253}$/.test(name) ? member.name : name
+    return hasCustomName(member) || !/^[\w.:@-]{1,253}$/.test(name) ? member.name : name
   })
   return members.map((member, index) => ({
     ...member,

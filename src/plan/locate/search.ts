@@ -17,9 +17,9 @@ const hasOtherUnit = (host: HostObserved): boolean =>
   host.service.loadState === 'loaded' && !hostHasOurUnit(host)
 
 /**
- * Checks whether another tool's members get our unit although `layout: own` is not set. Their binary and
- * certificate must be at our paths already. Also, one member must have our unit, or an input such as
- * `service-user` or `bin-dir` must be given.
+ * Checks whether the inputs imply that another tool's members get our unit, although `layout: own` is not
+ * set. Their binary and certificate must be at our paths already. Also, one member must have our unit, or an
+ * input such as `service-user` or `bin-dir` must be given.
  */
 export const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): boolean => {
   const { layout, ownLayout } = desired

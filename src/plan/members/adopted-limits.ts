@@ -1,4 +1,4 @@
-/** Refuses the member changes that are impossible while a member runs under another tool's unit. */
+/** Refuses changes that are impossible for adopted members, which keep the unit of another tool. */
 import { shell } from '../../advised-command.js'
 import { type Desired, isGiven, layoutOf } from '../../cluster/desired.js'
 import { hasUrlWithPort, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
@@ -10,13 +10,14 @@ import { when } from '../findings.js'
 import { isLocalUrl } from '../locate/choose-cluster.js'
 import { isTakeOverByInputs } from '../locate/search.js'
 import { type Finding, aboutMembers, OWN_LAYOUT_FIRST, type Plan } from '../plan.js'
-import { fitsOwnLayout, allFitOwnLayout, isAdopted } from '../state/adopted.js'
+import { canGetOurLayout, allCanGetOurLayout, isAdopted } from '../state/adopted.js'
 import { type CurrentMember, currentMemberOn } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { changesOnlyScheme, findMovedMembers } from '../state/moved-members.js'
 import { whyNotForceable } from '../state/survivors.js'
 
-const OWN_LAYOUT_ADVICE = 'deploy with the old address and ports and with layout set to own, then change them'
+const MIGRATE_FIRST_ADVICE =
+  'deploy with the old address and ports and with layout set to own, then change them'
 const ADOPTED_LAYOUT_SUMMARY = 'this cannot be done in the layout of an adopted cluster'
 
 const fitsPort = (urls: readonly string[], port: number | undefined): boolean =>
@@ -34,8 +35,8 @@ const describePortMismatch = (
     : `at ${member.peerUrl} and ${member.clientUrl}`
 
 /**
- * Describes the URLs of another tool's service on a member's host, if they are not the requested ones.
- * `hosts` does not select such a service, so the observation has not read its config file.
+ * Describes the URLs of another tool's etcd on a member's host, if they differ from the requested URLs. Such
+ * an etcd was not adopted, so its config file was not read, and only that file's path can be reported.
  */
 const describeAddressMismatch = (
   desired: Desired,
@@ -73,7 +74,7 @@ const otherUrlFindings = (desired: Desired, observed: Observed, member: Member):
     : describeAddressMismatch(desired, observed, member)
   // Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
   const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => isPlainUrl(url))
-  const canGetOurUnit = isPlain ? desired.tls === 'only' : !isAdopted(host) || fitsOwnLayout(host)
+  const canGetOurUnit = isPlain ? desired.tls === 'only' : !isAdopted(host) || canGetOurLayout(host)
   return when(mismatch !== undefined, {
     kind: 'adopted-at-other-urls',
     about: aboutMembers(member.name),
@@ -89,12 +90,12 @@ const otherUrlFindings = (desired: Desired, observed: Observed, member: Member):
  */
 export const refusalOfAdoptedChange = (desired: Desired, observed: Observed): Plan | undefined => {
   const isAdoptedCluster = observed.hosts.some(isAdopted)
-  const elsewhere = desired.members
+  const urlFindings = desired.members
     .filter((member) => !isAdoptedCluster || isAdopted(hostOf(observed, member)))
     .flatMap((member) => otherUrlFindings(desired, observed, member))
   // If no cluster was adopted and only some hosts have another etcd, other checks report it.
-  if (elsewhere.length >= (isAdoptedCluster ? 1 : desired.members.length))
-    return blocked(ADOPTED_LAYOUT_SUMMARY, { findings: elsewhere })
+  if (urlFindings.length >= (isAdoptedCluster ? 1 : desired.members.length))
+    return blocked(ADOPTED_LAYOUT_SUMMARY, { findings: urlFindings })
   if (!isAdoptedCluster) return undefined
   // A single member on loopback is exempt: a drop-in is enough to open it to peers.
   const moved = findMovedMembers(desired, observed).filter(
@@ -105,24 +106,24 @@ export const refusalOfAdoptedChange = (desired: Desired, observed: Observed): Pl
   )
   const survivor =
     observed.offlineData && observed.hosts.find(({ member }) => member === desired.force?.member)
-  const why = survivor && whyNotForceable(survivor)
+  const forceBlocker = survivor && whyNotForceable(survivor)
   const findings = [
     ...moved.map(({ member, row }) => ({
       kind: 'adopted-member-moves' as const,
       about: aboutMembers(member.name),
       problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
-      ...(allFitOwnLayout(observed.hosts)
-        ? { next: OWN_LAYOUT_ADVICE, advice: OWN_LAYOUT_FIRST }
+      ...(allCanGetOurLayout(observed.hosts)
+        ? { next: MIGRATE_FIRST_ADVICE, advice: OWN_LAYOUT_FIRST }
         : {
             next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${shell`etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`}`,
           }),
     })),
-    ...(survivor && why
+    ...(survivor && forceBlocker
       ? [
           {
             kind: 'adopted-not-forceable' as const,
             about: aboutMembers(survivor.member),
-            problem: `cannot be started with force-new-cluster under its adopted unit, because ${why}`,
+            problem: `cannot be started with force-new-cluster under its adopted unit, because ${forceBlocker}`,
             next: 'rebuild it by hand (docs/existing-clusters.md#rebuild-from-one-member), or restore a snapshot',
           },
         ]

@@ -1,7 +1,7 @@
 /**
- * Plans membership changes in an adopted cluster. A blank host gets a copy of the files of a running member,
- * the "model". A host that has the other tool's unit keeps its files, and joins with a drop-in that is
- * removed before the member is promoted.
+ * Plans membership changes in an adopted cluster, which another tool installed. A blank host gets a copy of
+ * the files of a running member, the "model". A host that already has the other tool's unit keeps its files,
+ * and joins with a drop-in that is removed before the member is promoted.
  */
 import { showName } from '../../cluster/auth/users.js'
 import { type Desired, type EtcdFlag, lastFlag, type Layout } from '../../cluster/desired.js'
@@ -63,7 +63,7 @@ export interface PlannedSetup {
 
 /**
  * Plans the host of a joining member in another tool's layout: with its existing unit, or with a copy of a
- * running member's files. Returns undefined if the member gets etcd-deploy's own layout.
+ * running member's files. Returns undefined if the member gets etcd-deploy's layout.
  */
 export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner): PlannedSetup | undefined => {
   const { member, joinFlags, now } = joiner
@@ -113,8 +113,8 @@ const missingUserFindings = (
 }
 
 /**
- * Returns the directories that a new member needs, and their parents: its data directories, and those of
- * `otherPaths` that exist on the model's host. Each gets the owner and mode that it has there, or a default.
+ * Returns the directories to create for a new member, with their parents. `otherPaths` are included only if
+ * the model's host has them. Owners and modes are copied from that host where possible.
  */
 const directoriesForNewMember = (
   model: Model | undefined,
@@ -278,8 +278,8 @@ export const copiedFileChanges = ({ name }: Member, setup: MemberSetup | undefin
   }))
 
 /**
- * Reports members that another tool has set up, unless their data has this cluster's ID and the ID of the
- * member that is listed at their peer URL.
+ * Reports adopted members whose identity cannot be verified. A member's data must have this cluster's ID, and
+ * the member ID that is listed for its peer URL.
  */
 export const unverifiedMemberFindings = (
   observed: Observed,
@@ -304,12 +304,12 @@ const wildcardWarnings = ({ hosts }: Observed, { joining }: MembershipChange): r
     const host = hosts.find((one) => one.member === member.name)
     const isBlank = host !== undefined && host.service.unit === undefined
     if (!isBlank || isIpAddress(member.address) || reachableAddresses(member, host).length > 0) return []
-    const narrower = hosts.find((one) => boundAddresses(one).length > 0)
+    const boundHost = hosts.find((one) => boundAddresses(one).length > 0)
     const why = host.addressesOfName
       ? `${member.address} is not one of the network addresses of its host there (see /etc/hosts)`
       : 'hosts gives it by a name, and etcd listens only at IP addresses'
-    return narrower
-      ? `${member.name} will listen on every interface (0.0.0.0), unlike ${narrower.member}, because ${why}: change that first, or let a firewall guard its ports`
+    return boundHost
+      ? `${member.name} will listen on every interface (0.0.0.0), unlike ${boundHost.member}, because ${why}: change that first, or let a firewall guard its ports`
       : []
   })
 

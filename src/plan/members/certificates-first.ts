@@ -65,6 +65,7 @@ export const planCertificatesBeforeJoins = (
   const { leaving, prune, ...inputs } = requested
   const withLeaving = { ...inputs, members: stayingAndLeavingMembers(requested) }
   const joining = requested.members.filter(
+    // An object is a `JoiningMember`; the other roles are strings.
     (one) => typeof hostRole(requested, observed, cluster, one) === 'object',
   )
   const voters = withOldAddresses(withLeaving, findMovedMembers(withLeaving, observed)).members.filter(
@@ -106,7 +107,7 @@ const planOnlyRenewals = (
   const clusterId = observed.cluster?.clusterId
   return {
     kind: 'ready',
-    stages: planStages({ ...NO_WORK, desired, observed, changes, skipsVerdict: true }),
+    stages: planStages({ ...NO_WORK, desired, observed, changes, skipsVerify: true }),
     ...summariseChange({ clusterId, changes, restarting: [], upgrade: undefined }),
     clusterId,
     notes,

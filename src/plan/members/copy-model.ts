@@ -20,7 +20,7 @@ import { withRenewedInPlace } from '../adopted/certificates.js'
 import { type HostFinding, when } from '../findings.js'
 import type { CopiedInstallation, NewFile, NewKeyPair } from '../member-setup.js'
 import { withoutAddedTls } from '../state/added-tls.js'
-import { fitsOwnLayout } from '../state/adopted.js'
+import { canGetOurLayout } from '../state/adopted.js'
 import {
   environmentPaths,
   type CopiedLayout,
@@ -62,8 +62,8 @@ export const isCertificateValidFor = (member: Member, pem: string, caPem: string
 }
 
 /**
- * Returns a new member's certificate, key and CA paths for each of its client and peer ports that has a
- * certificate. `pem` and `caPem` are the model's.
+ * Returns a new member's TLS file paths for the client port and the peer port. A port without a certificate
+ * is omitted. `pem` and `caPem` are the contents of the model's files.
  */
 const tlsFilesByPort = ({
   model: { host },
@@ -96,20 +96,24 @@ const hasCertificateAndKey = (host: HostObserved, { certificate, key }: TlsPort)
 /** Returns the certificates and keys that a new member's host lacks, with request, owner and mode. */
 const certificatesToIssue = (request: CopyRequest): readonly NewKeyPair[] =>
   uniqueBy(tlsFilesByPort(request), ({ certificate }) => certificate.path).flatMap((port) => {
-    const wanted = certificateRequestForNewMember(request.desired, request.model, request, port.role)
-    if (wanted === undefined || hasCertificateAndKey(request.host, port)) return []
+    const certRequest = certificateRequestForNewMember(request.desired, request.model, request, port.role)
+    if (certRequest === undefined || hasCertificateAndKey(request.host, port)) return []
     // A new key is never world-readable. If the model's is, etcd may rely on that, so etcd owns the new key.
     const isPublic = /[4-7]$/.test(port.key.mode)
     const key = isPublic ? { ...port.key, mode: '600', owner: request.layout.serviceUser } : port.key
-    return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request: wanted }
+    return {
+      certificate: withPortableOwner(port.certificate),
+      key: withPortableOwner(key),
+      request: certRequest,
+    }
   })
 
-/** A config file that cannot be edited is returned with empty content. */
+/** Adapts the model's unit and config files. A config file that cannot be edited gets empty content. */
 const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly NewFile[] => {
   const { configs, units } = startFiles(host)
   const settings = nextStartSettings(host)
-  const added = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name))
-  const metrics = flags.find(({ name }) => name === 'listen-metrics-urls')?.value
+  const addedFlags = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name))
+  const metricsUrls = flags.find(({ name }) => name === 'listen-metrics-urls')?.value
   const flagsFor = (path: string) => (isOurOverrideFile({ path }) ? flags : withoutAddedTls(host, flags))
   const file = (path: string, content: string): NewFile => ({
     ...withPortableOwner(pathFactAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
@@ -120,13 +124,13 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
     ...units.map(({ path, text }, index) => {
       const changed = withVariables(
         replaceFlagValues(withoutDataChecks(text, host.adopted.layout), flagsFor(path)),
-        index === units.length - 1 ? added : [],
+        index === units.length - 1 ? addedFlags : [],
       )
       // etcd-deploy's drop-in records the metrics URLs that were requested for its member.
-      const isRecorded = metrics !== undefined && isOurOverrideFile({ path })
+      const isRecorded = metricsUrls !== undefined && isOurOverrideFile({ path })
       return file(
         path,
-        isRecorded ? changed.replace(/(?<=^# metrics-urls: ).*/m, quoteWord(metrics)) : changed,
+        isRecorded ? changed.replace(/(?<=^# metrics-urls: ).*/m, quoteWord(metricsUrls)) : changed,
       )
     }),
   ]
@@ -149,14 +153,14 @@ export const planFilesOfBlankHost = (
     .flatMap((path) => pathFactAt(model.host, path) ?? [])
     .map(withPortableOwner)
   const files = rewrittenStartFiles(request)
-  const owned = [
+  const ownedFiles = [
     ...directories,
     ...pairs.flatMap(({ certificate, key }) => [certificate, key]),
     ...caFiles,
     ...environmentFiles,
     ...files,
   ]
-  const users = [...new Set([layout.serviceUser, ...owned.map(({ owner }) => owner)])].filter(
+  const users = [...new Set([layout.serviceUser, ...ownedFiles.map(({ owner }) => owner)])].filter(
     (user) => user !== 'root',
   )
   const { clientPair: pair, files: tls } = layout.adopted
@@ -223,7 +227,7 @@ const newMemberTlsFindings = (request: CopyRequest, port: TlsPort): readonly Hos
   const { host, member, now } = request
   const [ca, certificate] = [pathFactAt(host, port.ca.path), pathFactAt(host, port.certificate.path)]
   const why = hasCertificateAndKey(host, port) ? undefined : whyCertificateNotIssuable(request, port)
-  const distrusts = ca && ca.content !== port.caPem && !isTrustedBy(port.pem, ca.content)
+  const isWrongCa = ca && ca.content !== port.caPem && !isTrustedBy(port.pem, ca.content)
   const isInvalid =
     certificate &&
     !(hasCertificateAndKey(host, port) && isCertificateValidFor(member, certificate.content, port.caPem, now))
@@ -233,7 +237,7 @@ const newMemberTlsFindings = (request: CopyRequest, port: TlsPort): readonly Hos
       problem: `cannot get ${port.certificate.path}, because ${why}`,
       next: `correct that, or put a certificate for ${member.address} there yourself, with its key in ${port.key.path}`,
     }),
-    ...when(distrusts, fileInTheWayFinding(port.ca.path, 'does not trust the members')),
+    ...when(isWrongCa, fileInTheWayFinding(port.ca.path, 'does not trust the members')),
     ...when(
       isInvalid,
       fileInTheWayFinding(
@@ -252,7 +256,7 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
     ...whyNotCopyable(request).map((why) => ({
       kind: 'model-not-copyable' as const,
       problem: `cannot be set up like ${model.member.name}, because ${why}`,
-      next: `add it with the tool that set up the others${fitsOwnLayout(model.host) ? ', or first deploy with layout set to own' : ''}`,
+      next: `add it with the tool that set up the others${canGetOurLayout(model.host) ? ', or first deploy with layout set to own' : ''}`,
     })),
     ...when(
       host.service.loadState === 'loaded',

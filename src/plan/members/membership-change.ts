@@ -31,12 +31,12 @@ import { hostOf } from '../state/hosts.js'
 import { findListedMember } from '../state/member-list.js'
 import { memberOfRow, type MovedMember } from '../state/moved-members.js'
 
-/** `taken`: the host has its member. `unclear`: other checks must decide. `Joining`: a member joins there. */
+/** `taken`: the host has its member. `unclear`: other checks must decide. Otherwise a member joins there. */
 export type HostRole = 'taken' | 'unclear' | JoiningMember
 
 /**
- * Decides whether a host has its member in the running cluster (`taken`), or needs one added or replaced (a
- * `Joining`). Returns `unclear` if the host has data or an etcd that the member list does not explain.
+ * Decides whether a host has its member in the running cluster, or needs a member added or replaced. Returns
+ * `unclear` if the host has data or an etcd that the member list does not explain.
  */
 export const hostRole = (
   desired: Desired,
@@ -51,9 +51,9 @@ export const hostRole = (
   const row = listed ?? cluster.members.find((one) => !one.isLearner && hasPeerAddress(one, member.peerUrl))
   const memberDesired = desiredFor(desired, member)
   const { kind } = classifyHost(memberDesired, observed, member)
-  const empty = kind === 'bare' || kind === 'lost'
+  const isEmpty = kind === 'bare' || kind === 'lost'
   if (
-    !empty ||
+    !isEmpty ||
     host.process !== undefined ||
     stoppedEtcdEvidence(memberDesired, observed, member) !== undefined
   )
@@ -63,11 +63,12 @@ export const hostRole = (
   const leftover = (host.adopted !== undefined || isDamaged) &&
     !host.dataDir.empty && { replaces: { id: UNKNOWN_MEMBER_ID, listed: false, votes: false } }
   if (row === undefined) return { member, reason: 'it is not a member yet', ...leftover }
-  if (row.isLearner && row.name === '' && !isDamaged) return { member, reason: UNFINISHED, added: row.id }
-  const was = row.name === '' ? 'was added and has never started' : 'ran there before'
+  if (row.isLearner && row.name === '' && !isDamaged)
+    return { member, reason: UNFINISHED_JOIN, added: row.id }
+  const history = row.name === '' ? 'was added and has never started' : 'ran there before'
   return {
     member,
-    reason: `it holds no data of member ${row.id}, which ${was}`,
+    reason: `it holds no data of member ${row.id}, which ${history}`,
     replaces: replacedMember(row),
   }
 }
@@ -82,7 +83,7 @@ export const isUnitOfCluster = (
   return members.some((row) => urls.some((url) => hasPeerAddress(row, url)))
 }
 
-const UNFINISHED = 'an earlier run added it and did not finish'
+const UNFINISHED_JOIN = 'an earlier run added it and did not finish'
 
 const replacedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
   id,
@@ -91,8 +92,8 @@ const replacedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
 })
 
 /**
- * Returns a `Joining` for a host whose data is damaged, a learner's or a removed member's, if it may join.
- * Otherwise `taken` if a voter is listed at its peer URL, even with foreign data, or else `unclear`.
+ * A host with data rejoins if that data is damaged, or belongs to a learner or a removed member. Any other
+ * host is `taken` if a voter is listed at its peer URL, even with foreign data, and `unclear` if not.
  */
 const roleOfHostWithData = (
   host: HostObserved,
@@ -117,19 +118,20 @@ const roleOfHostWithData = (
   const unreadableId = damaged !== undefined && isUnitOfCluster(host, cluster) ? UNKNOWN_MEMBER_ID : undefined
   const removedId = dataOf === undefined ? unreadableId : owner ? undefined : dataOf.memberId
   if (row?.isLearner === true) {
-    const added = { member, reason: UNFINISHED, added: row.id }
+    const added = { member, reason: UNFINISHED_JOIN, added: row.id }
     return removedId === undefined
       ? added
       : { ...added, replaces: { id: removedId, listed: false, votes: false } }
   }
-  const holds = `it holds the data of member ${removedId}, which was removed`
+  const oldDataReason = `it holds the data of member ${removedId}, which was removed`
   // An entry that never started may belong to a cluster that was bootstrapped again, without this data.
-  const isGone = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0)
-  if (removedId === undefined || !isGone || isAheadOfCluster(host, cluster))
+  const isReplaceable =
+    host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0)
+  if (removedId === undefined || !isReplaceable || isAheadOfCluster(host, cluster))
     return row === undefined ? 'unclear' : 'taken'
   return row === undefined
-    ? { member, reason: holds, replaces: { id: removedId, listed: false, votes: false } }
-    : { member, reason: `${holds}, and none of member ${row.id}`, replaces: replacedMember(row) }
+    ? { member, reason: oldDataReason, replaces: { id: removedId, listed: false, votes: false } }
+    : { member, reason: `${oldDataReason}, and none of member ${row.id}`, replaces: replacedMember(row) }
 }
 
 type RemovedFirst = Pick<LeavingMember, 'member' | 'votes'> & Pick<ReplacedMember, 'serves'>
@@ -151,16 +153,18 @@ export const removedFirst = ({
  */
 export const membershipChange = (desired: Desired, observed: Observed): MembershipChange | undefined => {
   const { cluster, hosts } = observed
-  const unfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
-  if (cluster === undefined || cluster.elsewhere !== undefined || unfinished) return undefined
+  const isBootstrapping = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
+  if (cluster === undefined || cluster.elsewhere !== undefined || isBootstrapping) return undefined
   const roles = desired.members.map((member) => hostRole(desired, observed, cluster, member))
   if (roles.includes('unclear')) return undefined
   const newMembers = roles.filter((role) => typeof role === 'object')
   // etcd has one learner at a time.
   const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)]
-  const known = stayingAndLeavingMembers(desired).map(({ peerUrl }) => findListedMember(cluster, peerUrl)?.id)
-  const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? [])
-  const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id))
+  const knownIds = stayingAndLeavingMembers(desired).map(
+    ({ peerUrl }) => findListedMember(cluster, peerUrl)?.id,
+  )
+  const replacedIds = newMembers.flatMap(({ replaces }) => replaces?.id ?? [])
+  const surplus = cluster.members.filter(({ id }) => !knownIds.includes(id) && !replacedIds.includes(id))
   const leaving = [
     ...(desired.leaving ?? []).flatMap((member) => removalByLeave(observed, cluster, member)),
     ...(desired.prune === true ? surplus.map((row) => removalByPrune(observed, row)) : []),
@@ -207,7 +211,9 @@ const removalByLeave = (
 ): readonly LeavingMember[] => {
   const row = findListedMember(cluster, member.peerUrl)
   if (row !== undefined) {
-    return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }]
+    return [
+      { ...listedState(observed, row), member, reason: 'its line in hosts says leave', isInHosts: true },
+    ]
   }
   const host = hostOf(observed, member)
   const { hasMemberData, dataOf, service } = host
@@ -215,7 +221,7 @@ const removalByLeave = (
   if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled')) return []
   const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`
   const id = dataOf?.memberId ?? UNKNOWN_MEMBER_ID
-  return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }]
+  return [{ member, reason, id, listed: false, votes: false, up: false, isInHosts: true }]
 }
 
 /** The host of a pruned member is not touched. */
@@ -223,7 +229,7 @@ const removalByPrune = (observed: Observed, row: MemberListed): LeavingMember =>
   ...listedState(observed, row),
   member: memberOfRow(row),
   reason: 'it is not listed in hosts, and prune is true',
-  reached: false,
+  isInHosts: false,
 })
 
 const listedState = (observed: Observed, row: MemberListed) => ({
@@ -277,16 +283,16 @@ export const describeMembershipChange = (
 ): { readonly summary: string; readonly quorum: QuorumPlan } => {
   const { joining, leaving } = change
   const removedLast = leaving.filter(({ listed, up }) => listed && up)
-  const steps = [
+  const voterChanges = [
     ...removedFirst(change).map(voterChangeOnRemoval),
     ...joining.map(() => 1),
     ...removedLast.map(voterChangeOnRemoval),
   ]
-  const voters = steps.reduce<readonly number[]>(
+  const voterCounts = voterChanges.reduce<readonly number[]>(
     (counts, step) => [...counts, counts.at(-1)! + step],
     [countVoters(listed)],
   )
-  const fewest = Math.min(...voters)
+  const fewest = Math.min(...voterCounts)
   const [replaced, added] = [
     joining.filter(({ replaces }) => replaces?.listed),
     joining.filter(({ replaces }) => !replaces?.listed),
@@ -309,7 +315,7 @@ export const describeMembershipChange = (
       voters: fewest,
       quorum: quorumOf(fewest),
       tolerance: faultTolerance(fewest),
-      note: `${withoutRepeats(voters).join(' -> ')} ${voters.at(-1) === 1 ? 'voter' : 'voters'}, one change at a time; a new member votes once it has caught up`,
+      note: `${withoutRepeats(voterCounts).join(' -> ')} ${voterCounts.at(-1) === 1 ? 'voter' : 'voters'}, one change at a time; a new member votes once it has caught up`,
     },
   }
 }
@@ -330,8 +336,8 @@ const withoutRepeats = (numbers: readonly number[]): readonly number[] =>
 
 /**
  * Checks whether a staying member must restart before the member list changes: it is stopped, gets a new
- * address, or cannot connect until it restarts. `current` has the listed members. No member can restart while
- * a listed member is still to be replaced or promoted.
+ * address, or cannot connect until it restarts. `current` describes the members that are listed now. Returns
+ * false while one of them is still to be replaced or promoted, because no member can restart until then.
  */
 export const mustRestartFirst = (
   current: Desired,

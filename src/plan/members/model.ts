@@ -1,6 +1,6 @@
 /**
- * Derives the paths and settings of a new member from a running adopted member, the "model". Comparing the
- * model with a second member shows which file names and addresses are specific to one member.
+ * Derives the paths and settings of a new member from the "model", a running member that another tool
+ * installed. Comparing the model with a second member shows which file names and addresses vary by member.
  */
 import {
   allAddressesOf,
@@ -157,11 +157,11 @@ const addressOfSameFamily = (modelAddress: string, addresses: readonly string[])
 
 /** Returns the addresses that `listen=` and `peer=` in `hosts` set for a URL flag, if any. */
 const givenAddressesFor = (member: Member, flag: string): readonly string[] | undefined => {
-  const standIn = substituteAddress(member)
+  const substitute = substituteAddress(member)
   if (!flag.startsWith('listen-')) return member.peer === undefined ? undefined : [member.address]
   if (flag.startsWith('listen-client-')) return member.listen
   if (flag === 'listen-peer-urls' && member.peer !== undefined) return bindAddresses(member).peer.slice(0, 1)
-  return standIn === undefined ? undefined : [standIn]
+  return substitute === undefined ? undefined : [substitute]
 }
 
 /**
@@ -246,32 +246,38 @@ export const certificateRequestForNewMember = (
   { member, host: newHost }: { readonly member: Member; readonly host: HostObserved },
   role: 'serverCertificate' | 'peerCertificate',
 ): CertificateRequest | undefined => {
-  const [leaf, other] = [host, second].map((one) => readCertificate(one?.files[role]?.text ?? ''))
-  if (leaf === undefined) return undefined
+  const [modelCert, secondCert] = [host, second].map((one) => readCertificate(one?.files[role]?.text ?? ''))
+  if (modelCert === undefined) return undefined
   const { sans, subject, key } = desired.certificates
   const [modelAddresses = [], secondAddresses = []] = [host, second].map(boundAddresses)
-  const bound = [...modelAddresses, ...secondAddresses].filter(
+  const uniqueAddresses = [...modelAddresses, ...secondAddresses].filter(
     (one) => modelAddresses.includes(one) !== secondAddresses.includes(one),
   )
   const memberSpecific = [
     ...stayingAndLeavingMembers(desired).flatMap(({ name, address }) => [name, address]),
-    ...bound,
+    ...uniqueAddresses,
   ]
-  const shared = [...(other ?? leaf).sans.dns, ...(other ?? leaf).sans.ips]
-  const dropped = [...leaf.sans.dns, ...leaf.sans.ips].filter(
-    (name) => memberSpecific.includes(name) || !shared.includes(name),
+  const secondSans = [...(secondCert ?? modelCert).sans.dns, ...(secondCert ?? modelCert).sans.ips]
+  const droppedSans = [...modelCert.sans.dns, ...modelCert.sans.ips].filter(
+    (name) => memberSpecific.includes(name) || !secondSans.includes(name),
   )
-  const hasName = leaf.sans.dns.includes(from.name) && /^[a-z][a-z\d.-]*$/i.test(member.name)
-  const addresses = leaf.sans.ips
-    .filter((ip) => dropped.includes(ip) && !isLoopbackAddress(ip))
+  const needsNameSan = modelCert.sans.dns.includes(from.name) && /^[a-z][a-z\d.-]*$/i.test(member.name)
+  const addresses = modelCert.sans.ips
+    .filter((ip) => droppedSans.includes(ip) && !isLoopbackAddress(ip))
     .flatMap((ip) => addressOfSameFamily(ip, reachableAddresses(member, newHost)) ?? [])
-  const add = [...new Set([...allAddressesOf(member), ...addresses]), ...when(hasName, member.name), ...sans]
-  const request = requestLike(leaf, { replace: new Map(dropped.map((name) => [name, ''])), add })
+  const add = [
+    ...new Set([...allAddressesOf(member), ...addresses]),
+    ...when(needsNameSan, member.name),
+    ...sans,
+  ]
+  const request = requestLike(modelCert, { replace: new Map(droppedSans.map((name) => [name, ''])), add })
   const commonName = (text: string): string =>
-    renamedForMember(text, other?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(
-      0,
-      64,
-    )
+    renamedForMember(
+      text,
+      secondCert?.subject.find(([type]) => type === 'CN')?.[1] ?? text,
+      from,
+      member,
+    ).slice(0, 64)
   return {
     ...request,
     subject: isGiven(desired, 'certificate-subject')

@@ -39,8 +39,8 @@ interface Directories {
 
 /**
  * Returns the members whose data or WAL must move to the requested directories; none without `move-data`.
- * If any must move, the result includes members that an interrupted run moved and left stopped, because they
- * must serve again before another member is stopped.
+ * Members that an interrupted run moved and left stopped are included with no moves, because they must serve
+ * again before another member is stopped. Returns none if no member has anything left to move.
  */
 export const findDataMoves = (desired: Desired, observed: Observed): readonly MemberDataMove[] => {
   const { cluster } = observed
@@ -60,32 +60,32 @@ export const findDataMoves = (desired: Desired, observed: Observed): readonly Me
 }
 
 /**
- * Refuses the run if running members have other directories than requested, and either their directories
- * differ from each other or members are added or removed. Call this only if `move-data` is not set. Returns
- * undefined if `membershipChange` can still plan a change.
+ * Refuses a run that needs `move-data`; call this only if that input is not set. It is needed if running
+ * members use other directories than requested, and either these differ between members or members
+ * are added or removed. Returns undefined if `membershipChange` can still plan a change.
  */
 export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Plan | undefined => {
   const { cluster } = observed
   if (cluster === undefined) return undefined
   const { members, leaving = [], prune, layout } = desired
-  const elsewhere = findDataMoves({ ...desired, moveData: true }, observed).filter(
+  const neededMoves = findDataMoves({ ...desired, moveData: true }, observed).filter(
     ({ member }) => hostOf(observed, member).process !== undefined,
   )
-  if (elsewhere.length === 0 || membershipChange(desired, observed)) return undefined
+  if (neededMoves.length === 0 || membershipChange(desired, observed)) return undefined
   const changesMembers =
     prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !findListedMember(cluster, peerUrl))
   const dataDirs = members
     .filter(({ peerUrl }) => findListedMember(cluster, peerUrl))
     .flatMap((member) => currentDirectories(hostOf(observed, member))?.data ?? [])
-  const isSplit =
-    new Set(dataDirs).size > 1 && elsewhere.some(({ member }) => !hostOf(observed, member).hasMemberData)
-  if (!changesMembers && !isSplit) return undefined
+  const hasMixedDirs =
+    new Set(dataDirs).size > 1 && neededMoves.some(({ member }) => !hostOf(observed, member).hasMemberData)
+  if (!changesMembers && !hasMixedDirs) return undefined
   const next = `the members have different directories: set move-data to true, which brings the data of all to ${layout.dataDir}`
-  const findings = elsewhere.flatMap(({ member }) =>
+  const findings = neededMoves.flatMap(({ member }) =>
     memberIdentityFindings(desired, member, hostOf(observed, member), true).map((finding) => ({
       about: aboutMembers(member.name),
       ...finding,
-      ...(isSplit && finding.advice?.set?.['move-data'] !== undefined && { next }),
+      ...(hasMixedDirs && finding.advice?.set?.['move-data'] !== undefined && { next }),
     })),
   )
   return blockedIfAny('members keep their data in directories that differ from the inputs', findings)
@@ -112,8 +112,8 @@ const currentDirectories = (host: HostObserved): Directories | undefined => {
 
 /** A WAL inside the data directory moves with the data. */
 const movesBetween = (from: Directories, to: Directories): readonly DirectoryMove[] => {
-  const inside = `${to.data}/member/wal`
-  const [oldWal, newWal] = [from.log || inside, to.log || inside]
+  const defaultWal = `${to.data}/member/wal`
+  const [oldWal, newWal] = [from.log || defaultWal, to.log || defaultWal]
   return [
     ...(from.data === to.data ? [] : [[`${from.data}/member`, `${to.data}/member`] as const]),
     ...(oldWal === newWal ? [] : [[oldWal, newWal] as const]),
@@ -127,7 +127,7 @@ export const planDataMoves = (
   relocated: readonly MemberDataMove[],
 ): Plan => {
   const names = relocated.map(({ member }) => member.name)
-  const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []))
+  const movingNames = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []))
   const staying = stayingAndLeavingMembers(desired).filter(
     ({ name, peerUrl }) =>
       !names.includes(name) && findListedMember(observed.cluster!, peerUrl) !== undefined,
@@ -180,12 +180,12 @@ export const planDataMoves = (
       ...NO_WORK,
       desired,
       observed,
-      skipsVerdict: true,
+      skipsVerify: true,
       relocated,
     }),
     ...clusterSummary(
       clusterId,
-      `move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`,
+      `move the data of ${movingNames.join(' and ')}${movingNames.length > 1 ? ', one at a time' : ''}`,
     ),
     notes: [
       'each member is stopped while its data is moved; if it then fails to start, its host moves the data back',
@@ -255,8 +255,8 @@ const learnerDuringMoveFindings = ({ members }: ClusterObserved): readonly Findi
     }))
 
 /**
- * An existing target directory is not reported if the member is stopped and its data is not at the old path,
- * because that directory may then be the data itself.
+ * Reports a target directory that already exists. If a stopped member's data is no longer at the old path,
+ * the target may be that data, and is not reported.
  */
 const moveTargetExistsFindings = (
   { member, moves }: MemberDataMove,
@@ -316,7 +316,7 @@ export const planAddressCorrection = (
     kind: 'ready',
     clusterId,
     units: [],
-    stages: planStages({ ...NO_WORK, desired, observed, unlisted, skipsVerdict: true }),
+    stages: planStages({ ...NO_WORK, desired, observed, misaddressed: unlisted, skipsVerify: true }),
     ...clusterSummary(
       clusterId,
       `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`,

@@ -33,7 +33,7 @@ import { unresolvedNameFindings } from '../checks/names.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { nextStartFlags } from '../state/added-tls.js'
-import { isAdopted, orOwnLayout } from '../state/adopted.js'
+import { isAdopted, orMigrateAdvice } from '../state/adopted.js'
 import { unitTextOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { isInPeerCertificate } from './new-address.js'
@@ -42,8 +42,8 @@ const routesFrom = ({ networks }: Observed, { name }: Member) =>
   networks?.find(({ member }) => member === name)?.routes ?? []
 
 /**
- * Adds to each member the source addresses that its certificate must keep, because its host connects from
- * them to a current or future peer. A host's routes alone never add an address that the certificate lacks.
+ * Sets each member's `sources`: the addresses in its certificate from which its host connects to a current or
+ * future peer. A renewed certificate must keep them. Addresses that the certificate lacks are never added.
  */
 export const withSourceAddressesKept = (requested: Desired, observed: Observed): Desired => {
   if (observed.networks === undefined) return requested
@@ -63,7 +63,7 @@ export const withSourceAddressesKept = (requested: Desired, observed: Observed):
   return withMembersReplaced(requested, everyone.map(withSourceAddresses))
 }
 
-const getsOtherAddresses = (member: Member, host: HostObserved): boolean =>
+const getsNewAddresses = (member: Member, host: HostObserved): boolean =>
   !host.hasMemberData || !hasAddressesOf(unitTextOf(host), member)
 
 /**
@@ -73,7 +73,7 @@ const getsOtherAddresses = (member: Member, host: HostObserved): boolean =>
 export const networkFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const staysAdopted = (member: Member): boolean => keepsOtherLayout(desired, hostOf(observed, member))
   const managed = desired.members.filter((member) => !staysAdopted(member))
-  const changing = managed.filter((member) => getsOtherAddresses(member, hostOf(observed, member)))
+  const changing = managed.filter((member) => getsNewAddresses(member, hostOf(observed, member)))
   const findingsFor = (members: readonly Member[], find: (member: Member) => readonly HostFinding[]) =>
     members.flatMap((member) => withSubject(aboutMembers(member.name), find(member)))
   const hostFindings = [
@@ -119,14 +119,14 @@ const firstStartFindings = (
       ? unbindableFindings(member, host, nextStartFlags(host)).map((one) => ({ ...one, next }))
       : []
   }
-  if (layoutOf(desired, member).adopted || !(startsAnew || getsOtherAddresses(member, host))) return []
+  if (layoutOf(desired, member).adopted || !(startsAnew || getsNewAddresses(member, host))) return []
   return unbindableFindings(member, host, memberFlags(desired, member))
 }
 
 const listenFindings = (member: Member, host: HostObserved): readonly HostFinding[] => {
-  const { addresses: own = [] } = host
+  const { addresses: hostAddresses = [] } = host
   return [
-    ...when(localAddress(member) !== member.address && own.includes(member.address), {
+    ...when(localAddress(member) !== member.address && hostAddresses.includes(member.address), {
       kind: 'address-not-served',
       problem: `advertises ${member.address}, which its host has, and would not listen there`,
       next: `write listen=${[member.address, ...(member.listen ?? [])].join('+')} in its line of hosts`,
@@ -141,16 +141,17 @@ const listenFindings = (member: Member, host: HostObserved): readonly HostFindin
 const localListenerFindings = (desired: Desired, member: Member): readonly HostFinding[] => {
   const { localHttpListener, clientPort } = desired.etcd
   if (!localHttpListener || layoutOf(desired, member).adopted) return []
-  const taken = socketsOf(memberFlags(desired, member), 'listen-client-urls').find(
+  const conflict = socketsOf(memberFlags(desired, member), 'listen-client-urls').find(
     ({ address, port }) => port === clientPort && (isEveryAddress(address) || address === 'localhost'),
   )
-  return when(taken !== undefined, {
+  return when(conflict !== undefined, {
     kind: 'address-takes-loopback',
-    problem: `would listen on ${taken?.address === 'localhost' ? 'localhost' : 'every address'}, so local-http-listener could not have 127.0.0.1:${clientPort}`,
+    problem: `would listen on ${conflict?.address === 'localhost' ? 'localhost' : 'every address'}, so local-http-listener could not have 127.0.0.1:${clientPort}`,
     next: 'name its IP addresses after listen= in its line of hosts, or set local-http-listener to false',
   })
 }
 
+/** Returns a member's routes to `peers` whose source address is not among its certificate's `names`. */
 export const uncoveredRoutes = (
   observed: Observed,
   member: Member,
@@ -181,8 +182,8 @@ const skipsSourceCheck = (flags: readonly EtcdFlag[]): boolean =>
   flags.some(({ name, value }) => name.endsWith('peer-skip-client-san-verification') && value !== 'false')
 
 /**
- * Reports an address from which a member's host connects to `peers`, if its certificate would lack it. With
- * `mayMove`, the advice also offers to make it the peer address. That does not help during a join: a leaving
+ * Reports a source address that a member uses to reach `peers`, and that its certificate would lack. With
+ * `mayMove`, the advice offers to make it the peer address. That does not help during a join: a leaving
  * member keeps its peer URL, and a joining member may need both networks.
  */
 const sourceAddressFindings = (
@@ -220,17 +221,17 @@ export const joinSourceFindings = (
   existing: readonly Member[],
   joining: readonly Member[],
 ): readonly Finding[] => {
-  const withTls = joining.filter(({ peerUrl }) => !isPlainUrl(peerUrl))
+  const tlsJoiners = joining.filter(({ peerUrl }) => !isPlainUrl(peerUrl))
   const checkExisting = (member: Member): readonly HostFinding[] => {
     const host = hostOf(observed, member)
     const names = namesOfCertificate(host.files.peerCertificate)
-    const route = rejectedRoute(observed, member, names, withTls)
-    // In another tool's layout, new members get the settings of the old ones.
+    const route = rejectedRoute(observed, member, names, tlsJoiners)
+    // `layouts` is set in an adopted cluster, where new members get the settings of the old ones.
     const settings = serviceSettings(host)
-    const isChecked = desired.layouts
+    const checksSource = desired.layouts
       ? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.known ?? [])
       : !skipsSourceCheck(desired.etcd.args)
-    if (route === undefined || names.length === 0 || !isChecked) return []
+    if (route === undefined || names.length === 0 || !checksSource) return []
     const finding = { kind: 'source-address-not-in-certificate' as const, problem: describeRejection(route) }
     if (desired.layouts)
       return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }]
@@ -274,6 +275,6 @@ const adoptedAddressFindings = (member: Member, host: HostObserved): readonly Ho
   return when(clauses.length > 0, {
     kind: 'adopted-addresses-differ',
     problem: `${clauses.join(', and ')}; its addresses are in the files and certificates of another tool`,
-    next: `write listen= and peer= as it runs now${host.adopted && orOwnLayout(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
+    next: `write listen= and peer= as it runs now${host.adopted && orMigrateAdvice(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
   })
 }

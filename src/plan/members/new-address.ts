@@ -1,3 +1,8 @@
+/*
+ * Checks "moved" members, which get a new address or port. In a `MovedMember`, `member` is the request,
+ * `row` is the entry in the member list, and `was` has the old addresses if `listen=` or `peer=` is involved.
+ */
+
 import { allAddressesOf, peerAddressOf, substituteAddress } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -172,15 +177,15 @@ export const refusalOfClonedData = (desired: Desired, observed: Observed): Plan 
 const clonedDataFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   stayingAndLeavingMembers(desired).flatMap((member) => {
     const host = hostOf(observed, member)
-    const copied =
+    const cloneClause =
       host.service.activeState === 'active' ? undefined : describeClonedData(observed, member, host)
     const { dataDir, walDir } = desired.layout
-    if (copied === undefined) return []
+    if (cloneClause === undefined) return []
     return [
       {
         kind: 'data-copied',
         about: aboutMembers(member.name),
-        problem: `${copied}; if started, it would vote a second time for that member`,
+        problem: `${cloneClause}; if started, it would vote a second time for that member`,
         next: `do not start etcd there; move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
       },
     ]
@@ -204,9 +209,9 @@ const describeClonedData = (
   const ownRow = findListedMember(cluster, member.peerUrl)
   if (owner === undefined || owner === ownRow || dataOf.clusterId !== cluster.clusterId) return undefined
   // A member may have moved to an unlisted host, but not while it serves at its old one.
-  const isElsewhere = ownRow ?? twin ?? hosts.find(({ peers }) => peers?.includes(owner.id))
+  const signOfOriginal = ownRow ?? twin ?? hosts.find(({ peers }) => peers?.includes(owner.id))
   return (
-    isElsewhere &&
+    signOfOriginal &&
     `holds a copy of the data of ${owner.name || owner.id}, which is at ${owner.peerUrls.join(', ')}`
   )
 }

@@ -23,9 +23,9 @@ export const membersWithOutdatedList = ({ cluster, hosts }: Observed): readonly 
   cluster === undefined
     ? []
     : hosts.flatMap((host) => {
-        const found =
+        const mismatch =
           isStillListed(host, cluster) && findRaftMismatch(host.member, host.raftMembers, cluster.members)
-        return found && found.works === 'no' ? [found] : []
+        return mismatch && mismatch.works === 'no' ? [mismatch] : []
       })
 
 /**
@@ -51,8 +51,8 @@ export const planOutdatedListRepair = (
   if (cluster === undefined || outdated.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
     return undefined
   const { leaving, prune, ...desired } = withOldAddresses(requested, findMovedMembers(requested, observed))
-  const everyone = stayingAndLeavingMembers({ ...desired, ...(leaving && { leaving }) })
-  const listed = everyone.filter(({ peerUrl }) => findListedMember(cluster, peerUrl) !== undefined)
+  const allMembers = stayingAndLeavingMembers({ ...desired, ...(leaving && { leaving }) })
+  const listed = allMembers.filter(({ peerUrl }) => findListedMember(cluster, peerUrl) !== undefined)
   const isOutdated = ({ name }: Member): boolean => outdated.some(({ member }) => member === name)
   const upToDate = listed.filter((member) => !isOutdated(member) && hasStatus(cluster, member))
   if (upToDate.length === 0) {
@@ -61,41 +61,43 @@ export const planOutdatedListRepair = (
       desired: requested,
     }
   }
-  const interrupted = unfinishedRepair(desired, observed, everyone)
-  const known = everyone.map(({ peerUrl }) => findListedMember(cluster, peerUrl)?.id)
-  const unlisted = everyone.filter((member) => !listed.includes(member))
-  const unknown = cluster.members
-    .filter(({ id }) => !known.includes(id))
-    .map((row) => ({ ...notInHostsFinding(row), ...oldPortAdvice({ members: unlisted }, row) }))
-  const affected = listed.find(isOutdated)
-  const joining = interrupted ?? (affected && replacementFor(cluster, affected, outdated))
+  const resumedJoin = unfinishedRepair(desired, observed, allMembers)
+  const knownIds = allMembers.map(({ peerUrl }) => findListedMember(cluster, peerUrl)?.id)
+  const nonMembers = allMembers.filter((member) => !listed.includes(member))
+  const notInHosts = cluster.members
+    .filter(({ id }) => !knownIds.includes(id))
+    .map((row) => ({ ...notInHostsFinding(row), ...oldPortAdvice({ members: nonMembers }, row) }))
+  const nextToReplace = listed.find(isOutdated)
+  const joining = resumedJoin ?? (nextToReplace && replacementFor(cluster, nextToReplace, outdated))
   if (joining === undefined)
     return {
-      plan: blocked(CANNOT_REPAIR, { findings: [...unknown, ...outdated.map(waitingFinding)] }),
+      plan: blocked(CANNOT_REPAIR, { findings: [...notInHosts, ...outdated.map(waitingFinding)] }),
       desired: requested,
     }
   const staying = listed
     .filter(({ name }) => name !== joining.member.name)
     // The snapshot is taken from the first member.
     .sort((one, other) => Number(upToDate.includes(other)) - Number(upToDate.includes(one)))
-  const members = everyone.filter((member) => staying.includes(member) || member.name === joining.member.name)
-  const change: MembershipChange = { staying, joining: [joining], leaving: [], findings: unknown }
+  const members = allMembers.filter(
+    (member) => staying.includes(member) || member.name === joining.member.name,
+  )
+  const change: MembershipChange = { staying, joining: [joining], leaving: [], findings: notInHosts }
   const planned = planMembers({ ...desired, members }, observed, change, now)
   if (planned.plan.kind === 'blocked') {
     const findings = [...(planned.plan.findings ?? []), ...outdated.map(waitingFinding)]
     return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: requested }
   }
-  const rest = outdated.length > 1 || interrupted ? '; other affected members are repaired next' : ''
+  const othersClause = outdated.length > 1 || resumedJoin ? '; other affected members are repaired next' : ''
   return {
     ...planned,
     plan: {
       ...planned.plan,
       ...clusterSummary(
         cluster.clusterId,
-        `replace ${joining.member.name}, which ${interrupted ? 'an earlier run began to repair' : 'uses an outdated member list'}`,
+        `replace ${joining.member.name}, which ${resumedJoin ? 'an earlier run began to repair' : 'uses an outdated member list'}`,
       ),
       notes: [
-        `a restart would not repair it; nothing else is changed until all members use the current member list${rest}`,
+        `a restart would not repair it; nothing else is changed until all members use the current member list${othersClause}`,
       ],
     },
   }
@@ -118,9 +120,9 @@ const hasStatus = ({ statuses = [] }: ClusterObserved, { name }: Member): boolea
 const unfinishedRepair = (
   desired: Desired,
   observed: Observed,
-  everyone: readonly Member[],
+  allMembers: readonly Member[],
 ): JoiningMember | undefined => {
-  const roles = everyone.map((member) => hostRole(desired, observed, observed.cluster!, member))
+  const roles = allMembers.map((member) => hostRole(desired, observed, observed.cluster!, member))
   return roles.find(
     (role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false),
   ) as JoiningMember | undefined

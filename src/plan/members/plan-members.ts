@@ -105,11 +105,11 @@ const quorumFindings = (
     votes && serves !== true ? [member.name] : [],
   )
   const voters = countVoters(cluster?.members ?? [])
-  const [left, quorum] = [voters - down.length, quorumOf(voters)]
-  return when(down.length > 0 && left < quorum, {
+  const [votersLeft, quorum] = [voters - down.length, quorumOf(voters)]
+  return when(down.length > 0 && votersLeft < quorum, {
     kind: 'too-few-voters-to-replace',
     about: aboutMembers(...down),
-    problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${left} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
+    problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${votersLeft} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
     next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
   })
 }
@@ -172,8 +172,8 @@ const trustFindings = (
 }
 
 /**
- * If a joining member is already listed (lost, or not voting yet), no restart can install a CA, so the advice
- * is to deploy once with the previous CA.
+ * Advises how to make the members trust a new CA. Installing it needs restarts, which are impossible while a
+ * joining member is already listed (lost, or still a learner). That member must first join with the old CA.
  */
 const adviceOnNewCa = (existing: readonly Member[], joining: readonly JoiningMember[]): RunRemedy => {
   const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined)
@@ -238,16 +238,16 @@ export const planMembers = (
 ): PlannerResult => {
   const { staying, joining, leaving } = change
   const refuse = (plan: Plan): PlannerResult => ({ plan, desired: requested })
-  // Every old member may be removed, once new ones have taken their places.
-  const serving = leaving.flatMap(({ member, up, reached }) => (up && reached ? [member] : []))
-  const old = [...staying, ...serving].map(({ name }) => name)
-  const oldHosts = observed.hosts.filter(({ member }) => old.includes(member))
-  const running = runningRelease(requested, { ...observed, hosts: oldHosts })
-  if (!running.ok)
-    return refuse(blocked('version is not set, and the members run different releases', running))
+  // Leaving members serve until the new ones have joined. `reached` means that the member is in `hosts`.
+  const serving = leaving.flatMap(({ member, up, isInHosts }) => (up && isInHosts ? [member] : []))
+  const oldNames = [...staying, ...serving].map(({ name }) => name)
+  const oldHosts = observed.hosts.filter(({ member }) => oldNames.includes(member))
+  const oldRelease = runningRelease(requested, { ...observed, hosts: oldHosts })
+  if (!oldRelease.ok)
+    return refuse(blocked('version is not set, and the members run different releases', oldRelease))
   const target = targetForNewMembers(
     requested,
-    versionForNewMembers(requested, observed, change, running.release.version),
+    versionForNewMembers(requested, observed, change, oldRelease.release.version),
     oldHosts,
     now,
   )
@@ -303,7 +303,7 @@ export const planMembers = (
         ...NO_WORK,
         desired,
         observed,
-        skipsVerdict: true,
+        skipsVerify: true,
         snapshotOn: snapshotSource && {
           member: snapshotSource.member,
           reason: 'before the first member is added or removed',
@@ -314,9 +314,9 @@ export const planMembers = (
       quorum: description.quorum,
       notes: [
         ...joining.flatMap(({ member }) => storageNotes(hostOf(observed, member), layoutOf(desired, member))),
-        ...leaving.flatMap(({ member, up, reached }) =>
+        ...leaving.flatMap(({ member, up, isInHosts }) =>
           when(
-            up && !reached,
+            up && !isInHosts,
             `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${shell`systemctl disable --now ${layoutOf(desired, member).serviceName}`} there)`,
           ),
         ),
@@ -334,11 +334,11 @@ const planJoiners = (
   { joining, leaving }: MembershipChange,
   now: Date,
 ): readonly PlannedJoiner[] => {
-  const absent = [
+  const absentIds = [
     ...joining.flatMap(({ replaces, added }) => [replaces?.id, added]),
     ...leaving.flatMap(({ id, up }) => (up ? [] : id)),
   ]
-  const present = observed.cluster!.members.filter(({ id }) => !absent.includes(id))
+  const present = observed.cluster!.members.filter(({ id }) => !absentIds.includes(id))
   return joiningFlags(present, joining).map((joinFlags, index) => {
     const joiner = { ...joining[index]!, joinFlags }
     return { ...joiner, ...planSetup(desired, observed, { ...joiner, now }) }
@@ -366,8 +366,8 @@ const planJoinerHost = (
 }
 
 /**
- * Returns the release that the members run. If they differ, returns the oldest during a downgrade, or if
- * `version` is set, because an upgrade may be in progress. Otherwise different releases are findings.
+ * Returns the release of the members. Mixed releases are expected during a downgrade, or if `version` is
+ * set (an upgrade may be in progress), and the oldest is returned. Otherwise they are reported as findings.
  */
 const runningRelease = (requested: Desired, observed: Observed): ResolvedRelease => {
   const { release } = requested
@@ -378,8 +378,9 @@ const runningRelease = (requested: Desired, observed: Observed): ResolvedRelease
 }
 
 /**
- * Returns the running version, or an older requested version that the cluster accepts, so that a downgrade
- * never installs the newer one. With `stop-after`, the patch version of a replaced member is a candidate too.
+ * Chooses the version that new members start with: normally the running one. An older requested version takes
+ * precedence if the cluster accepts it, so that a downgrade never gets the newer one. With `stop-after`, so
+ * does an older patch version that is installed on the host of a replaced member.
  */
 const versionForNewMembers = (
   requested: Desired,

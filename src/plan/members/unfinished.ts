@@ -26,7 +26,7 @@ export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan 
   return {
     kind: 'ready',
     units: [],
-    stages: planStages({ ...NO_WORK, desired, observed, skipsVerdict: false }),
+    stages: planStages({ ...NO_WORK, desired, observed, skipsVerify: false }),
     summary: `finish or roll back the move of the data of ${names.join(' and ')}, which an earlier run began`,
     notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
   }
@@ -34,8 +34,8 @@ export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan 
 
 /**
  * Plans to promote or remove learners, and to replace or remove lost members, because a restart's health
- * checks need every listed member to vote and serve. Other members join and leave later. Undefined if there
- * is nothing to do, `membershipChange` finds no change, or a running voter is to be pruned.
+ * checks need every listed member to vote and serve. Other members join and leave later. Returns undefined if
+ * there is nothing to do, or if a running voter is to be pruned.
  */
 export const planLearnersAndLostMembers = (
   requested: Desired,
@@ -59,18 +59,18 @@ export const planLearnersAndLostMembers = (
   if (change === undefined) return undefined
   const removeLater = change.leaving.filter(({ up, votes }) => up && votes)
   const removeNow = change.leaving.filter((entry) => entry.listed && !removeLater.includes(entry))
-  if (change.joining.length + removeNow.length === 0 || removeLater.some(({ reached }) => !reached))
+  if (change.joining.length + removeNow.length === 0 || removeLater.some(({ isInHosts }) => !isInHosts))
     return undefined
-  const waiting = removeLater.map(({ member }) => member)
+  const leavingLater = removeLater.map(({ member }) => member)
   const target = {
     ...desired,
-    members: [...desired.members, ...waiting],
-    leaving: removeNow.flatMap(({ member, reached }) => (reached ? [member] : [])),
+    members: [...desired.members, ...leavingLater],
+    leaving: removeNow.flatMap(({ member, isInHosts }) => (isInHosts ? [member] : [])),
   }
-  const step = { ...change, staying: [...change.staying, ...waiting], leaving: removeNow }
-  const planned = planMembers(target, observed, step, now)
+  const changeNow = { ...change, staying: [...change.staying, ...leavingLater], leaving: removeNow }
+  const planned = planMembers(target, observed, changeNow, now)
   return (
-    (learner && hasUntrustedCa(planned) && planWithCasOfLearner(learner, target, observed, step, now)) ||
+    (learner && hasUntrustedCa(planned) && planWithCasOfLearner(learner, target, observed, changeNow, now)) ||
     planned
   )
 }

@@ -35,14 +35,14 @@ import { unknownFlagFindings } from '../unset-inputs/release-and-token.js'
 import { clusterObstacles, keepsTlsFiles, memberObstacles } from './obstacles.js'
 import { inconsistentMemberFindings } from './inconsistent-members.js'
 
-/** Ignores members that are marked to leave, whose hosts keep their units. */
+/** `destination` has a host's facts for the new layout. Members that are marked to leave keep their units. */
 export const isLayoutPending = ({ members }: Desired, observed: Observed): boolean =>
   members.some((member) => hostOf(observed, member).destination)
 
 /**
- * Plans or refuses the rolling restart into a new layout. `current` is the present cluster in that layout,
- * and `request` must have the same members and addresses. If the restart is refused while an earlier change
- * is unconfirmed, plans to confirm or roll back that change instead.
+ * Plans or refuses the rolling restart into a new layout. `current` is the running cluster, but with the
+ * new layout. The step is refused unless `request` has the same members and addresses. If it is refused while
+ * an earlier change is unconfirmed, plans to confirm or roll back that change instead.
  */
 export const planNewLayout = (
   current: Desired,
@@ -69,7 +69,7 @@ const REFUSED = 'the layout of the members cannot be changed now'
 const planUnconfirmedChanges = (desired: Desired, observed: Observed): Plan => ({
   kind: 'ready',
   units: [],
-  stages: planStages({ ...NO_WORK, desired, observed, skipsVerdict: false }),
+  stages: planStages({ ...NO_WORK, desired, observed, skipsVerify: false }),
   summary: 'confirm or roll back what an earlier run left unconfirmed',
 })
 
@@ -88,7 +88,7 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
     (member) => planLayoutChange(target, observed, member, now) ?? [],
   )
   const changes = layoutChanges.map(({ change }) => change)
-  const voters = checkQuorum(target, observed, changes, changes)
+  const quorumCheck = checkQuorum(target, observed, changes, changes)
   const evidence = target.members.map((member) => classifyHost(target, observed, member))
   const refusal =
     refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
@@ -102,7 +102,7 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
       ...restartFindings(target, observed),
       ...linkFindings(target, observed, new Map(), []),
       ...limitChangesUntilRaftSnapshots(target, observed, changes).findings,
-      ...voters.findings,
+      ...quorumCheck.findings,
     ])
   if (refusal) return refusal
   const { clusterId } = observed.cluster!
@@ -116,12 +116,12 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
       desired: target,
       observed,
       changes,
-      destinations,
+      newLayoutHosts: destinations,
       snapshotOn,
-      skipsVerdict: true,
+      skipsVerify: true,
     }),
     ...clusterSummary(clusterId, `restart ${count(changes.length, 'member')} in a new layout, one at a time`),
-    quorum: voters.quorum,
+    quorum: quorumCheck.quorum,
     units: changes.map(({ member, unit }) => ({ member: member.name, settled: unit })),
     files: changes.map(({ host, unit }) => unitChange(target, host, unit)),
     notes: [...new Set(changes.flatMap(({ notes }) => notes))],
@@ -158,7 +158,7 @@ const planLayoutChange = (
   const differences = differencesOf(target, member, destination, { phase: 'starting', unit, now }).filter(
     ({ aspect }) => aspects.includes(aspect),
   )
-  const works = new Set(['restart', 'install'] as const)
+  const hostTasks = new Set(['restart', 'install'] as const)
   const change: MemberChange = {
     member,
     host,
@@ -174,7 +174,7 @@ const planLayoutChange = (
     renew: [],
     findings: [
       ...memberObstacles(target, observed, host, destination),
-      ...checkHost({ desired: target, observed, host: withServiceUser(destination), tasks: works }),
+      ...checkHost({ desired: target, observed, host: withServiceUser(destination), tasks: hostTasks }),
       ...environmentFindings(target, member, withoutOldUnit(host, target.layout)),
     ],
     unit,

@@ -1,4 +1,4 @@
-/** Reports what prevents a cluster or a member from getting a new layout. */
+/** Reports what prevents a new layout: etcd-deploy's unit, or another service name, user or directory. */
 import { shell } from '../../advised-command.js'
 import { peerAddressOf, withAddress } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
@@ -17,7 +17,7 @@ import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { sharedDirectoryFindings } from '../other-etcds/neighbours.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
 import { nextStartFlags } from '../state/added-tls.js'
-import { fitsOwnLayout, type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
+import { canGetOurLayout, type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { findListedMember } from '../state/member-list.js'
@@ -60,9 +60,9 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
     ),
     ...withSubject(ABOUT_CLUSTER, clusterFindings),
   ]
-  // Once the other obstacles are gone, `tls` gives these members their requested URLs before the layout.
-  const others = findingsAbout(members.filter((member) => !lacksOnlyTls(desired, observed, member)))
-  return others.length > 0 ? others : findingsAbout(members)
+  // Members that lack only TLS are reported last, because `tls` fixes them once no other obstacle remains.
+  const otherFindings = findingsAbout(members.filter((member) => !lacksOnlyTls(desired, observed, member)))
+  return otherFindings.length > 0 ? otherFindings : findingsAbout(members)
 }
 
 const lacksOnlyTls = (
@@ -191,11 +191,11 @@ const dependentObstacles = (
   { layout }: Desired,
   { adopted, service }: AdoptedMember,
 ): readonly HostFinding[] => {
-  const { serviceName: former } = adopted.layout
-  return when(former !== layout.serviceName && service.dependents !== undefined, {
+  const { serviceName: oldName } = adopted.layout
+  return when(oldName !== layout.serviceName && service.dependents !== undefined, {
     kind: 'dependent-of-former-service',
-    problem: `${listUnits(service.dependents ?? [])} would stop with ${former}.service, and could not start without it`,
-    next: `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run ${shell`systemctl daemon-reload`}`,
+    problem: `${listUnits(service.dependents ?? [])} would stop with ${oldName}.service, and could not start without it`,
+    next: `set service-name: ${oldName}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run ${shell`systemctl daemon-reload`}`,
   })
 }
 
@@ -208,11 +208,11 @@ const trustObstacles = (
   const { layout, certificates } = target
   const { caDir } = host.adopted.layout
   const { serverCertificate, serverKey } = tlsFilePaths(layout)
-  const overwrites = Object.values(host.files).some(
+  const wouldOverwrite = Object.values(host.files).some(
     (file) => file?.path === serverCertificate || file?.path === serverKey,
   )
-  const trusted = [host.files.ca?.text ?? '', host.adopted.peerCaPem]
-  const trustsCaCert = trusted.every((pem) => sameCaBundle(pem, certificates.caPem))
+  const trustedCas = [host.files.ca?.text ?? '', host.adopted.peerCaPem]
+  const trustsCaCert = trustedCas.every((pem) => sameCaBundle(pem, certificates.caPem))
   const isOurs = managerOf(host) === 'etcd-deploy'
   return [
     ...when(!trustsCaCert && !lacksCaFile(host), {
@@ -222,10 +222,10 @@ const trustObstacles = (
         ? adviseLayoutLast(target, observed)
         : {
             next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
-            ...(fitsOwnLayout(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
+            ...(canGetOurLayout(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
           }),
     }),
-    ...when(!keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)), {
+    ...when(!keepsTlsFiles(target, host) && (wouldOverwrite || hasOtherCa(target, destination)), {
       kind: 'ca-dir-in-use',
       problem: `${layout.caDir} holds TLS files that would be overwritten`,
       ...(isOurs

@@ -11,8 +11,8 @@ import { isOurUnit } from '../../etcd/unit/unit.js'
 import { type HostFinding, when } from '../findings.js'
 import { presentMembers } from '../state/present-members.js'
 
-/** An etcd on a host, running or not. */
-export interface Neighbour {
+/** An etcd on a host, running or not. It may belong to this cluster or to another. */
+export interface EtcdOnHost {
   /** Without `.service`; empty if systemd does not run it. */
   readonly service: string
   readonly isOurs: boolean
@@ -29,7 +29,7 @@ export interface Neighbour {
  * Reads the service, addresses, ports and directories of an etcd from its command line or unit. Returns a
  * list of one, or none if its settings cannot be read.
  */
-const asNeighbour = (start: EtcdStart, unit: string, isOurs: boolean): readonly Neighbour[] => {
+const readEtcd = (start: EtcdStart, unit: string, isOurs: boolean): readonly EtcdOnHost[] => {
   const settings = startSettings(start)
   if (settings === undefined) return []
   const advertised = settings.urls('advertise-client-urls', 'initial-advertise-peer-urls')
@@ -48,16 +48,16 @@ const asNeighbour = (start: EtcdStart, unit: string, isOurs: boolean): readonly 
   ]
 }
 
-/** Returns a host's etcds that run, are enabled or have data, except the observed service. */
-export const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }: HostObserved): readonly Neighbour[] => [
-  ...foreignEtcd.flatMap((etcd) => asNeighbour(etcd, etcd.unit, etcd.hasOurUnit === true)),
+/** Returns a host's etcds that run, are enabled or have data, except the service that the inputs name. */
+export const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }: HostObserved): readonly EtcdOnHost[] => [
+  ...foreignEtcd.flatMap((etcd) => readEtcd(etcd, etcd.unit, etcd.hasOurUnit === true)),
   ...dormantEtcd
     .filter(({ enabled, dataIn }) => enabled || dataIn.length > 0)
-    .flatMap((etcd) => asNeighbour(etcd, etcd.name, isOurUnit(etcd.unitText ?? ''))),
+    .flatMap((etcd) => readEtcd(etcd, etcd.name, isOurUnit(etcd.unitText ?? ''))),
 ]
 
 /** Returns the etcds of other clusters on a host, which have another service and other ports. */
-export const neighboursOn = ({ layout, etcd }: Desired, host: HostObserved): readonly Neighbour[] =>
+export const otherClustersOn = ({ layout, etcd }: Desired, host: HostObserved): readonly EtcdOnHost[] =>
   etcdsOn(host).filter(
     ({ service, peerPorts }) =>
       service !== layout.serviceName && peerPorts.length > 0 && !peerPorts.includes(etcd.peerPort),
@@ -68,76 +68,76 @@ export const neighboursOn = ({ layout, etcd }: Desired, host: HostObserved): rea
  * `peer-port` where those are set. `listEtcds` lists the etcds of one host.
  */
 const etcdsMatchingInputs = (
-  request: Desired,
+  desired: Desired,
   hosts: readonly HostObserved[],
   listEtcds = etcdsOn,
-): readonly Neighbour[] =>
+): readonly EtcdOnHost[] =>
   hosts
     .flatMap(listEtcds)
     .filter(({ addresses }) =>
-      stayingAndLeavingMembers(request).some(({ address }) => addresses.includes(address)),
+      stayingAndLeavingMembers(desired).some(({ address }) => addresses.includes(address)),
     )
     .filter(
-      ({ clientPorts }) => !isGiven(request, 'client-port') || clientPorts.includes(request.etcd.clientPort),
+      ({ clientPorts }) => !isGiven(desired, 'client-port') || clientPorts.includes(desired.etcd.clientPort),
     )
-    .filter(({ peerPorts }) => !isGiven(request, 'peer-port') || peerPorts.includes(request.etcd.peerPort))
+    .filter(({ peerPorts }) => !isGiven(desired, 'peer-port') || peerPorts.includes(desired.etcd.peerPort))
 
-const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): readonly Neighbour[] =>
+const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): readonly EtcdOnHost[] =>
   [destroyed ?? [], destroyedOthers]
     .flat()
-    .flatMap(({ serviceName, unitText }) =>
-      asNeighbour({ argv: [], unitText }, `${serviceName}.service`, true),
-    )
+    .flatMap(({ serviceName, unitText }) => readEtcd({ argv: [], unitText }, `${serviceName}.service`, true))
 
 /**
- * Returns the one other service of this action that fits the inputs' addresses and ports; peer port 2380 is
- * preferred. A restore may find a destroyed service. Returns undefined if `service-name` is set. If no port
- * is given, "events" services are skipped, and the observed service takes precedence if it is in use.
+ * If `service-name` is not set, finds the etcd-deploy service that the inputs' addresses and ports refer to.
+ * Returns undefined to keep the default name: if that service is in use and no port is given, or if no single
+ * service matches. Peer port 2380 is preferred. A restore may also find a destroyed service.
  */
-export const findMatchingService = (request: Desired, hosts: readonly HostObserved[]): string | undefined => {
-  const isPortGiven = isGiven(request, 'client-port') || isGiven(request, 'peer-port')
+export const findMatchingService = (desired: Desired, hosts: readonly HostObserved[]): string | undefined => {
+  const isPortGiven = isGiven(desired, 'client-port') || isGiven(desired, 'peer-port')
   const isInUse = hosts.some(
     ({ process, service, hasMemberData }) =>
       process !== undefined ||
       service.unitFileState === 'enabled' ||
       (service.unit !== undefined && (hasMemberData || isOurUnit(service.unit.text))),
   )
-  if (isGiven(request, 'service-name') || (isInUse && !isPortGiven)) return undefined
+  if (isGiven(desired, 'service-name') || (isInUse && !isPortGiven)) return undefined
   // Kubernetes keeps events in a second cluster, which is chosen only if an input selects it.
-  const matchingIn = (on: typeof etcdsOn) =>
-    etcdsMatchingInputs(request, hosts, on).filter(({ service }) => isPortGiven || !/events/i.test(service))
+  const matchingIn = (listEtcds: typeof etcdsOn) =>
+    etcdsMatchingInputs(desired, hosts, listEtcds).filter(
+      ({ service }) => isPortGiven || !/events/i.test(service),
+    )
   const existing = matchingIn(etcdsOn)
-  const mayBeDestroyed = existing.length === 0 && !isInUse && request.operation === 'restore'
-  const all = mayBeDestroyed ? matchingIn(destroyedEtcdsOn) : existing
-  const atDefaultPort = all.filter(({ peerPorts }) => peerPorts.includes(DEFAULT_PEER_PORT))
-  const chosen = atDefaultPort.length > 0 ? atDefaultPort : all
+  const triesDestroyed = existing.length === 0 && !isInUse && desired.operation === 'restore'
+  const matches = triesDestroyed ? matchingIn(destroyedEtcdsOn) : existing
+  const atDefaultPort = matches.filter(({ peerPorts }) => peerPorts.includes(DEFAULT_PEER_PORT))
+  const chosen = atDefaultPort.length > 0 ? atDefaultPort : matches
   const [service, ...others] = new Set(chosen.map((etcd) => etcd.service))
-  const isOther = others.length === 0 && (!mayBeDestroyed || service !== request.layout.serviceName)
-  return isOther && chosen.some(({ isOurs }) => isOurs) ? service : undefined
+  const isUnique = others.length === 0 && (!triesDestroyed || service !== desired.layout.serviceName)
+  return isUnique && chosen.some(({ isOurs }) => isOurs) ? service : undefined
 }
 
 /**
- * Returns the peer port of the service that `service-name` renames: one of this action that runs under
- * another name, at the requested ports or at those of members already renamed. With `layout: own`, another
- * tool's service counts too. Undefined if there is none.
+ * A new `service-name` renames a cluster's service. Returns the peer port of the service that still runs
+ * under the old name; undefined if there is none. That service has the requested ports, or those of members
+ * already renamed. It must be etcd-deploy's, unless `layout: own` takes over another tool's.
  */
 export const peerPortOfServiceToRename = (
   desired: Desired,
   hosts: readonly HostObserved[],
 ): number | undefined => {
   if (!isGiven(desired, 'service-name')) return undefined
-  const running = hosts
+  const notRenamed = hosts
     .filter(({ service }) => service.loadState === 'not-found')
     .map((host) => ({ ...host, dormantEtcd: [] }))
   // Members that are already renamed show the port, even if the inputs request other ports.
-  const [renamed] = presentMembers(desired, hosts).filter(({ host }) => host.process)
-  const hasRenamedPort = ({ isOurs, peerPorts }: Neighbour): boolean =>
-    isOurs && peerPorts.some((port) => port === renamed?.peerPort)
-  if (running.flatMap(etcdsOn).some(hasRenamedPort)) return renamed?.peerPort
-  const isToRename = ({ isOurs, service, peerPorts }: Neighbour): boolean =>
+  const [renamedMember] = presentMembers(desired, hosts).filter(({ host }) => host.process)
+  const hasRenamedPort = ({ isOurs, peerPorts }: EtcdOnHost): boolean =>
+    isOurs && peerPorts.some((port) => port === renamedMember?.peerPort)
+  if (notRenamed.flatMap(etcdsOn).some(hasRenamedPort)) return renamedMember?.peerPort
+  const isToRename = ({ isOurs, service, peerPorts }: EtcdOnHost): boolean =>
     (isOurs || (desired.ownLayout === true && service !== '')) &&
     (isGiven(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort))
-  return etcdsMatchingInputs(desired, running).find(isToRename)?.peerPorts[0]
+  return etcdsMatchingInputs(desired, notRenamed).find(isToRename)?.peerPorts[0]
 }
 
 /** Returns the directory for a service's certificates if the default one is in use. */
@@ -146,31 +146,31 @@ export const separateCaDir = (serviceName: string): string => `/etc/etcd-deploy/
 type FreePathsAndPorts = Pick<Layout, 'binDir' | 'caDir' | 'dataDir'> & { readonly metricsPort: number }
 
 /**
- * Returns `bin-dir`, `ca-dir`, `data-dir` and a metrics port. Each is the default, unless another cluster on
- * the hosts uses that. With `avoidsAllDefaults`, any other cluster is assumed to use all defaults. Another
- * tool's cluster is considered only next to adopted members, or for a new service with its own name.
+ * Chooses `bin-dir`, `ca-dir`, `data-dir` and a metrics port that no other cluster on the hosts uses. Each is
+ * the default if that is free. With `avoidsAllDefaults`, any other cluster is assumed to use all defaults.
+ * Another tool's cluster counts only next to adopted members, or for a new service with a custom name.
  */
 export const freePathsAndPorts = (
-  defaults: Desired,
+  desired: Desired,
   hosts: readonly HostObserved[],
   avoidsAllDefaults: boolean,
 ): FreePathsAndPorts => {
-  const { layout, etcd } = defaults
+  const { layout, etcd } = desired
   // A workflow that does not ask for a second cluster gets the defaults, or is refused.
   const isNew = hosts.every(({ service }) => service.loadState === 'not-found')
   const considersOtherTools = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd')
-  const neighbours = hosts
-    .flatMap((host) => neighboursOn(defaults, host))
+  const otherClusters = hosts
+    .flatMap((host) => otherClustersOn(desired, host))
     .filter(({ isOurs }) => isOurs || considersOtherTools)
-  const isSecond = avoidsAllDefaults && neighbours.length > 0
+  const areDefaultsTaken = avoidsAllDefaults && otherClusters.length > 0
   const freePath = (key: 'binDir' | 'caDir' | 'dataDir', instead: string): string =>
-    isSecond || neighbours.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
+    areDefaultsTaken || otherClusters.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
       ? instead
       : layout[key]
   const taken = [
     etcd.clientPort,
     etcd.peerPort,
-    ...neighbours.flatMap(({ clientPorts, peerPorts, metricsPorts }) => [
+    ...otherClusters.flatMap(({ clientPorts, peerPorts, metricsPorts }) => [
       ...clientPorts,
       ...peerPorts,
       ...metricsPorts,
@@ -180,7 +180,7 @@ export const freePathsAndPorts = (
     ...hosts.flatMap(({ listeners, foreignEtcd }) =>
       listeners.filter(({ pid }) => foreignEtcd.some((other) => other.pid === pid)).map(({ port }) => port),
     ),
-    ...when(isSecond, METRICS_PORT),
+    ...when(areDefaultsTaken, METRICS_PORT),
   ]
   const candidatePorts = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index)
   const name = layout.serviceName
@@ -189,7 +189,7 @@ export const freePathsAndPorts = (
     caDir: freePath('caDir', separateCaDir(name)),
     dataDir: freePath('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
     metricsPort:
-      neighbours.length === 0
+      otherClusters.length === 0
         ? METRICS_PORT
         : ([METRICS_PORT, ...candidatePorts].find((port) => !taken.includes(port)) ?? METRICS_PORT),
   }
@@ -204,7 +204,7 @@ export const sharedDirectoryFindings = (
   host: HostObserved,
   whose: 'ours' | 'any',
 ): readonly HostFinding[] =>
-  neighboursOn(desired, host)
+  otherClustersOn(desired, host)
     .filter(({ isOurs }) => isOurs || whose === 'any')
     .flatMap((other) =>
       (

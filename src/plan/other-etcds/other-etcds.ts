@@ -24,7 +24,7 @@ export type Relation = 'member' | 'data' | 'ports' | 'beside'
 /** etcd's default ports (server/embed/config.go). */
 const DEFAULT_PORTS = { client: 2379, peer: 2380 }
 
-/** Unknown addresses count as etcd's default ports. */
+/** Classifies an etcd by its URLs and directories. Unknown addresses count as etcd's default ports. */
 export const relationOf = (desired: Desired, member: Member, places: EtcdLocations): Relation => {
   const { etcd, layout } = desired
   const urls = [...places.peerUrls, ...places.clientUrls]
@@ -39,12 +39,12 @@ export const relationOf = (desired: Desired, member: Member, places: EtcdLocatio
   const theirs = [places.dataDir, places.walDir].filter((path) => path !== '')
   if (mine.some((path) => theirs.some((other) => isWithin(path, other) || isWithin(other, path))))
     return 'data'
-  const wanted = [etcd.clientPort, etcd.peerPort, ...metricsPorts(etcd)]
-  const taken = [
+  const ourPorts = [etcd.clientPort, etcd.peerPort, ...metricsPorts(etcd)]
+  const theirPorts = [
     ...tcpPorts(places.peerUrls, DEFAULT_PORTS.peer),
     ...tcpPorts(places.clientUrls, DEFAULT_PORTS.client),
   ]
-  return taken.some((port) => wanted.includes(port)) ? 'ports' : 'beside'
+  return theirPorts.some((port) => ourPorts.includes(port)) ? 'ports' : 'beside'
 }
 
 /** A function that classifies an etcd. `owner` is the name of its unit or container. */
@@ -54,9 +54,9 @@ export type Classify = (desired: Desired, member: Member, places: EtcdLocations,
 const INPUT_DEFAULTS = { clientPort: 2379, peerPort: 2380, serviceName: 'etcd' }
 
 /**
- * Like `relationOf`, but an etcd at the member's address counts as that member even at other ports.
- * Exceptions: the inputs have ports or a service name other than the defaults, or "events" in the etcd's name
- * or data directory marks it as the events cluster of Kubernetes.
+ * Like `relationOf`, but an etcd at the member's address counts as that member even at other ports. That does
+ * not apply if the inputs ask for a second cluster, with other ports or another service name than the
+ * defaults. Nor does it apply to Kubernetes' events cluster, with "events" in its name or data directory.
  */
 export const relationBeforeBootstrap: Classify = (desired, member, places, owner) => {
   const relation = relationOf(desired, member, places)
@@ -67,8 +67,8 @@ export const relationBeforeBootstrap: Classify = (desired, member, places, owner
     desired.layout.serviceName !== INPUT_DEFAULTS.serviceName
   if (relation !== 'beside' || hasCustomInputs || /events/i.test(`${owner} ${places.dataDir}`))
     return relation
-  const own = urlHostname(member.peerUrl)
-  return places.peerUrls.some((url) => urlHostname(url) === own) ? 'member' : relation
+  const ourHostname = urlHostname(member.peerUrl)
+  return places.peerUrls.some((url) => urlHostname(url) === ourHostname) ? 'member' : relation
 }
 
 /** Returns `10.0.0.1:2380` for a URL of any scheme. */
@@ -103,8 +103,8 @@ type EtcdFacts = Pick<HostObserved, 'foreignEtcd' | 'dormantEtcd' | 'foundData' 
 const DEFAULT_DIRECTORY = 'its default directory'
 
 /**
- * Returns the etcds that run on the host outside the member's service, each classified and with advice. `all`
- * includes those inside it, for a host that this action has not set up.
+ * Returns the etcds that run on the host outside the member's service (`strangers`), each classified and with
+ * advice. `all` includes those inside it, for a host that this action has not set up.
  */
 export const runningOtherEtcds = (
   desired: Desired,
@@ -134,18 +134,18 @@ export const dormantOtherEtcds = (
   classify: Classify = relationOf,
 ): readonly OtherEtcd[] => {
   const { foreignEtcd, dormantEtcd = [], foundData = [] } = host
-  const live = foreignEtcd.map((fact) => locationsOf(fact) ?? UNKNOWN_LOCATIONS)
+  const runningLocations = foreignEtcd.map((fact) => locationsOf(fact) ?? UNKNOWN_LOCATIONS)
   // Our own running service is among these facts if its unit is not one that an administrator wrote.
   const isOwnService = (name: string): boolean =>
     host.process !== undefined && name === unitName(desired.layout)
   const dormant = dormantEtcd.flatMap((fact) => {
     const places = isOwnService(fact.name) ? undefined : locationsOf(fact)
-    return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, live)
+    return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, runningLocations)
       ? []
       : [{ fact, places }]
   })
-  const explained = new Set([
-    ...live.flatMap(({ dataDir, walDir }) => [dataDir, walDir]),
+  const knownDirs = new Set([
+    ...runningLocations.flatMap(({ dataDir, walDir }) => [dataDir, walDir]),
     ...dormant.flatMap(({ fact, places }) => [...fact.dataIn, places.dataDir, places.walDir]),
   ])
   // Data has another path inside a container, so it is matched by the process that has it open.
@@ -153,7 +153,7 @@ export const dormantOtherEtcds = (
   return [
     ...dormant.map(({ fact, places }) => describeDormantEtcd(desired, member, fact, places, classify)),
     ...foundData
-      .filter((fact) => !explained.has(fact.dir) && !isOpen(fact))
+      .filter((fact) => !knownDirs.has(fact.dir) && !isOpen(fact))
       .map((fact) => describeOrphanData(desired, member, fact)),
   ]
 }
@@ -247,12 +247,12 @@ const describeDormantEtcd = (
   classify: Classify,
 ): OtherEtcd => {
   const { kind, name, state, enabled, dataIn } = fact
-  const related = classify(desired, member, places, name)
+  const rawRelation = classify(desired, member, places, name)
   // For example, a package that was installed only for its etcdctl, and whose service was never started.
-  const isUnused = related !== 'data' && (related !== 'member' || places.dataDir === '')
+  const isUnused = rawRelation !== 'data' && (rawRelation !== 'member' || places.dataDir === '')
   // A member that has left leaves our unit behind, and the service may have been renamed since.
-  const idle = dataIn.length === 0 && !enabled && (isUnused || isOurUnit(fact.unitText ?? ''))
-  const relation = idle ? 'beside' : related
+  const isHarmless = dataIn.length === 0 && !enabled && (isUnused || isOurUnit(fact.unitText ?? ''))
+  const relation = isHarmless ? 'beside' : rawRelation
   const holds = dataIn.length > 0 ? `, which hold${dataIn.length === 1 ? 's' : ''} a member's data` : ''
   const data = `data in ${dataIn.join(' and ') || places.dataDir || DEFAULT_DIRECTORY}${holds}`
   const what =

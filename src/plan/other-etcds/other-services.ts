@@ -10,8 +10,8 @@ import { currentMemberOn } from '../state/current-member.js'
 import { conflictsWithMember, dormantOtherEtcds, runningOtherEtcds } from './other-etcds.js'
 
 /**
- * Checks whether the member's own service has the requested ports already, so that it cannot take them from
- * another service. Always true for an adopted member.
+ * Checks whether the member's service has the requested ports already, so that it cannot take them from
+ * another service. An adopted member always has, because it keeps its ports.
  */
 const hasRequestedPorts = ({ etcd }: Desired, host: HostObserved): boolean => {
   const { clientUrls = [], peerUrls = [] } = currentMemberOn(host) ?? {}
@@ -23,8 +23,8 @@ const hasRequestedPorts = ({ etcd }: Desired, host: HostObserved): boolean => {
 
 /**
  * Reports the other etcds on a host whose directories or ports a member would use. `desired` must have that
- * member's layout. If the member's service has its ports already, only a running or enabled etcd with the
- * same data directory counts, because a new layout leaves the old unit disabled.
+ * member's layout. If the member already uses the requested ports, only a shared data directory can conflict.
+ * Disabled units are then ignored, because a migration to a new layout leaves one behind.
  */
 export const otherServiceFindings = (
   desired: Desired,
@@ -32,12 +32,15 @@ export const otherServiceFindings = (
   host: HostObserved,
 ): readonly HostFinding[] => {
   const { layout } = desired
-  const hasPorts = hasRequestedPorts(desired, host)
-  const hasData = (other: EtcdStart): boolean => locationsOf(other)?.dataDir === layout.dataDir
+  const keepsPorts = hasRequestedPorts(desired, host)
+  const sharesData = (other: EtcdStart): boolean => locationsOf(other)?.dataDir === layout.dataDir
   // A path inside a container is not that of the host.
-  const foreignEtcd = host.foreignEtcd.filter((other) => !hasPorts || (!other.container && hasData(other)))
+  // `foreignEtcd` lists the etcds that run, and `dormantEtcd` the stopped ones.
+  const foreignEtcd = host.foreignEtcd.filter(
+    (other) => !keepsPorts || (!other.container && sharesData(other)),
+  )
   const dormantEtcd = (host.dormantEtcd ?? []).filter(
-    (other) => other.name !== unitName(layout) && (!hasPorts || (other.enabled && hasData(other))),
+    (other) => other.name !== unitName(layout) && (!keepsPorts || (other.enabled && sharesData(other))),
   )
   return [
     ...runningOtherEtcds(desired, member, { ...host, foreignEtcd }),
@@ -47,7 +50,7 @@ export const otherServiceFindings = (
     .map(({ clause }) => ({
       kind: 'other-etcd',
       problem: `${clause}, whose directory or ports ${unitName(layout)} would take`,
-      next: hasPorts
+      next: keepsPorts
         ? 'find out which of the two is meant to run there, and disable the other'
         : 'if that is the cluster you mean, set service-name to the name of its service; for a cluster beside it, set a data-dir, client-port and peer-port of its own',
     }))

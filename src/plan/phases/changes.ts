@@ -44,10 +44,10 @@ export const settleLearnersAndLostMembers: ChangePhase = (input) => {
 /** The step adds and removes no member, but its checks and its digest cover all requested members. */
 export const moveData: ChangePhase = (input) => {
   const { observed } = input
-  const relocated = findDataMoves(input.target, observed)
-  if (relocated.length === 0) return undefined
+  const dataMoves = findDataMoves(input.target, observed)
+  if (dataMoves.length === 0) return undefined
   const target = withFlagsKept(input.target, input)
-  return stepIfPlanned(planDataMoves(target, observed, relocated), target)
+  return stepIfPlanned(planDataMoves(target, observed, dataMoves), target)
 }
 
 export const changeMembers: ChangePhase = (input) => {
@@ -60,9 +60,9 @@ export const changeMembers: ChangePhase = (input) => {
   if (refusal) return finalStep(refusal, target)
   const planned = planMembers(target, observed, change, now)
   // A learner has its certificate already, and no member can be restarted with a new CA until it votes.
-  const learnerFirst =
+  const learnerPlan =
     hasUntrustedCa(planned) &&
     learnerOf(target, observed) &&
     planLearnersAndLostMembers(target, observed, now)
-  return stepWithOwnTarget(learnerFirst || planned)
+  return stepWithOwnTarget(learnerPlan || planned)
 }

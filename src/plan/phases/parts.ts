@@ -1,6 +1,6 @@
 /**
- * The parts of a request, and the current value of each. The target of a phase that makes a change has the
- * requested value for the parts that the phase owns, and the current value for the others.
+ * Builds the target of a phase, so that each phase changes only the parts of the request that it owns. The
+ * target has the requested value for those parts, and the cluster's current value for all others.
  */
 import { substituteAddress } from '../../cluster/addresses.js'
 import { type Desired, isGiven, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
@@ -116,11 +116,13 @@ const CURRENT_VALUES: {
   },
 
   directories: (request, { hosts }) => {
-    const kept = (leftOut: readonly KeptInput[]) =>
+    const directoriesIfUnset = (leftOut: readonly KeptInput[]) =>
       keptDirectories({ ...request, leftOut }, presentMembers(request, hosts))
-    const found = kept(KEPT_INPUTS)
-    // An inherited unit does not show whether the WAL's parent directory is etcd's. A set `wal-dir` does.
-    const directories = walDirFlag(found) === walDirFlag(request.layout) ? kept(['data-dir']) : found
+    const current = directoriesIfUnset(KEPT_INPUTS)
+    // If the WAL stays in place, a set `wal-dir` is kept. Unlike an inherited unit, it shows whether the
+    // WAL's parent directory is etcd's.
+    const directories =
+      walDirFlag(current) === walDirFlag(request.layout) ? directoriesIfUnset(['data-dir']) : current
     return { layout: { ...request.layout, ...directories } }
   },
 
@@ -148,9 +150,9 @@ export const targetFor = (
 }
 
 /**
- * Returns the request with the members' current layout, release and flags in place of a new layout's.
- * Returns undefined if any member has this action's unit. While such a member waits for other paths, it is
- * observed through its process, so its files can be read but not rewritten.
+ * Returns the request for work that precedes a new layout: it has the members' current layout, release and
+ * flags. Returns undefined if any member has this action's unit. While such a member waits for new paths,
+ * it is observed through its process, so its files can be read but not rewritten.
  */
 export const inCurrentLayout = (request: Desired, { hosts }: Observed): Desired | undefined => {
   const adopted = hosts.filter(isAdopted)

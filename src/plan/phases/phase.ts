@@ -1,4 +1,4 @@
-/** The contract between the list of phases (../phases.ts) and each phase. */
+/** A phase looks for one kind of work in a deploy, and plans a step for it. ../phases.ts has the order. */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
@@ -28,7 +28,7 @@ export interface RunState extends PlanOptions {
   readonly request: Desired
   /** The request minus the changes that wait for a new layout. Use it for work on the current members. */
   readonly applicable: Desired
-  /** True while members wait for a new layout, and `applicable` cannot describe their current one. */
+  /** True if no phase may write to the members before their new layout (see `inCurrentLayout`). */
   readonly isReadOnly: boolean
   /** The input `cluster-token`; empty if it is not set. */
   readonly givenToken: string
@@ -42,7 +42,7 @@ export interface ChangeInput extends RunState {
   readonly target: TargetState
   /** The address changes that this phase makes: all or none. */
   readonly moving: readonly MovedMember[]
-  /** Its member list already has the new addresses of `moving`. */
+  /** The observed state, with the new addresses of `moving` already in the member list. */
   readonly observed: Observed
 }
 

@@ -1,4 +1,7 @@
-/** What a run may do about the point of no return of a minor upgrade (release/point-of-no-return.ts). */
+/**
+ * Keeps a run from completing a minor upgrade by accident. That is the point of no return: once no member
+ * runs the old minor version, etcd rejects it (release/point-of-no-return.ts).
+ */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
@@ -37,14 +40,14 @@ export const withPointOfNoReturn = (
   const { plan, target } = step
   const upgrade = plan.kind === 'ready' && upgradeCompletedBy({ ...plan, target }, observed)
   if (!upgrade) return step
-  const marked = { ...step, plan: { ...plan, completesUpgrade: upgrade } }
+  const markedStep = { ...step, plan: { ...plan, completesUpgrade: upgrade } }
   const { version } = request.release
-  if (request.operation !== 'deploy' || mayBeRolledBackFirst(observed)) return marked
+  if (request.operation !== 'deploy' || mayBeRolledBackFirst(observed)) return markedStep
   if (version === '')
     return canRollBack(upgrade, observed)
       ? finalStep(refusalWithoutVersion(upgrade, observed), request)
-      : marked
-  if (compareMinors(version, upgrade.to) >= 0) return marked
+      : markedStep
+  if (compareMinors(version, upgrade.to) >= 0) return markedStep
   const rollback =
     canRollBack(upgrade, observed) &&
     minorOf(version) === upgrade.from &&

@@ -1,4 +1,4 @@
-/** The phases that bootstrap a cluster, or restart members with another release, CA, address or flags. */
+/** The phases that bootstrap a cluster, upgrade it, or restart members with a new CA, address or flags. */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isClosedToPeers } from '../adopted/lone-member.js'
@@ -22,7 +22,7 @@ import { servedVersions } from '../state/versions.js'
 import {
   asInterim,
   finalStep,
-  hasNoOwnWork,
+  onlyCleansUp,
   hasWork,
   interimStep,
   isIdle,
@@ -40,7 +40,8 @@ import { type ChangeInput, type ChangePhase, withFlagsKept } from './phase.js'
 
 /**
  * Plans a rolling restart that must precede a membership change. If the restart is refused, the membership
- * change goes first, because it may remove the obstacle, unless no new member could connect without it.
+ * change goes first, because it may remove the cause. The refusal stands only if new members could not
+ * connect without the restart.
  */
 export const restartBeforeMembersChange: ChangePhase = (input) => {
   const { applicable, target, observed, addressChanges, moving } = input
@@ -77,8 +78,8 @@ export const enableTls: ChangePhase = (input) => {
   const [step] = pendingTlsSteps(target, observed)
   if (step === undefined) return undefined
   // The previous phase had nothing to do, but only its target has the release and flags that members keep.
-  const { target: reached, logLines } = planCluster(input)
-  const { plan, desired } = planTlsStep(reached, withoutLeavingHosts(target, observed), step, now)
+  const { target: currentTarget, logLines } = planCluster(input)
+  const { plan, desired } = planTlsStep(currentTarget, withoutLeavingHosts(target, observed), step, now)
   return { ...interimStep(plan, desired), logLines }
 }
 
@@ -91,11 +92,11 @@ const planCluster = (input: ChangeInput): PlanWithTarget => {
   if (situation.kind === 'mixed') return refuse(blocked(situation.summary, { findings: situation.findings }))
   const refusal = refusalOfClusterState(target, observed, situation)
   if (refusal) return refuse(refusal)
-  const chosen = resolveRelease(target, observed, situation.kind)
-  if (!chosen.ok)
-    return refuse(blocked('version is not set, and the hosts do not show which release to keep', chosen))
-  const { release } = chosen
-  const logLines = when(chosen.logLine !== '' && input.request.release.version === '', chosen.logLine)
+  const resolved = resolveRelease(target, observed, situation.kind)
+  if (!resolved.ok)
+    return refuse(blocked('version is not set, and the hosts do not show which release to keep', resolved))
+  const { release } = resolved
+  const logLines = when(resolved.logLine !== '' && input.request.release.version === '', resolved.logLine)
   // The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
   const versions = release.kept ? servedVersions(observed) : [release.version]
   for (const version of target.release.version === '' ? versions : []) {
@@ -130,7 +131,7 @@ const planNextTarget = (targets: TargetPath, observed: Observed, options: Change
     if (plan.kind === 'blocked') return finalStep(plan, desired)
     // The plan for a target that is already reached still fetches the later releases.
     const stages = plan.stages.filter(({ kind }) => kind !== 'fetch')
-    if (hasNoOwnWork({ stages }) && laterTargets.length > 0) continue
+    if (onlyCleansUp({ stages }) && laterTargets.length > 0) continue
     if (bringsMembersBack(plan)) return interimStep(plan, desired)
     // Plan again after the rolling restart, which may unblock pending raft snapshots.
     const savesSnapshotsNext =

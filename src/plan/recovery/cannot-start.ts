@@ -7,7 +7,7 @@ import { blockedIfAny } from '../blocked.js'
 import { routableAddresses, unbindableAddresses } from '../checks/addresses.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { fitsOwnLayout } from '../state/adopted.js'
+import { canGetOurLayout } from '../state/adopted.js'
 import { findSurvivors } from '../state/survivors.js'
 import { stoppedMembersToMove } from './start-at-new-address.js'
 
@@ -68,19 +68,19 @@ const unwritableDataFindings = (
 
 const addressFindings = (host: HostObserved): readonly Finding[] => {
   const missing = missingAddresses(host)
-  const asSource =
+  const sourceAdvice =
     host.adopted && !host.files.peerCertificate
       ? ''
       : `, make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]})`
-  const move =
-    host.adopted && !fitsOwnLayout(host)
+  const moveAdvice =
+    host.adopted && !canGetOurLayout(host)
       ? 'give one member at a time its new URLs, in its settings and with etcdctl member update'
       : `${host.adopted ? 'deploy with layout set to own, and ' : ''}run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`
   return when(missing.length > 0, {
     kind: 'address-lost',
     about: aboutMembers(host.member),
     problem: `its member listens on ${missing.join(' and ')}, which its host does not have any more (it has ${routableAddresses(host).join(', ')}), and without a quorum no member can be given another address`,
-    next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE)${asSource}, and start etcd; then ${move}`,
+    next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE)${sourceAdvice}, and start etcd; then ${moveAdvice}`,
   })
 }
 

@@ -1,3 +1,8 @@
+/*
+ * Plans `force-new-cluster`, which rebuilds a cluster from one member, the "survivor". `holders` are voters
+ * that still have their data, the most recent first.
+ */
+
 import { type Desired, stayingAndLeavingMembers, type ForceNewCluster } from '../../cluster/desired.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
@@ -56,12 +61,12 @@ export const survivorFindings = (
   const isAlone = quorum === 1 && survivor !== undefined
   const otherMajority = majorities.find(({ members }) => members.some((name) => name !== member))
   if (otherMajority !== undefined || (hasDataForQuorum(survivors) && !isAlone)) {
-    const enough = otherMajority ?? { members: holders.map((entry) => entry.member), quorum }
+    const majority = otherMajority ?? { members: holders.map((entry) => entry.member), quorum }
     return [
       {
         kind: 'force-not-needed',
-        about: aboutMembers(...enough.members),
-        problem: `still hold their data, and ${enough.quorum} of them are a quorum: the cluster can recover without losing data`,
+        about: aboutMembers(...majority.members),
+        problem: `still hold their data, and ${majority.quorum} of them are a quorum: the cluster can recover without losing data`,
         next: 'remove force-new-cluster and run again; if a member has damaged data, move it aside on that host first',
         advice: { set: { 'force-new-cluster': '', confirm: '', 'gone-members': '' } },
       },
@@ -102,8 +107,8 @@ export const survivorFindings = (
       },
     ]
   }
-  const ahead = databaseAheadFinding(desired, { survivor: newest, holders, gone })
-  if (ahead) return [ahead]
+  const aheadFinding = databaseAheadFinding(desired, { survivor: newest, holders, gone })
+  if (aheadFinding) return [aheadFinding]
   return when(hasNewerLog(newest, survivor), {
     kind: 'survivor-not-newest',
     about: aboutMembers(member),
@@ -217,7 +222,7 @@ export const planForceNewCluster = (
         ...NO_WORK,
         desired,
         observed,
-        skipsVerdict: true,
+        skipsVerify: true,
         force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
       }),
       ...clusterSummary(

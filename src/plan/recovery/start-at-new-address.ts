@@ -65,7 +65,7 @@ export const planStartAtNewAddress = (
   const { clusterId } = findSurvivors(requested, observed)!
   return {
     kind: 'ready',
-    stages: planStages({ ...NO_WORK, desired, observed, changes: [change], skipsVerdict: true }),
+    stages: planStages({ ...NO_WORK, desired, observed, changes: [change], skipsVerify: true }),
     summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${clusterNamed(clusterId)} has its quorum again`,
     notes: [...notes, ...change.notes],
     units: [{ member: member.name, settled: change.unit }],

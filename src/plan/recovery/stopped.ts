@@ -34,8 +34,8 @@ export const unsafeStartFindings = (
   { offlineData = [] }: Observed,
 ): readonly Finding[] => {
   const { otherClusters, answering, clusterId } = survivors
-  const rivals = membersOfRivalQuorum(survivors, offlineData)
-  const unknown = membersUnknownToOthers(survivors)
+  const rivalNames = membersOfRivalQuorum(survivors, offlineData)
+  const unknownNames = membersUnknownToOthers(survivors)
   return [
     ...otherClusters.map(({ member, of }) => ({
       kind: 'data-of-other-cluster' as const,
@@ -50,16 +50,16 @@ export const unsafeStartFindings = (
         'is a member of this cluster, is not in hosts, and its peer address answers: it may serve with others that have replaced the members in hosts',
       next: 'add its host to hosts, so that it can be queried; if something else answers there, stop that',
     })),
-    ...unknown.map((name) => ({
+    ...unknownNames.map((name) => ({
       kind: 'data-of-unstarted-member' as const,
       about: aboutMembers(name),
       problem:
         'has data, but according to most other members it has never started: they bootstrapped the cluster again without this data, and starting it would mix the data of both clusters',
       next: 'decide which data to keep, move the other data elsewhere on its hosts, and run again',
     })),
-    ...when(rivals.length > 0, {
+    ...when(rivalNames.length > 0, {
       kind: 'split-cluster',
-      about: aboutMembers(...rivals),
+      about: aboutMembers(...rivalNames),
       problem: `could serve without ${survivors.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
       next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
     }),
@@ -75,23 +75,25 @@ const recordsStartOf = ({ members, published = [] }: OfflineData, memberId: stri
   members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0)
 
 /**
- * Returns the members whose own data says that they have started, while most others' data says that they
- * never have. This means that the others bootstrapped the cluster again, with the same IDs (see
- * checks/identity.ts).
+ * Detects a cluster bootstrapped again with the same IDs (see checks/identity.ts). Returns the members
+ * left from the first bootstrap: their data records that they started, and most other members' data does not.
  */
 const membersUnknownToOthers = ({ holders }: Survivors): readonly string[] =>
   holders
-    .filter((own) => {
-      const { memberId } = own.of
+    .filter((candidate) => {
+      const { memberId } = candidate.of
       // A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
       // peers are counted.
-      const recordsAs = (data: OfflineData, isUp: boolean): boolean =>
-        data.members.some(({ id }) => id === memberId) && recordsStartOf(data, memberId) === isUp
-      const count = (isUp: boolean): number => holders.filter((entry) => recordsAs(entry, isUp)).length
-      // Members that bootstrapped it again know each other.
-      const others = holders.filter((entry) => recordsAs(entry, false))
-      const knowEachOther = others.every((one) => others.every(({ of }) => recordsStartOf(one, of.memberId)))
-      return recordsAs(own, true) && knowEachOther && count(false) >= count(true)
+      const recordsAs = (data: OfflineData, hasStarted: boolean): boolean =>
+        data.members.some(({ id }) => id === memberId) && recordsStartOf(data, memberId) === hasStarted
+      const count = (hasStarted: boolean): number =>
+        holders.filter((entry) => recordsAs(entry, hasStarted)).length
+      // Members of the second bootstrap have recorded each other's start.
+      const unawarePeers = holders.filter((entry) => recordsAs(entry, false))
+      const knowEachOther = unawarePeers.every((one) =>
+        unawarePeers.every(({ of }) => recordsStartOf(one, of.memberId)),
+      )
+      return recordsAs(candidate, true) && knowEachOther && count(false) >= count(true)
     })
     .map(({ member }) => member)
 
@@ -112,10 +114,10 @@ const membersOfRivalQuorum = (
   return unlisted
     .filter((entry) => {
       const voters = voterIds(entry).split(',')
-      const same = unlisted.filter(
+      const agreeing = unlisted.filter(
         (other) => voterIds(other) === voterIds(entry) && voters.includes(other.of.memberId),
       )
-      return voters.includes(entry.of.memberId) && same.length >= quorumOf(voters.length)
+      return voters.includes(entry.of.memberId) && agreeing.length >= quorumOf(voters.length)
     })
     .map(({ member }) => member)
 }
@@ -128,10 +130,10 @@ export const startFindings = (
 ): readonly HostFinding[] => {
   const desired = withPresentLayout(requested, host)
   // Without a unit, the data that was found may be that of another service.
-  const taken = host.service.loadState === 'not-found' ? otherServiceFindings(desired, member, host) : []
-  const missing = taken.length > 0 ? taken : missingUnitOrBinaryFindings(desired, host)
-  return missing.length > 0
-    ? missing
+  const conflicts = host.service.loadState === 'not-found' ? otherServiceFindings(desired, member, host) : []
+  const blockers = conflicts.length > 0 ? conflicts : missingUnitOrBinaryFindings(desired, host)
+  return blockers.length > 0
+    ? blockers
     : [
         ...(host.adopted
           ? incompleteDataFindings(desired, host)
@@ -212,7 +214,7 @@ export const planStart = (desired: Desired, observed: Observed, now: Date): Plan
     kind: 'ready',
     clusterId,
     units: [],
-    stages: planStages({ ...NO_WORK, desired, observed, stopped, skipsVerdict: true }),
+    stages: planStages({ ...NO_WORK, desired, observed, stopped, skipsVerify: true }),
     summary: `start ${count(members.length, 'stopped member')} of ${clusterNamed(clusterId)}`,
     brief: `start ${count(members.length, 'stopped member')}`,
     ...(warnings.length > 0 && { warnings }),
@@ -223,12 +225,12 @@ export const planStart = (desired: Desired, observed: Observed, now: Date): Plan
 export const withAdviceToDeploy = (plan: Plan, desired: Desired, observed: Observed, now: Date): Plan => {
   if (plan.kind !== 'blocked') return plan
   const names = startedByDeploy(desired, observed, now)
-  const isStarted = ({ about, down }: Finding): boolean =>
+  const wouldBeStarted = ({ about, down }: Finding): boolean =>
     down === true && about.kind === 'members' && about.names.every((name) => names.includes(name))
   return {
     ...plan,
     findings: plan.findings.map((finding) =>
-      isStarted(finding)
+      wouldBeStarted(finding)
         ? { ...finding, next: 'the deploy operation starts it with its data', advice: DEPLOY_FIRST }
         : finding,
     ),
@@ -272,11 +274,8 @@ const hasConflictingEtcd = (desired: Desired, observed: Observed): boolean =>
     runningOtherEtcds(desired, member, hostOf(observed, member)).some(conflictsWithMember),
   )
 
-/**
- * Checks whether the member's service has no etcd process: it was stopped, has exited, or waits to be
- * restarted.
- */
-const hasNoProcess = ({ process }: HostObserved): boolean => process === undefined
+/** Also true if etcd has exited, or waits for systemd to restart it. */
+const isStopped = ({ process }: HostObserved): boolean => process === undefined
 
 /** The size of the quorum, and how much of it is running. */
 export interface QuorumShortfall {
@@ -296,7 +295,7 @@ export const quorumShortfall = (
 ): QuorumShortfall | undefined => {
   const survivors = findSurvivors(desired, observed)
   if (survivors === undefined) return undefined
-  const waiting = usableVoters(desired, observed, survivors, now).filter(({ host }) => !hasNoProcess(host))
+  const waiting = usableVoters(desired, observed, survivors, now).filter(({ host }) => !isStopped(host))
   return { quorum: survivors.quorum, waiting: waiting.length }
 }
 
@@ -316,7 +315,7 @@ const usableVoters = (
     .map((member) => ({ member, host: hostOf(observed, member) }))
     .filter(({ member, host }) => {
       const offlineData = holders.find((entry) => entry.member === member.name)
-      // The newest data is always among the holders, even if it records that its member was removed.
+      // `holders` always includes the host with the newest data, even if its member was removed.
       const votes =
         offlineData !== undefined &&
         (offlineData.members.length === 0 ||
@@ -335,7 +334,7 @@ const decideStartWithoutQuorum = (
   now: Date,
 ): StartDecision | undefined => {
   const isAnyStopped = survivors.holders.some(({ member }) =>
-    observed.hosts.some((host) => host.member === member && hasNoProcess(host)),
+    observed.hosts.some((host) => host.member === member && isStopped(host)),
   )
   if (!hasDataForQuorum(survivors) || !isAnyStopped) return undefined
   const { clusterId, quorum } = survivors
@@ -344,10 +343,10 @@ const decideStartWithoutQuorum = (
     ...unlistedVoterFindings(desired, observed, survivors),
   ]
   if (unsafe.length > 0) return { kind: 'blocked', plan: blocked(NOT_STARTED, { findings: unsafe }) }
-  const holders = usableVoters(desired, observed, survivors, now)
-  const waiting = holders.filter(({ host }) => !hasNoProcess(host))
-  const stopped = holders
-    .filter(({ host }) => hasNoProcess(host))
+  const voters = usableVoters(desired, observed, survivors, now)
+  const waiting = voters.filter(({ host }) => !isStopped(host))
+  const stopped = voters
+    .filter(({ host }) => isStopped(host))
     .map(({ member, host }) => ({ member, findings: startFindings(desired, observed, member, host) }))
   const members = stopped.flatMap(({ member, findings }) => (findings.length === 0 ? [member] : []))
   if (waiting.length + members.length >= quorum) {
@@ -375,14 +374,14 @@ const decideStartBeforeReplacement = (
   const change = cluster && membershipChange(desired, observed)
   if (change === undefined || change.findings.length > 0) return undefined
   // A starting member could not connect to members whose certificates are rejected. Those are renewed first.
-  if (hosts.some((host) => !hasNoProcess(host) && isCutOff(host, hosts, now))) return undefined
+  if (hosts.some((host) => !isStopped(host) && isCutOff(host, hosts, now))) return undefined
   const { staying, joining, leaving } = change
-  const isReplaced =
+  const hasLostMember =
     joining.some(({ replaces, added }) => replaces?.listed === true || added !== undefined) ||
     leaving.some(({ listed, up }) => listed && !up)
   const members = startableMembers(desired, observed, staying, now)
   const reason = 'stopped, with its data; others are replaced or removed only while it serves'
-  return isReplaced && members.length > 0
+  return hasLostMember && members.length > 0
     ? { kind: 'start', clusterId: cluster!.clusterId, members, reason }
     : undefined
 }
@@ -391,9 +390,9 @@ const blocksRestarts = (desired: Desired, observed: Observed): boolean =>
   restartFindings(desired, observed).length > 0
 
 /**
- * Chooses the stopped members of a running cluster that no rolling restart would start. These are adopted
- * members, or all members while a full database blocks restarts, because defragmentation needs them. In other
- * cases, a failed member is left to the rolling restart, because it may need new files.
+ * Chooses stopped members of a running cluster to start now. Normally a rolling restart starts a failed
+ * member, because it may need new files. It does not start adopted members, and it cannot run while the
+ * database is full. Defragmentation then needs all members, so all are started here.
  */
 const decideStartWithoutRestart = (
   desired: Desired,
@@ -410,7 +409,7 @@ const decideStartWithoutRestart = (
     return (
       (isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
       isVoter &&
-      hasNoProcess(host) &&
+      isStopped(host) &&
       unverifiedMemberFindings(observed, [member]).length === 0
     )
   })
@@ -431,12 +430,12 @@ const startableMembers = (
   members: readonly Member[],
   now: Date,
 ): readonly Member[] => {
-  const isSuspect = observed.cluster?.alarms?.some(({ alarm }) => alarm !== 'NOSPACE')
-  if (observed.cluster === undefined || isSuspect || authenticationFindings(observed).length > 0) return []
+  const mayBeCorrupt = observed.cluster?.alarms?.some(({ alarm }) => alarm !== 'NOSPACE')
+  if (observed.cluster === undefined || mayBeCorrupt || authenticationFindings(observed).length > 0) return []
   return members.filter((member) => {
     const host = hostOf(observed, member)
     return (
-      hasNoProcess(host) &&
+      isStopped(host) &&
       !isCutOff(host, observed.hosts, now) &&
       foreignDataFindings(desired, member, host, observed.cluster).length === 0 &&
       startFindings(desired, observed, member, host).length === 0

@@ -13,9 +13,9 @@ import { membersIn } from '../stage.js'
 const DOWN_KINDS = ['member-down', 'no-quorum', 'restart-while-member-down', 'renewal-while-member-down']
 
 /**
- * Reports frozen members and deleted data files. A deploy without changes is refused if its health check is
- * certain to fail. Other deploys only get warnings: they may repair another member, and a member that seems
- * hung may answer again within `health-timeout`.
+ * Reports frozen members (suspended, or running without answering) and deleted data files. A deploy without
+ * changes is refused if its health check is certain to fail. Other deploys only get warnings: they may repair
+ * another member, and a member that seems hung may answer again within `health-timeout`.
  */
 export const withStuckMembers = (plan: Plan, desired: Desired, observed: Observed): Plan => {
   if (plan.kind === 'blocked')
@@ -29,8 +29,8 @@ export const withStuckMembers = (plan: Plan, desired: Desired, observed: Observe
     .flatMap((host) => withSubject(aboutMembers(host.member), deletedDataFindings(desired, observed, host)))
   const findings = [...frozen.map((host) => frozenMemberFinding(desired, observed, host)), ...deleted]
   if (findings.length === 0) return plan
-  const isCertain = deleted.length > 0 || frozen.some(({ process }) => process?.suspended)
-  return plan.stages.length === 0 && isCertain
+  const willFailCheck = deleted.length > 0 || frozen.some(({ process }) => process?.suspended)
+  return plan.stages.length === 0 && willFailCheck
     ? blocked('the cluster matches the inputs, but has a problem that deploy does not fix', { findings })
     : { ...plan, warnings: [...(plan.warnings ?? []), ...findings.map(findingAsMessage)] }
 }

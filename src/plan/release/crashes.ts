@@ -1,4 +1,7 @@
-/** A rollout does not continue past a member that has crashed with its new version or settings. */
+/**
+ * Stops a rollout if a member has crashed with its new version or settings. To continue anyway, the user
+ * accepts the crash by running the restart operation.
+ */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
@@ -20,6 +23,7 @@ import { membersRestartedFor, membersWhoseSettingsSpread, hasFlagThatOthersLack 
 interface ChangedMember {
   readonly history: MemberHistory
   readonly change: 'the upgrade' | 'its settings changed'
+  /** The advice on how to roll the change back. */
   readonly rollBack: string
 }
 
@@ -34,7 +38,7 @@ export const withCrashesChecked = (
 ): PlanWithTarget => {
   const { plan } = step
   if (plan.kind === 'blocked' || stagesBeforeReplan(plan.stages).length < plan.stages.length) return step
-  // A rollback is never refused. A member that is down and leaves is ignored: its crash cannot be accepted.
+  // A rollback is never refused. A leaving member that is down is ignored, because it cannot be restarted.
   const isRelevant = ({ member, version }: MemberHistory): boolean =>
     !isDowngrade([version], request.release.version) &&
     (request.members.some(({ name }) => name === member) ||
@@ -51,13 +55,14 @@ export const withCrashesChecked = (
     blockedIfAny('the upgrade cannot continue', findingsOf(upgraded)) ??
     blockedIfAny('the rollout cannot continue', findingsOf(reconfigured))
   if (refusal) return { ...step, plan: refusal }
-  const unknown = [...upgraded, ...reconfigured].flatMap(({ history }) =>
+  const partialHistories = [...upgraded, ...reconfigured].flatMap(({ history }) =>
     history.isPartial ? `${history.member}: ${describeCrashes(history)}` : [],
   )
-  const warnings = [...(plan.warnings ?? []), ...new Set(unknown)]
-  return unknown.length === 0 ? step : { ...step, plan: { ...plan, warnings } }
+  const warnings = [...(plan.warnings ?? []), ...new Set(partialHistories)]
+  return partialHistories.length === 0 ? step : { ...step, plan: { ...plan, warnings } }
 }
 
+/** Returns the member if it has a new version that this step spreads or makes final; otherwise undefined. */
 const asUpgradedMember = (
   history: MemberHistory,
   plan: ReadyPlan,
@@ -72,11 +77,11 @@ const asUpgradedMember = (
   })
   const previous = upgrade && versionBeforeUpgrade(upgrade)
   if (upgrade && previous !== undefined) {
-    // After its replacement, a member may get the version again within its stage. Its crashes still count.
+    // A staged rollout may give a replaced member the version again. Its crashes still block other members.
     if (rollout && membersRestartedFor(stages, 'release').every((name) => name === member)) return undefined
     if (version === upgrade.to) return changedMember(previous)
     // In a cluster with mixed versions, a later release for the crashed member may be the fix.
-    return upgrade.from.every((now) => now.version === version) ? changedMember() : undefined
+    return upgrade.from.every((other) => other.version === version) ? changedMember() : undefined
   }
   const { statuses = [] } = observed.cluster ?? {}
   const oldest = lowestVersion(statuses.map((status) => status.version))
@@ -95,8 +100,8 @@ const asUpgradedMember = (
 }
 
 /**
- * Returns the members that a step removes, because a removal would drop their crash history. Returns none
- * while a member is down: a removal may then be the repair, and the restart operation cannot accept a crash.
+ * Returns the members that a step removes by choice. Their crashes must be checked, because a removal drops
+ * the history. Returns none while a member is down: the removal may be the repair, and no restart is allowed.
  */
 const voluntaryRemovals = ({ stages }: ReadyPlan, observed: Observed): readonly string[] =>
   isAnyStatusMissing(observed) ? [] : membersIn(stages, 'remove')

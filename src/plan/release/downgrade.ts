@@ -1,8 +1,7 @@
 /*
- * Covers what a downgrade by one minor version needs besides a rolling restart, and who owns an enabled
- * downgrade. A run leaves a marker file on each host before it enables a downgrade, either to downgrade or to
- * have raft snapshots saved. A downgrade without a marker file was enabled by a person, and is never
- * cancelled.
+ * The checks for a downgrade by one minor version. A run writes a marker file on each host before it enables
+ * etcd's downgrade, which it does to downgrade or to have raft snapshots saved. A downgrade without a marker
+ * file was enabled by a person, and is never cancelled.
  */
 import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'

@@ -19,14 +19,14 @@ import { isDowngradeEnabled, servedVersion, versionAtJoin } from '../state/versi
 /** The version of each member by name, X.Y.Z; empty if it cannot be read. */
 type Versions = ReadonlyMap<string, string>
 
-/** Covers the member list, or the hosts if no cluster answers. */
+/** Returns the version of each listed member, or of each host's member if no cluster answers. */
 const memberVersions = (desired: Desired, { hosts, cluster, clusterVersion }: Observed): Versions => {
   const names = cluster?.members.flatMap((row) => {
-    const holder = hosts.find(({ dataOf }) => dataOf?.memberId === row.id)?.member
+    const nameByData = hosts.find(({ dataOf }) => dataOf?.memberId === row.id)?.member
     // A member that has never started is no sign of an older version.
-    if (holder === undefined && row.name === '' && clusterVersion === undefined) return []
+    if (nameByData === undefined && row.name === '' && clusterVersion === undefined) return []
     const declared = stayingAndLeavingMembers(desired).find(({ peerUrl }) => hasPeerAddress(row, peerUrl))
-    return holder ?? declared?.name ?? (row.name || row.id)
+    return nameByData ?? declared?.name ?? (row.name || row.id)
   }) ?? [...hosts.map(({ member }) => member), ...(desired.force?.gone ?? [])]
   const versions = new Map(hosts.map((host) => [host.member, servedVersion(host, cluster)]))
   return new Map(names.map((name) => [name, versions.get(name) ?? '']))
@@ -42,12 +42,12 @@ export const oldestAcceptedMinor = (
 ): { readonly minor: string; readonly isAssumed?: true } => {
   const { statuses = [] } = observed.cluster ?? {}
   const versions = [...memberVersions(desired, observed).values()]
-  const serving = statuses.map(({ version }) => version)
+  const servedNow = statuses.map(({ version }) => version)
   const reported = [observed.clusterVersion ?? '', ...statuses.map(({ storageVersion }) => storageVersion)]
   const clusterVersion = reported.find(isAgreedVersion)
   // Once all members answer, the cluster version follows them within seconds.
-  if (clusterVersion !== undefined && serving.length < versions.length)
-    return { minor: minorOf(lowestVersion([clusterVersion, ...serving])) }
+  if (clusterVersion !== undefined && servedNow.length < versions.length)
+    return { minor: minorOf(lowestVersion([clusterVersion, ...servedNow])) }
   const minor = minorOf(lowestVersion(versions))
   const isMixed = versions.some((version) => compareMinors(version, `${minor}.0`) > 0)
   const previous = HOPS.find(({ to }) => to === minor)?.from
@@ -58,7 +58,7 @@ interface Step extends Pick<StepPlan, 'stages' | 'rollout' | 'upgrade'> {
   readonly target: TargetState
 }
 
-/** Returns undefined for a stage that starts and removes no member. */
+/** Returns the members' versions after a stage; undefined if it neither starts nor removes a member. */
 const versionsAfter = (
   before: Versions,
   stage: Stage,

@@ -3,7 +3,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import {
   sameRaftMembers,
-  canLoseMembers,
+  hasStaleRaftBug,
   raftMembersOf,
   judgeRaftAgreement,
 } from '../../cluster/status/raft-members.js'
@@ -19,7 +19,7 @@ import { aboutMembers, subjectName, type Finding, type UpgradePlan } from '../pl
 import { findListedMember } from '../state/member-list.js'
 import { enabledDowngradeFindings } from './downgrade.js'
 
-export { canLoseMembers }
+export { hasStaleRaftBug }
 
 /*
  * After restarts, an etcd 3.6 member can return to the member list from before a membership change, and
@@ -46,7 +46,7 @@ export const raftSnapshotsNeeded = ({ hosts, cluster }: Observed): RaftSnapshotN
   if (cluster === undefined) return undefined
   const { members, statuses = [] } = cluster
   const affected = hosts.filter(({ member }) =>
-    statuses.some((status) => status.member === member && canLoseMembers(status.version)),
+    statuses.some((status) => status.member === member && hasStaleRaftBug(status.version)),
   )
   const atRisk = affected.filter(
     ({ raftMembers }) => judgeRaftAgreement(raftMembers, members) === 'until-restart',
@@ -73,18 +73,18 @@ export const raftSnapshotsNeeded = ({ hosts, cluster }: Observed): RaftSnapshotN
  */
 const replaysMembershipChange = ({ raftMembers }: HostObserved, cluster: ClusterObserved): boolean => {
   if (judgeRaftAgreement(raftMembers, cluster.members) !== 'yes') return false
-  const now = raftMembersOf(cluster.members)
+  const listed = raftMembersOf(cluster.members)
   // Without a snapshot the log begins with the members of the bootstrap.
   return raftMembers?.snapshot === undefined
-    ? now.learners.length > 0 || computeClusterId(now.voters) !== cluster.clusterId
-    : !sameRaftMembers(raftMembers.snapshot.raft, now)
+    ? listed.learners.length > 0 || computeClusterId(listed.voters) !== cluster.clusterId
+    : !sameRaftMembers(raftMembers.snapshot.raft, listed)
 }
 
 /** Returns the first reason why members cannot save raft snapshots now, if any. */
 export const snapshotObstacle = (desired: Desired, observed: Observed): Finding | undefined => {
   const { hosts, cluster } = observed
-  const [refused] = authenticationFindings(observed, 'make members save raft snapshots')
-  if (refused) return refused
+  const [authFinding] = authenticationFindings(observed, 'make members save raft snapshots')
+  if (authFinding) return authFinding
   const { statuses = [], members = [] } = cluster ?? {}
   const silent = members.flatMap((row) => {
     const member = desired.members.find(
@@ -101,20 +101,20 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
       next: 'bring it back, then run deploy again',
     }
   }
-  const old = hosts.filter(({ raftMembers }) => judgeRaftAgreement(raftMembers, members) === 'no')
-  if (old.length > 0) {
+  const outdatedHosts = hosts.filter(({ raftMembers }) => judgeRaftAgreement(raftMembers, members) === 'no')
+  if (outdatedHosts.length > 0) {
     return {
       kind: 'old-members',
-      about: aboutMembers(...old.map(({ member }) => member)),
+      about: aboutMembers(...outdatedHosts.map(({ member }) => member)),
       problem: 'already uses an outdated member list, and would save it in its raft snapshot',
       next: 'repair that first',
     }
   }
-  const others = statuses.filter(({ version }) => !canLoseMembers(version))
-  if (others.length > 0) {
+  const otherMinors = statuses.filter(({ version }) => !hasStaleRaftBug(version))
+  if (otherMinors.length > 0) {
     return {
       kind: 'mixed-minors',
-      about: aboutMembers(...others.map(({ member }) => member)),
+      about: aboutMembers(...otherMinors.map(({ member }) => member)),
       problem:
         'does not run etcd 3.6 yet, and members save raft snapshots only if all run the same minor version',
       next: 'finish the upgrade first, without any other change',
@@ -127,9 +127,9 @@ export const hasTemporarySnapshotCount = (host: HostObserved): boolean =>
   runningSettings(host)?.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value
 
 /**
- * Decides how to handle log entries of 3.5, which the first 3.7 releases cannot read. No host shows whether
- * any remain, so members save a raft snapshot before the first upgrade. If they cannot, the plan gets a note.
- * Returns undefined if nothing is needed, as after a step with a low `--snapshot-count`.
+ * Decides what to do about log entries of 3.5, which the first 3.7 releases cannot read. No host shows
+ * whether any remain. Returns `save` if members can save a raft snapshot before the upgrade, or else a note
+ * for the plan. Returns undefined if nothing is needed, as after a step with a low `--snapshot-count`.
  */
 export const oldLogPrecaution = (
   desired: Desired,
@@ -167,8 +167,8 @@ export interface SnapshotLimitedChanges {
 
 /**
  * Limits restarts while raft snapshots are needed and cannot be saved. If a planned restart would bring back
- * an old member list, it keeps only the restarts of members that are down, or returns a finding if there are
- * none. Otherwise it keeps all changes, with a warning.
+ * an old member list, only members that are down are restarted; if none is down, a finding blocks the step.
+ * If no restart would bring it back, all changes stay, with a warning.
  */
 export const limitChangesUntilRaftSnapshots = (
   desired: Desired,
@@ -183,7 +183,7 @@ export const limitChangesUntilRaftSnapshots = (
   const running = restarted.filter(({ down }) => !down)
   // One more restart is harmless for members outside `need.atRisk`, and for those that leave 3.6.
   const restartsMemberAtRisk = running.some(({ member }) => need.atRisk.includes(member.name))
-  if (!restartsMemberAtRisk || !canLoseMembers(desired.release.version)) {
+  if (!restartsMemberAtRisk || !hasStaleRaftBug(desired.release.version)) {
     return { ...unlimited, warnings: [describeSnapshotObstacle(need, obstacle)] }
   }
   if (running.length === restarted.length) {

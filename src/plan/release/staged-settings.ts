@@ -1,7 +1,8 @@
 /*
- * Finds the members whose settings belong to an unfinished staged rollout. Units cannot show that, because
- * one member also differs from the others before a rollback, and after a manual edit. So a restart records in
- * the journal that its settings are staged, and the run that ends the rollout records the end on every host.
+ * Settings are "staged" while `stop-after` has given them to only some members. Units cannot show that,
+ * because a member also differs from the others before a rollback, and after a manual edit. So a restart
+ * records in the journal that its settings are staged, and the run that ends the rollout records the end on
+ * every host.
  */
 import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -29,22 +30,23 @@ type Step = Pick<ReadyPlan, 'stages' | 'rollout'>
 const isStaged = ({ state }: SettingsHistory): boolean => state === 'staged'
 
 /**
- * Returns the histories of the members that are ahead in a rollout: they have new settings that a member in
- * `next` has yet to get. A rollback changes only members that the rollout has reached, so it finds none.
- * `later` lists the other members that lack the requested settings.
+ * Returns the histories of the members that are ahead in a rollout: they already have the settings that the
+ * members in `next` get in this step. `later` lists the other members that lack those settings. A rollback
+ * changes only members that the rollout has reached, so none is ahead then.
  */
 export const membersAhead = (
   { hosts, settingsHistories: histories = [] }: Observed,
   next: readonly string[],
   later: readonly string[] = [],
 ): readonly SettingsHistory[] => {
-  const getsSettings = histories.filter(({ member }) => next.includes(member))
-  const behind = getsSettings.filter((history) => !isStaged(history))
+  const nextHistories = histories.filter(({ member }) => next.includes(member))
+  const behind = nextHistories.filter((history) => !isStaged(history))
   return histories.filter((history) => {
     const { member, state, upgradedAgoMs = 0 } = history
     const isUpdated = !next.includes(member) && !later.includes(member)
     // If all members are staged, a run was interrupted before it recorded the end of an earlier rollout.
-    if (state === 'staged') return (isUpdated && histories.every(isStaged) ? getsSettings : behind).length > 0
+    if (state === 'staged')
+      return (isUpdated && histories.every(isStaged) ? nextHistories : behind).length > 0
     // Without our drop-in, an adopted member has only the settings that it came with.
     const isUntouched = hosts.some(
       (host) => host.member === member && host.adopted && !host.adopted.override.unitText,

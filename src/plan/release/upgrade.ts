@@ -16,7 +16,7 @@ import { caSummary } from '../certificates/ca-summary.js'
 import { describeRestartOfAll, type MemberChange } from '../changes.js'
 import { type HostFinding, when } from '../findings.js'
 import { aboutInput, type Finding, type UpgradePlan, aboutMembers } from '../plan.js'
-import { canLoseMembers } from './raft-snapshots.js'
+import { hasStaleRaftBug } from './raft-snapshots.js'
 
 /**
  * Checks that the members may go from their releases to the requested one, and that it accepts their flags.
@@ -69,8 +69,8 @@ export const releaseFinding = ({
 
 export const changesVersion = (
   { release }: Pick<TargetState, 'release'>,
-  rolling: readonly MemberChange[],
-): boolean => rolling.some(({ version, keepsVersion }) => !keepsVersion && version !== release.version)
+  restarting: readonly MemberChange[],
+): boolean => restarting.some(({ version, keepsVersion }) => !keepsVersion && version !== release.version)
 
 /**
  * Describes the change of version for the plan; undefined if no restarted member changes its version. `minor`
@@ -78,11 +78,11 @@ export const changesVersion = (
  */
 export const versionChangeOf = (
   { release }: TargetState,
-  rolling: readonly MemberChange[],
+  restarting: readonly MemberChange[],
   changes: readonly MemberChange[],
   minor: boolean,
 ): UpgradePlan | undefined =>
-  changesVersion({ release }, rolling)
+  changesVersion({ release }, restarting)
     ? {
         from: changes.map(({ member, version }) => ({ member: member.name, version })),
         to: release.version,
@@ -94,7 +94,7 @@ export const describeIntermediateStep = (previous: TargetState, target: Target):
   const [from, to] = [previous.release.version, target.release.version]
   const work = from === to ? 'remove the temporary --snapshot-count' : `upgrade it from ${from} to ${to}`
   const savesRaftSnapshots =
-    target.waypoints.length === 0 && canLoseMembers(to) && minorOf(from) !== minorOf(to)
+    target.waypoints.length === 0 && hasStaleRaftBug(to) && minorOf(from) !== minorOf(to)
   return (
     caSummary(target) ??
     `${work}: ${describeRestartOfAll(target)}${savesRaftSnapshots ? ', then save raft snapshots' : ''}`
@@ -111,11 +111,13 @@ export const laterReleaseFindings = (
   { upgrade }: Observed,
 ): readonly Finding[] => {
   if (later.length === 0) return []
-  const between = [desired, ...later.slice(0, -1)]
+  const previousTargets = [desired, ...later.slice(0, -1)]
   return [
     ...archiveFindings(desired, later),
     ...intermediateFlagFindings([desired, ...later]),
-    ...later.flatMap((target, index) => upgradeHopFindings(between[index] ?? desired, target, upgrade)),
+    ...later.flatMap((target, index) =>
+      upgradeHopFindings(previousTargets[index] ?? desired, target, upgrade),
+    ),
   ]
 }
 
@@ -143,14 +145,14 @@ const intermediateFlagFindings = (path: readonly TargetState[]): readonly Findin
   const versions = path.map(({ release }) => release.version)
   const last = versions.at(-1)
   return path.at(-1)!.etcd.args.flatMap((flag) => {
-    const lacking = versions.slice(0, -1).findLastIndex((version) => whyFlagUnknown(version, flag))
-    if (lacking < 0) return []
-    const version = versions[lacking + 1]!
+    const lastWithoutFlag = versions.slice(0, -1).findLastIndex((version) => whyFlagUnknown(version, flag))
+    if (lastWithoutFlag < 0) return []
+    const version = versions[lastWithoutFlag + 1]!
     return [
       {
         kind: 'flag-unknown-to-release',
         about: aboutInput('etcd-args'),
-        problem: `on the way to ${last}, --${flag.name} ${whyFlagUnknown(versions[lacking]!, flag)}`,
+        problem: `on the way to ${last}, --${flag.name} ${whyFlagUnknown(versions[lastWithoutFlag]!, flag)}`,
         next: `first deploy ${version} with the etcd-args that the members have now, then repeat this run`,
         advice: { set: { version }, asBefore: ['etcd-args'], isFirst: true },
       },

@@ -25,12 +25,14 @@ export const neighbourFindings = (
   { hosts, boots = [] }: Observed,
   rebooted: readonly string[],
 ): readonly Finding[] => {
-  const shared = groupBy(boots, ({ bootId }) => bootId)
-    .map((alike) => hosts.flatMap(({ member }) => (alike.some((one) => one.member === member) ? member : [])))
+  const sharedHosts = groupBy(boots, ({ bootId }) => bootId)
+    .map((sameBoot) =>
+      hosts.flatMap(({ member }) => (sameBoot.some((one) => one.member === member) ? member : [])),
+    )
     .filter((names) => names.length > 1 && names.some((name) => rebooted.includes(name)))
-  const affected = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits)
+  const stoppedUnits = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits)
   return [
-    ...shared.sort().map((names) => ({
+    ...sharedHosts.sort().map((names) => ({
       kind: 'members-share-host' as const,
       about: aboutMembers(...names),
       problem: 'have the same boot ID, so one reboot would stop them together',
@@ -38,7 +40,7 @@ export const neighbourFindings = (
     })),
     ...hosts.flatMap(({ member, dormantEtcd = [] }) =>
       dormantEtcd
-        .filter(({ name, enabled }) => enabled && affected.includes(name))
+        .filter(({ name, enabled }) => enabled && stoppedUnits.includes(name))
         .map(({ name }) => ({
           kind: 'other-cluster-member-down' as const,
           about: aboutMembers(member),

@@ -1,4 +1,8 @@
-/** Plans `restart` and `reboot`. */
+/**
+ * Plans `restart` and `reboot`. A "turn" is the restart of one member, with its hooks and health checks. A
+ * "frozen" member has a process that does not answer. If suspended processes cost the quorum, the run only
+ * resumes ("thaws") them.
+ */
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
@@ -50,17 +54,17 @@ export const planRestart = (desired: Desired, observed: Observed, now: Date): Pl
     blockedIfAny('not every host has an etcd service', absentServiceFindings(desired, observed))
   if (refusal) return refusal
   const turns = restartTurns(desired, observed)
-  const names = turns.map(({ member }) => member)
-  const stages = plannedRestartStages(desired, observed, names)
+  const toRestart = turns.map(({ member }) => member)
+  const stages = plannedRestartStages(desired, observed, toRestart)
   if (membersIn(stages, 'thaw').length > 0) return planThaw(observed, stages)
   // Frozen members can be restarted only if no stage precedes the restart: such stages need all members.
-  const revived = stages[0]?.kind === 'restart' ? frozenMembersIn(turns) : []
-  const canBeChecked = observed.cluster !== undefined || revived.length > 0
+  const frozenToRestart = stages[0]?.kind === 'restart' ? frozenMembersIn(turns) : []
+  const canBeChecked = observed.cluster !== undefined || frozenToRestart.length > 0
   const findings = [
     ...clusterStateFindings(desired, observed),
-    ...(names.length > 0 && canBeChecked ? turnFindings(desired, observed, names, now) : []),
+    ...(toRestart.length > 0 && canBeChecked ? restartBlockers(desired, observed, toRestart, now) : []),
   ]
-  if (!findings.every((finding) => isFixedByReviving(revived, finding)))
+  if (!findings.every((finding) => isFixedByRestart(frozenToRestart, finding)))
     return blocked(`no ${desired.reboot ? 'host can be rebooted' : 'member can be restarted'} now`, {
       findings,
     })
@@ -71,15 +75,15 @@ export const planRestart = (desired: Desired, observed: Observed, now: Date): Pl
     summary: summariseRestart(desired, observed, turns, stages),
     units: [],
     clusterId: observed.cluster?.clusterId,
-    quorum: names.length > 0 ? restartQuorumPlan(desired) : undefined,
+    quorum: toRestart.length > 0 ? restartQuorumPlan(desired) : undefined,
     ...Object.fromEntries(remarks.filter(([, lines]) => lines.length > 0)),
   }
 }
 
-const isFixedByReviving = (revived: readonly string[], { kind, about }: Finding): boolean =>
+const isFixedByRestart = (frozenNames: readonly string[], { kind, about }: Finding): boolean =>
   kind === 'no-member-answers'
-    ? revived.length > 0
-    : kind === 'member-down' && revived.includes(subjectName(about))
+    ? frozenNames.length > 0
+    : kind === 'member-down' && frozenNames.includes(subjectName(about))
 
 const planThaw = ({ cluster }: Observed, stages: readonly Stage[]): Plan => ({
   kind: 'ready',
@@ -104,9 +108,9 @@ const absentServiceFindings = (desired: Desired, { hosts }: Observed): readonly 
     }))
 
 /** Omits the `save-snapshots` stage if no member restarts, because only a restart needs raft snapshots. */
-const plannedRestartStages = (desired: Desired, observed: Observed, names: readonly string[]) => {
-  const stages = planStages({ ...NO_WORK, desired, observed, skipsVerdict: false }).filter(
-    ({ kind }) => kind !== 'save-snapshots' || names.length > 0,
+const plannedRestartStages = (desired: Desired, observed: Observed, toRestart: readonly string[]) => {
+  const stages = planStages({ ...NO_WORK, desired, observed, skipsVerify: false }).filter(
+    ({ kind }) => kind !== 'save-snapshots' || toRestart.length > 0,
   )
   return stages.every(({ kind }) => kind === 'verify') ? [] : stages
 }
@@ -126,28 +130,28 @@ const clusterStateFindings = (desired: Desired, observed: Observed): readonly Fi
   ),
 ]
 
-/** Reports what prevents the restart or reboot of the members in `names`. */
-const turnFindings = (
+/** Reports what prevents the restart of the given members, or the reboot of their hosts. */
+const restartBlockers = (
   desired: Desired,
   observed: Observed,
-  names: readonly string[],
+  toRestart: readonly string[],
   now: Date,
 ): readonly Finding[] => {
   const { members, roll, reboot, operation } = desired
   const neededSnapshots = raftSnapshotsNeeded(observed)
   const obstacle =
-    neededSnapshots?.atRisk.some((name) => names.includes(name)) && snapshotObstacle(desired, observed)
+    neededSnapshots?.atRisk.some((name) => toRestart.includes(name)) && snapshotObstacle(desired, observed)
   // A member that is down is reported elsewhere, and has no process to compare its files with.
-  const running = observed.hosts.flatMap(({ member, process }) =>
-    process && names.includes(member) ? member : [],
+  const runningNames = observed.hosts.flatMap(({ member, process }) =>
+    process && toRestart.includes(member) ? member : [],
   )
   return [
-    ...running.flatMap((name) =>
+    ...runningNames.flatMap((name) =>
       withSubject(aboutMembers(name), startAgainFindings(desired, observed, name, now)),
     ),
-    ...(reboot ? neighbourFindings(observed, names) : []),
+    ...(reboot ? neighbourFindings(observed, toRestart) : []),
     ...observed.hosts
-      .filter(({ member }) => names.includes(member) && roll.beforeMember === '')
+      .filter(({ member }) => toRestart.includes(member) && roll.beforeMember === '')
       .flatMap((host) => disabledServiceFindings(desired, host, bootFactsOf(observed, host.member))),
     ...linkFindings(
       desired,
@@ -171,7 +175,7 @@ const turnFindings = (
         ]
       : []),
     ...downtimeFindings(roll, {
-      members: names,
+      members: toRestart,
       voters: members.length,
       cause: `is down during its ${operation}`,
     }),
@@ -182,18 +186,18 @@ const turnFindings = (
 const restartRemarks = (desired: Desired, observed: Observed, turns: readonly RestartTurn[]) => {
   const { reboot, operation } = desired
   const hasTurn = (name: string): boolean => turns.some(({ member }) => member === name)
-  const inTurn = observed.hosts.filter(({ member }) => hasTurn(member))
+  const hostsToRestart = observed.hosts.filter(({ member }) => hasTurn(member))
   const skipped = observed.hosts.flatMap(({ member }) =>
     hasTurn(member) ? [] : bootFactsOf(observed, member),
   )
-  const neighbours = reboot
-    ? inTurn.map((host) => neighbourRemarks(host, bootFactsOf(observed, host.member)))
+  const serviceRemarks = reboot
+    ? hostsToRestart.map((host) => neighbourRemarks(host, bootFactsOf(observed, host.member)))
     : []
   const neededSnapshots = turns.length > 0 ? raftSnapshotsNeeded(observed) : undefined
   const obstacle = neededSnapshots && snapshotObstacle(desired, observed)
-  const edited = turns.flatMap(({ member, edits }) => (edits ? describeEdits(member, edits) : []))
+  const editRemarks = turns.flatMap(({ member, edits }) => (edits ? describeEdits(member, edits) : []))
   return {
-    clientEffects: neighbours.flatMap(({ clientEffects }) => clientEffects),
+    clientEffects: serviceRemarks.flatMap(({ clientEffects }) => clientEffects),
     notes: [
       ...skipped.flatMap((facts) => {
         const [marker, { member, need }] = [recentRestartMarker(facts), facts]
@@ -204,16 +208,16 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
           )
         return need?.answer === 'no' ? ofMember(member, `needs no reboot: ${need.reason}`) : []
       }),
-      ...inTurn.flatMap((host) => {
+      ...hostsToRestart.flatMap((host) => {
         const change = pendingRelease(observed, host)
         return change ? ofMember(host.member, `runs etcd ${change.from}, and will start as ${change.to}`) : []
       }),
-      ...(reboot ? [] : edited),
+      ...(reboot ? [] : editRemarks),
     ],
     warnings: [
       // A restart is meant to apply edited files, but the user of a reboot may not know of the edits.
-      ...(reboot ? edited : []),
-      ...hostsWithUnknownNeed(desired, observed, turns).map(unknownRebootNeedWarning),
+      ...(reboot ? editRemarks : []),
+      ...undecidedHosts(desired, observed, turns).map(unknownRebootNeedWarning),
       ...observed.hosts
         .map(({ member }) => bootFactsOf(observed, member))
         .flatMap(({ member, stillDown }) =>
@@ -224,18 +228,14 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
               )
             : [],
         ),
-      ...neighbours.flatMap(({ warnings }) => warnings),
+      ...serviceRemarks.flatMap(({ warnings }) => warnings),
       ...(obstacle ? [describeSnapshotObstacle(neededSnapshots, obstacle)] : []),
     ],
   }
 }
 
 /** Returns the facts of the hosts that are skipped because it is unknown whether they need a reboot. */
-const hostsWithUnknownNeed = (
-  { reboot, members }: Desired,
-  observed: Observed,
-  turns: readonly RestartTurn[],
-) =>
+const undecidedHosts = ({ reboot, members }: Desired, observed: Observed, turns: readonly RestartTurn[]) =>
   members
     .filter(({ name }) => reboot?.when === 'needed' && !turns.some(({ member }) => member === name))
     .map(({ name }) => bootFactsOf(observed, name))
@@ -249,7 +249,7 @@ const summariseRestart = (
 ): string => {
   const { operation, members, reboot } = desired
   const clusterName = clusterNamed(observed.cluster?.clusterId)
-  const unknown = hostsWithUnknownNeed(desired, observed, turns).map(({ member }) => member)
+  const unknown = undecidedHosts(desired, observed, turns).map(({ member }) => member)
   const unknownClause =
     unknown.length > 0 ? `; ${unknown.join(', ')} cannot tell whether a reboot is needed` : ''
   if (turns.length > 0) {

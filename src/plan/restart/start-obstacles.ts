@@ -48,10 +48,10 @@ export const startAgainFindings = (
     hostOf(observed, member),
     bootFactsOf(observed, name),
   ]
-  const planned: WorkOnHost = { desired, observed, host, tasks: new Set(['start']) }
+  const work: WorkOnHost = { desired, observed, host, tasks: new Set(['start']) }
   return [
-    ...checkHost(planned),
-    ...stateDirectoryFindings(planned),
+    ...checkHost(work),
+    ...stateDirectoryFindings(work),
     ...missingPathFindings(desired, host, facts),
     ...refusedEditFindings(requested, observed, member, facts),
     ...binaryFindings(observed, host),
@@ -193,12 +193,12 @@ const routeFindings = (
     const problem = 'is the machine that runs etcd-deploy, so nothing would see it come back'
     return [{ kind: 'runs-the-action', problem, next: 'run this from another machine' }]
   }
-  const isNamed = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port)
-  // A host that connects to its own address uses that as the source. Loopback without a jump host is the
-  // agent of a cloud provider's tunnel, which reconnects by itself.
+  const isListedJump = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port)
+  // Detects a jump host listed under another name: the SSH connection then comes from the host itself.
+  // Loopback without a jump host is the agent of a cloud provider's tunnel, which reconnects by itself.
   const isLoopback = route !== undefined && isLoopbackAddress(route.from)
   const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to
-  return when(isNamed || isFromItself, {
+  return when(isListedJump || isFromItself, {
     kind: 'is-jump-host',
     problem: 'is the jump host of this run, whose connections and locks would all end with its reboot',
     next: 'reach the hosts through a machine that is not a member, or directly',

@@ -44,11 +44,11 @@ const AUTH_ENABLED =
 export const accessWarnings = (old: readonly Access[], snapshot: Access): readonly string[] => {
   const current = old.find(({ isOn }) => isOn) ?? old[0]
   const names = listSample([...(snapshot.users?.keys() ?? [])].reduce(sampleWithKey, NO_KEYS))
-  const users = when(
+  const userWarnings = when(
     names !== '',
     `the snapshot brings these users, with their passwords and permissions of that time: ${names}`,
   )
-  if (!snapshot.isOn && !current?.isOn) return users
+  if (!snapshot.isOn && !current?.isOn) return userWarnings
   const changes = current && [
     ...accountChanges('users', current.users, snapshot.users),
     ...accountChanges('roles', current.roles, snapshot.roles),
@@ -60,7 +60,7 @@ export const accessWarnings = (old: readonly Access[], snapshot: Access): readon
       'the restore enables authentication: clients without a user are locked out',
     ),
     ...(changes?.length ? [changes.join('; ')] : []),
-    ...users,
+    ...userWarnings,
   ]
 }
 
@@ -69,7 +69,7 @@ const mayAcceptMemberCertificates = ({ desired, observed }: RestoreSituation, us
   desired.members.some((member) => {
     const host = hostOf(observed, member)
     if (isPlainUrl(member.clientUrl) || (host.adopted && ignoresCertificateNames(host))) return false
-    // In the action's own layout, the restore replaces a certificate that has another subject.
+    // In etcd-deploy's layout, the restore replaces a certificate that has another subject.
     const kept = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : []
     const names = [
       ...kept.map((file) => commonNameOf(file?.text ?? '')),

@@ -29,7 +29,7 @@ import { recordedMembersWithHosts } from './old-cluster.js'
  * `cancel-restore`, or if cancelling is unsafe. Returns undefined if no host has such a restore.
  */
 export const planUnfinishedRestore = (desired: Desired, observed: Observed): Plan | undefined => {
-  const items = cancel.plan({ ...NO_WORK, desired, observed, skipsVerdict: true })
+  const items = cancel.plan({ ...NO_WORK, desired, observed, skipsVerify: true })
   if (items.length === 0) return refusalOfUnfinishedRestore(observed.hosts)
   const findings = [
     ...cancelRestoreFindings(desired, observed),
@@ -97,10 +97,10 @@ const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserve
 }
 
 /**
- * Reports members of an unfinished restore that may have committed it on hosts outside `hosts`. A listed host
- * that is blank has lost any commit with its data. Reports none if a majority is listed and a listed host has
- * its old data in place: all hosts move that data aside before a commit, and a minority cannot be restored
- * alone.
+ * Reports members of an unfinished restore whose hosts are not in `hosts`, as they may have committed it.
+ * A blank listed host has lost any commit with its data. A commit is ruled out if a majority is listed
+ * and one of them still has its old data in place: all hosts move that data aside before a commit, and a
+ * minority cannot be restored alone.
  */
 const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const records = unfinishedRestoresOn(observed.hosts)
@@ -143,9 +143,9 @@ const cancelPreflightFindings = (desired: Desired, observed: Observed, name: str
   const layout = layoutOfRestore(desired, observed, host) ?? desired.layout
   // sh/lib/restore.sh does not switch to a user that a blank host does not have yet.
   if (!host.userExists && !host.service.unit) return []
-  const works = new Set(['cancel-restore'] as const)
+  const hostTasks = new Set(['cancel-restore'] as const)
   return withSubject(
     aboutMembers(name),
-    checkHost({ desired: { ...desired, layout }, observed, host, tasks: works }),
+    checkHost({ desired: { ...desired, layout }, observed, host, tasks: hostTasks }),
   )
 }

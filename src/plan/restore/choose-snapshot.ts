@@ -40,7 +40,7 @@ export const storedSnapshot = (
 })
 
 /** Returns the files that `backup` or `deploy` wrote, the newest first. */
-export const ownSnapshotsNewestFirst = (files: readonly StoredSnapshot[]): readonly StoredSnapshot[] =>
+export const backupsNewestFirst = (files: readonly StoredSnapshot[]): readonly StoredSnapshot[] =>
   files
     .filter(({ name, clusterId }) => clusterId !== '' && name.endsWith('.db'))
     .sort(
@@ -53,8 +53,8 @@ export const ownSnapshotsNewestFirst = (files: readonly StoredSnapshot[]): reado
 /** `snapshots` must be sorted newest first. */
 const describeClusters = (snapshots: readonly StoredSnapshot[]): readonly string[] =>
   [...new Set(snapshots.map(({ clusterId }) => clusterId))].map((id) => {
-    const own = snapshots.filter(({ clusterId }) => clusterId === id)
-    return `cluster ${id} has ${count(own.length, 'snapshot')} since ${own.at(-1)!.time}, the newest is ${own[0]!.name}`
+    const matches = snapshots.filter(({ clusterId }) => clusterId === id)
+    return `cluster ${id} has ${count(matches.length, 'snapshot')} since ${matches.at(-1)!.time}, the newest is ${matches[0]!.name}`
   })
 
 export interface SnapshotSelector {
@@ -73,10 +73,10 @@ export interface SnapshotSelector {
  */
 export const chooseSnapshot = (
   files: readonly StoredSnapshot[],
-  { from, clusterId: named, destroyedId, dir }: SnapshotSelector,
+  { from, clusterId: selectedId, destroyedId, dir }: SnapshotSelector,
 ): StoredSnapshot => {
-  const snapshots = ownSnapshotsNewestFirst(files)
-  const clusterId = named || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '')
+  const snapshots = backupsNewestFirst(files)
+  const clusterId = selectedId || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '')
   const defaultAdvice =
     snapshots.length === 0
       ? 'check snapshot-dir, or set restore-from to a file on this machine, or to old data that the snapshots operation lists'
@@ -106,7 +106,7 @@ export const chooseSnapshot = (
 }
 
 /** The members that are to be restored: their peer URLs, and all known addresses of their hosts. */
-export interface OwnPeers {
+export interface RestoredPeers {
   readonly peerUrls: readonly string[]
   readonly addresses: readonly string[]
   /** The peer URLs in the present units of their service. */
@@ -114,25 +114,25 @@ export interface OwnPeers {
 }
 
 /**
- * Detects a snapshot of another cluster that shares the hosts and `snapshot-dir`. Returns a peer URL from the
- * snapshot (`inSnapshot`) that is on one of these hosts; undefined if there is none, or the clusters share a
- * peer URL.
+ * Detects a snapshot of a neighbour: another cluster that shares the hosts and `snapshot-dir`. Returns one of
+ * the snapshot's peer URLs (`inSnapshot`) that is on these hosts. Returns undefined if there is none, or if
+ * the snapshot and the members to restore have a peer URL in common.
  */
-const neighbourPeerUrl = (inSnapshot: readonly string[], own: OwnPeers): string | undefined => {
+const neighbourPeerUrl = (inSnapshot: readonly string[], peers: RestoredPeers): string | undefined => {
   const parse = (urls: readonly string[]) =>
     urls.filter((url) => URL.canParse(url)).map((url) => new URL(url))
-  const [theirs, ours] = [parse(inSnapshot), parse(own.peerUrls)]
+  const [theirs, ours] = [parse(inSnapshot), parse(peers.peerUrls)]
   if (theirs.some(({ host }) => ours.some((url) => url.host === host))) return undefined
-  return theirs.find(({ hostname }) => own.addresses.includes(bareHost(hostname)))?.origin
+  return theirs.find(({ hostname }) => peers.addresses.includes(bareHost(hostname)))?.origin
 }
 
 /** Throws Failure if a snapshot is that of another cluster on the same hosts. */
 export const refuseSnapshotOfNeighbour = (
   { name, clusterId }: Pick<StoredSnapshot, 'name' | 'clusterId'>,
   inSnapshot: readonly string[],
-  own: OwnPeers,
+  peers: RestoredPeers,
 ): void => {
-  const neighbourUrl = neighbourPeerUrl(inSnapshot, own)
+  const neighbourUrl = neighbourPeerUrl(inSnapshot, peers)
   if (neighbourUrl === undefined) return
   throw new Failure({
     what: 'cannot choose a snapshot',
@@ -146,7 +146,7 @@ export const newestSnapshotsOfLaterClusters = (
   files: readonly StoredSnapshot[],
   clusterId: string,
 ): readonly StoredSnapshot[] => {
-  const all = ownSnapshotsNewestFirst(files)
+  const all = backupsNewestFirst(files)
   const newest = [...new Set(all.map((one) => one.clusterId))].map((id) =>
     all.find((one) => one.clusterId === id)!,
   )
@@ -160,17 +160,16 @@ export const newestSnapshotsOfLaterClusters = (
 }
 
 /**
- * Call this for a snapshot that is newer than the destroyed cluster's. Such a snapshot may belong to a
- * successor, so this throws Failure to let the user choose. Returns if the snapshot belongs to a cluster that
- * ran on the same hosts at the same time.
+ * Call this for a snapshot newer than the destroyed cluster's. It may belong to a cluster that replaced
+ * the destroyed one, so this throws Failure to let the user choose. A neighbour's snapshot is ignored.
  */
 export const refuseSnapshotOfSuccessor = (
   { name, clusterId }: Pick<StoredSnapshot, 'name' | 'clusterId'>,
   inSnapshot: readonly string[],
-  own: OwnPeers,
+  peers: RestoredPeers,
 ): void => {
-  const peerUrls = [...own.peerUrls, ...own.inUnits]
-  if (neighbourPeerUrl(inSnapshot, { ...own, peerUrls }) !== undefined) return
+  const peerUrls = [...peers.peerUrls, ...peers.inUnits]
+  if (neighbourPeerUrl(inSnapshot, { ...peers, peerUrls }) !== undefined) return
   throw new Failure({
     what: 'cannot choose a snapshot',
     why: `cluster ${clusterId} has a newer snapshot than the cluster that was destroyed on these hosts`,
@@ -205,6 +204,6 @@ export const newestCompleteSnapshot = (
   clusterId: string,
   now: string,
 ): StoredSnapshot | undefined =>
-  ownSnapshotsNewestFirst(files)
+  backupsNewestFirst(files)
     .filter(({ time }) => Date.parse(time) <= Date.parse(now) + CLOCK_TOLERANCE_MS)
     .find((snapshot) => ['', snapshot.clusterId].includes(clusterId) && snapshot.complete)

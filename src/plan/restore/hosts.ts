@@ -64,8 +64,8 @@ export const planRestoredHost = (
 ): RestoredHost => {
   const host = hostOf(observed, member)
   const currentUnit = host.service.unit?.text ?? ''
-  const kept = { member, host, unit: currentUnit, quota: quotaFor(nextStartValue(host, QUOTA_FLAG)) }
-  if (layoutOf(desired, member).adopted) return { ...kept, differences: [], hasOtherCa: false }
+  const unchanged = { member, host, unit: currentUnit, quota: quotaFor(nextStartValue(host, QUOTA_FLAG)) }
+  if (layoutOf(desired, member).adopted) return { ...unchanged, differences: [], hasOtherCa: false }
   const keepsAddress =
     nextStartValue(host, 'advertise-client-urls') === member.clientUrl && hasAddressesOf(currentUnit, member)
   const keepsUnit =
@@ -93,7 +93,7 @@ export const planRestoredHost = (
     !hasExpiredCertificate(host, now) &&
     Object.values(host.files).every((file) => file !== undefined)
   return {
-    ...kept,
+    ...unchanged,
     ...(!keepsUnit && {
       unit,
       quota: settingsFromUnit(unit).quota,
@@ -119,18 +119,18 @@ export const certificateFindings = (
   { certificates, mode }: Desired,
   hosts: readonly RestoredHost[],
 ): readonly Finding[] => {
-  const other = hosts.find(({ hasOtherCa }) => hasOtherCa)
+  const otherCaHost = hosts.find(({ hasOtherCa }) => hasOtherCa)
   const canSign = mode === 'plan' ? certificates.caPem !== '' : certificates.issuerPem !== undefined
-  if (canSign && other === undefined) return []
+  if (canSign && otherCaHost === undefined) return []
   return hosts.flatMap(({ member, differences }) => {
-    const need = differences.find(({ aspect }) => TLS_ASPECTS.includes(aspect))
-    if (need === undefined) return []
+    const tlsDifference = differences.find(({ aspect }) => TLS_ASPECTS.includes(aspect))
+    if (tlsDifference === undefined) return []
     return {
       kind: 'certificate-needed' as const,
       about: aboutMembers(member.name),
-      problem: `needs a new certificate: ${need.detail}`,
-      next: other
-        ? `set ca-cert to the CA file of ${other.member.name}: a restore does not change the CA`
+      problem: `needs a new certificate: ${tlsDifference.detail}`,
+      next: otherCaHost
+        ? `set ca-cert to the CA file of ${otherCaHost.member.name}: a restore does not change the CA`
         : 'set ca-cert, and ca-key or ca-sign-command',
     }
   })
@@ -196,7 +196,7 @@ export const restoreHostFindings = (
   const checkStayingMember = (member: Member): readonly HostFinding[] => [
     ...(layoutOf(desired, member).adopted
       ? adoptedRestoreFindings(situation, member, now)
-      : ownLayoutRestoreFindings(situation, member, now)),
+      : ourLayoutRestoreFindings(situation, member, now)),
     ...checkHost({
       desired: desiredFor(desired, member),
       observed,
@@ -253,7 +253,7 @@ const restoreDirectoryFindings = (
       problem: `${path} is a link or a mount point, so it cannot be renamed`,
       next: `mount or link that disk at ${parentOf(path)} instead, or restore to other hosts`,
     })),
-    // A restore creates and corrects the directories of our own layout.
+    // Unwritable directories matter only where a restore does not create and correct them itself.
     ...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? unwritable : []).map((path) => ({
       kind: 'not-writable' as const,
       problem: `the user ${serviceUser} cannot write to ${path}`,
@@ -270,7 +270,7 @@ const haveSameDirectories = (hosts: readonly HostObserved[]): boolean => {
   )
 }
 
-const ownLayoutRestoreFindings = (
+const ourLayoutRestoreFindings = (
   situation: RestoreSituation,
   member: Member,
   now: Date,
@@ -285,13 +285,13 @@ const ownLayoutRestoreFindings = (
     ...forKeptUnit.filter(({ kind }) => !asNewMember.some((one) => one.kind === kind)),
   ]
   if (findings.length > 0 || hasMemberData || expectsFiles) return findings
-  const other =
+  const evidence =
     stoppedEtcdEvidence(desired, observed, member, otherEtcdsBeforeBootstrap) ??
     classifyHost(desired, observed, member)
-  return when(other.kind === 'foreign', {
+  return when(evidence.kind === 'foreign', {
     kind: 'other-etcd',
-    problem: other.clause,
-    next: other.next ?? 'choose another host',
+    problem: evidence.clause,
+    next: evidence.next ?? 'choose another host',
   })
 }
 
@@ -347,13 +347,13 @@ const restoreSpaceFindings = (
 ): readonly HostFinding[] => {
   const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
   const { dataDir, walDir, stateDir } = host
-  const left = traces.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0
-  const copy = dataDir.mount?.device === stateDir?.mount?.device ? size : 0
+  const leftoverBytes = traces.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0
+  const copyBytes = dataDir.mount?.device === stateDir?.mount?.device ? size : 0
   // The old member needs space for its own WAL until it stops.
-  const forLogs = 2 * spaceForScratch(0)
+  const walBytes = 2 * spaceForScratch(0)
   return [
-    { path: layout.dataDir, free: dataDir.availableBytes + left, need: size + copy + forLogs },
-    { path: walDirFlag(layout), free: walDir?.availableBytes ?? Infinity, need: forLogs },
+    { path: layout.dataDir, free: dataDir.availableBytes + leftoverBytes, need: size + copyBytes + walBytes },
+    { path: walDirFlag(layout), free: walDir?.availableBytes ?? Infinity, need: walBytes },
   ].flatMap(({ path, free, need }) =>
     when(free < need, {
       kind: 'no-space',

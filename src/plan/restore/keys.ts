@@ -72,11 +72,11 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, comparison
   const { member, snapshot, questions, surveys } = comparison
   const { clusterId = '', members: listed = [] } = observed.cluster ?? {}
   const overwrite = desired.restore?.overwrite === true
-  const empty = surveys.filter(hasNoKeysInSnapshot)
-  const noKeys = when(empty.length > 0, emptyPrefixesFinding(empty))
+  const emptyPrefixes = surveys.filter(hasNoKeysInSnapshot)
+  const noKeys = when(emptyPrefixes.length > 0, emptyPrefixesFinding(emptyPrefixes))
   const findings = [
     ...questions.map(unclearPrefixFinding),
-    ...(empty.length === surveys.length ? noKeys : []),
+    ...(emptyPrefixes.length === surveys.length ? noKeys : []),
     ...keysOverQuotaFindings(observed, surveys),
   ]
   if (findings.length > 0) return blocked(REFUSED, { findings })
@@ -91,24 +91,24 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, comparison
       ...(line.length > 1 && { among: line.length }),
     }))
   })
-  const leftOut = leasedKeyNotes(surveys)
+  const leaseNotes = leasedKeyNotes(surveys)
   const isLeftOutOnRequest = desired.restore?.leases === 'revoke'
   const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0)
   const skipsVerdict = !doAllMembersServe(desired, observed)
-  // If the name has a cluster ID, the choice of the snapshot has already warned.
+  // A snapshot whose name has a cluster ID was already checked when it was chosen.
   const isForeign =
     snapshot.clusterId === '' &&
     !comparison.contents.members.some(({ id }) => listed.some((row) => row.id === id))
   const plan: Plan = {
     kind: 'ready',
-    stages: planStages({ ...NO_WORK, desired, observed, keysToWrite, skipsVerdict }),
+    stages: planStages({ ...NO_WORK, desired, observed, keysToWrite, skipsVerify: skipsVerdict }),
     summary:
       total === 0
         ? `no key of ${snapshot.name} needs to be restored into ${clusterNamed(clusterId)}`
         : `restore ${count(total, 'key')} from ${snapshot.name} into ${clusterNamed(clusterId)}, without a restart`,
     units: [],
     clusterId,
-    notes: [...changedKeyNotes(surveys, overwrite), ...(isLeftOutOnRequest ? leftOut : [])],
+    notes: [...changedKeyNotes(surveys, overwrite), ...(isLeftOutOnRequest ? leaseNotes : [])],
     warnings: [
       ...when(
         isForeign,
@@ -117,7 +117,7 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, comparison
       ...when(skipsVerdict, 'not every member answers, so the run ends without a health check'),
       ...noKeys.map(({ problem }) => problem),
       ...when(total === 0 && desired.restore?.from.kind === 'latest', NOTHING_IN_LATEST),
-      ...(isLeftOutOnRequest ? [] : leftOut),
+      ...(isLeftOutOnRequest ? [] : leaseNotes),
     ],
   }
   return withUnfinishedRestore(plan, observed)
@@ -160,14 +160,14 @@ const ROW_BYTES = 80
 /** A database that reaches its quota stops all writes, including those of other clients. */
 const keysOverQuotaFindings = (observed: Observed, surveys: readonly PrefixSurvey[]): readonly Finding[] => {
   // A value that is slightly larger than a page takes two.
-  const need = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0)
+  const neededBytes = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0)
   return (observed.cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
     const quota = quotaOfMember(observed, member)
-    if (need === 0 || dbSize + need < quota) return []
+    if (neededBytes === 0 || dbSize + neededBytes < quota) return []
     return {
       kind: 'keys-exceed-quota',
       about: aboutMembers(member),
-      problem: `the keys need up to ${inMebibytes(need)}, and its database has ${inMebibytes(dbSize)} of its quota of ${inMebibytes(quota)}`,
+      problem: `the keys need up to ${inMebibytes(neededBytes)}, and its database has ${inMebibytes(dbSize)} of its quota of ${inMebibytes(quota)}`,
       next: 'run the defrag operation, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
     }
   })

@@ -1,4 +1,7 @@
-/** Determines which cluster a restore would replace, whether it may, and how far an earlier restore got. */
+/**
+ * Determines which cluster a restore would replace, whether it may, and how far an earlier restore got. Each
+ * host keeps a record of a restore. It can be rolled back while in the phase `begun`, and is committed after.
+ */
 import { peerAddressOf } from '../../cluster/addresses.js'
 import { firstDestroyedMember, isRestoredFrom } from '../../cluster/data/history.js'
 import {
@@ -20,10 +23,12 @@ import { hostOf } from '../state/hosts.js'
 /** The inputs and the hosts, as a restore sees them. */
 export interface RestoreSituation {
   readonly desired: Desired
+  /** The inputs of the restore, as in `desired.restore`. */
   readonly asked: RestoreRequest
   /** `restore-from` in the form that a restore record stores, to recognize a repeated request. */
   readonly from: string
   readonly observed: Observed
+  /** Each host's restore facts, such as its record of the latest restore. */
   readonly traces: readonly RestoreHostFacts[]
 }
 
@@ -65,17 +70,19 @@ const REPEAT_WITHIN_MS = 24 * 3_600_000
 
 /**
  * Checks whether this run only repeats a recorded restore: it has the same `restore-from` and `confirm`, and
- * comes within 24 hours. Without `confirm`, `latest` is no repeat once a later backup has been taken.
+ * comes within 24 hours. Without `confirm`, `latest` requests a new restore if a backup was taken since.
  */
 const isRepeatOf = (situation: RestoreSituation, record: RestoreRecord): boolean => {
   const { asked, traces } = situation
   // Earlier releases did not record `confirm`, but required it to replace a cluster.
   const hadConfirm = (record.confirm ?? record.oldClusterId) !== ''
-  const own = traces.filter((trace) => trace.record?.token === record.token)
-  const hasLaterBackup = own.some((trace) => trace.record?.phase === 'done' && trace.since?.hasBackup)
+  const participants = traces.filter((trace) => trace.record?.token === record.token)
+  const hasLaterBackup = participants.some(
+    (trace) => trace.record?.phase === 'done' && trace.since?.hasBackup,
+  )
   return (
     asksForSameRestore(situation, record) &&
-    own.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
+    participants.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
     (asked.confirm !== '' || !(hadConfirm || (asked.from.kind === 'latest' && hasLaterBackup)))
   )
 }
@@ -130,18 +137,18 @@ export const oldRevision = (
 
 export const identityFindings = (situation: RestoreSituation): readonly Finding[] => {
   const { desired, asked } = situation
-  const [id, holding] = [oldClusterId(situation), hostsWithMember(situation)]
-  const inOtherCluster = holding.filter((holder) => holder.id !== '' && holder.id !== id)
+  const [id, memberHosts] = [oldClusterId(situation), hostsWithMember(situation)]
+  const inOtherCluster = memberHosts.filter((host) => host.id !== '' && host.id !== id)
   if (inOtherCluster.length > 0) {
-    return inOtherCluster.map((holder) => ({
+    return inOtherCluster.map((host) => ({
       kind: 'several-clusters',
-      about: aboutMembers(holder.member),
-      problem: `holds data of cluster ${holder.id}, and other hosts of cluster ${id}`,
+      about: aboutMembers(host.member),
+      problem: `holds data of cluster ${host.id}, and other hosts of cluster ${id}`,
       next: 'list only the hosts of one cluster in hosts',
     }))
   }
   // A plan needs no confirmation, because it is how people learn the ID.
-  if (holding.length > 0 && asked.confirm === '' && desired.mode === 'do') {
+  if (memberHosts.length > 0 && asked.confirm === '' && desired.mode === 'do') {
     return [
       {
         kind: 'confirm-missing',
@@ -185,8 +192,9 @@ export const continuedIdentityFindings = (
 }
 
 /**
- * Returns each member in the record of a restore with its host, if that is listed. `peer=` may have changed
- * since, so the address in `hosts` counts too, unless that host is another member of the record.
+ * Pairs each member in the record of a restore with its host, or with undefined if that is not in `hosts`. A
+ * host matches by its peer address. As `peer=` may have changed, its main address matches too, unless the
+ * host has the name of another recorded member.
  */
 export const recordedMembersWithHosts = (
   { desired, observed }: Pick<RestoreSituation, 'desired' | 'observed'>,
@@ -200,7 +208,7 @@ export const recordedMembersWithHosts = (
       const isListedThere = [peerAddressOf(member), ...(isOtherMember ? [] : [member.address])].some(
         isRecordedAddress,
       )
-      // The name alone is no match, because a leaving host may have had it. Such a host has no new data.
+      // A matching name needs confirmation, because a leaving host may have had it. That has no new data.
       const { addresses = [], restoring, hasNewData } = hostOf(observed, member)
       const confirmsName = restoring ? hasNewData === true : addresses.some(isRecordedAddress)
       return isListedThere || (member.name === name && confirmsName)

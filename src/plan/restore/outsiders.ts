@@ -1,4 +1,4 @@
-/** Finds the old members that a restore cannot stop, because their hosts are not in `hosts`. */
+/** Finds "outsiders": old members that a restore cannot stop, because their hosts are not in `hosts`. */
 import { peerAddressOf } from '../../cluster/addresses.js'
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { hasPeerAddress } from '../../cluster/member.js'
@@ -39,8 +39,8 @@ const hostsWithoutData = ({ desired, observed }: RestoreSituation): readonly Hos
     const confirmsName = name === member.name
     // After a move, a unit keeps its first peer URL, unless the member has `listen=` or `peer=`.
     const firstUrls = confirmsName ? settings.urls('initial-advertise-peer-urls') : []
-    const former = firstUrls.map((peerUrl) => peerAddressOf({ peerUrl }))
-    return { member, confirmsName, addresses: [...addresses, ...former] }
+    const oldAddresses = firstUrls.map((peerUrl) => peerAddressOf({ peerUrl }))
+    return { member, confirmsName, addresses: [...addresses, ...oldAddresses] }
   })
 
 /**
@@ -53,25 +53,25 @@ export const oldMembersNotInHosts = (
 ): readonly OldMember[] => {
   const { cluster, offlineData = [] } = situation.observed
   const recorded = uncommittedRestore(situation)?.members ?? {}
-  const known = [
+  const knownRows = [
     ...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
     ...recordedMembersWithHosts(situation, recorded)
       .filter(({ host }) => host === undefined)
       .map(({ name, peerUrl }) => ({ id: '', name, peerUrls: [peerUrl], clientUrls: [], isLearner: false })),
   ]
-  const isUnknown = known.length === 0 && Object.keys(recorded).length === 0
-  const rows = isUnknown && inSnapshot.some((row) => isOnHosts(situation, row)) ? inSnapshot : known
+  const hasNoList = knownRows.length === 0 && Object.keys(recorded).length === 0
+  const rows = hasNoList && inSnapshot.some((row) => isOnHosts(situation, row)) ? inSnapshot : knownRows
   const elsewhere = rows.filter((row) => !isOnHosts(situation, row))
-  const emptied = hostsWithoutData(situation)
+  const emptyHosts = hostsWithoutData(situation)
   return [...new Map(elsewhere.map((row) => [row.peerUrls.join(), row])).values()].map((row) => ({
     ...row,
-    ranOnHosts: emptied.some((host) => ranOnHost(host, row, rows)),
+    ranOnHosts: emptyHosts.some((host) => ranOnHost(host, row, rows)),
   }))
 }
 
 /**
- * Reports old members that could go on serving the old data beside the restored cluster. One that does not
- * answer passes if it is in `gone-members`, or last ran on a listed host.
+ * Reports old members that could go on serving the old data beside the restored cluster. A member that does
+ * not answer is accepted if it is in `gone-members`, or last ran on a listed host.
  */
 export const outsiderFindings = (
   { desired, asked }: RestoreSituation,

@@ -37,8 +37,8 @@ const installedRelease = ({ desired, observed }: RestoreSituation, snapshot: Cho
       return version && (service.unit !== undefined || ranOldData(version)) ? version : []
     },
   )
-  const readers = installed.filter((version) => compareMinors(version, `${snapshot.minor}.0`) >= 0)
-  return lowestVersion(readers.length > 0 ? readers : installed)
+  const compatible = installed.filter((version) => compareMinors(version, `${snapshot.minor}.0`) >= 0)
+  return lowestVersion(compatible.length > 0 ? compatible : installed)
 }
 
 /**
@@ -85,19 +85,23 @@ export const stopAfterFindings = (
   if (!holdsMembersBack(desired, observed)) return []
   const { version } = desired.release
   const withoutVersion = { ...desired, release: { ...desired.release, version: '' } }
-  const kept = restoreVersion({ ...situation, desired: withoutVersion }, snapshot)
-  const previous = canBumpRevision(kept) ? kept : (BEST_PATCH[minorOf(kept)] ?? kept)
+  const defaultVersion = restoreVersion({ ...situation, desired: withoutVersion }, snapshot)
+  const previous = canBumpRevision(defaultVersion)
+    ? defaultVersion
+    : (BEST_PATCH[minorOf(defaultVersion)] ?? defaultVersion)
   const canDowngrade = isDowngrade([version], previous) && !desired.layout.adopted
-  const undo = canDowngrade ? `restore with version ${previous}` : undefined
+  const undoAdvice = canDowngrade ? `restore with version ${previous}` : undefined
   const upgrade = upgradeCompletedByRestore(situation, snapshot)
   if (upgrade)
-    return [stopAfterExceededFinding(upgrade, version, minorOf(previous) === upgrade.from ? undo : undefined)]
+    return [
+      stopAfterExceededFinding(upgrade, version, minorOf(previous) === upgrade.from ? undoAdvice : undefined),
+    ]
   // Do not advise a patch release that cannot restore.
   return when(canDowngrade && previous === installedRelease(situation, snapshot), {
     kind: 'stage-cannot-pause',
     about: aboutInput('stop-after'),
     problem: `cannot pause a restore, which would upgrade every member to ${version}`,
-    next: `to complete the upgrade, run without stop-after; to undo it, ${undo}`,
+    next: `to complete the upgrade, run without stop-after; to undo it, ${undoAdvice}`,
     advice: { set: { 'stop-after': '' } },
   })
 }

@@ -62,8 +62,8 @@ export const withRestoreTarget = <S extends RestoreSituation>(
   { version, token }: Pick<RestoreRecord, 'version' | 'token'>,
 ): S => {
   const [{ observed }, desired] = [situation, withSourceAddressesKept(situation.desired, situation.observed)]
-  const kept = withKeptFlags(withToken(desired, desired.etcd.clusterToken || token), desired, observed)
-  return { ...situation, desired: { ...kept, release: { ...desired.release, version } } }
+  const withFlags = withKeptFlags(withToken(desired, desired.etcd.clusterToken || token), desired, observed)
+  return { ...situation, desired: { ...withFlags, release: { ...desired.release, version } } }
 }
 
 export const planRestoredHosts = (situation: RestoreSituation, now: Date): readonly RestoredHost[] =>
@@ -82,7 +82,7 @@ export const preflightFindings = (
   now: Date,
 ): readonly Finding[] => {
   const { desired, observed } = situation
-  const risks = blockNewUnsafeFlags(blocked('', {}), { ...desired, operation: 'deploy' }, observed)
+  const flagCheck = blockNewUnsafeFlags(blocked('', {}), { ...desired, operation: 'deploy' }, observed)
   return [
     ...releaseFindings(
       desired.release.version,
@@ -94,7 +94,7 @@ export const preflightFindings = (
     ...(desired.layouts
       ? []
       : [...peerNameFindings(desired, observed), ...nameListFindings(desired, desired)]),
-    ...(risks.kind === 'blocked' && !uncommittedRestore(situation) ? risks.findings : []),
+    ...(flagCheck.kind === 'blocked' && !uncommittedRestore(situation) ? flagCheck.findings : []),
     ...(uncommittedRestore(situation) ? [] : v2RestoreFindings(desired, observed)),
     ...networkFindings(desired, { ...observed, links: [] }),
     ...restoreHostFindings(situation, snapshot, now),
@@ -128,7 +128,7 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
     ...lockedOutFindings(situation, contents.access, verified.loginRefusal),
   ])
   if (refusal) return refusal
-  const everyone = stayingAndLeavingMembers(desired).map(({ name }) => name)
+  const allNames = stayingAndLeavingMembers(desired).map(({ name }) => name)
   const isUnprepared = ({ member, host, differences }: RestoredHost): boolean =>
     !layoutOf(desired, member).adopted && differences.length + directoryDifferences(desired, host).length > 0
   const clusterId = oldClusterId(situation)
@@ -141,9 +141,9 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
       revokesLeases: situation.asked.leases === 'revoke',
       unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
       building: desired.members.map(({ name }) => name),
-      stopping: everyone,
-      closed: everyone,
-      opening: everyone,
+      stopping: allNames,
+      closed: allNames,
+      opening: allNames,
     }),
     summary: `restore ${snapshot.name} to ${describeCluster(desired)}${clusterId && `, in place of cluster ${clusterId}`}`,
     ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
@@ -156,16 +156,16 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
 }
 
 /**
- * Returns the stages and units of a restore as a ready plan without a summary. If members are missing
- * (`isWhole` is false), the restored cluster gets no health check and no backup.
+ * Returns the stages and units of a restore as a ready plan without a summary. If members are missing, the
+ * restored cluster gets no health check and no backup.
  */
 export const readyRestorePlan = (
   { desired, observed }: RestoreSituation,
   firstStarts: readonly RestoredHost[],
   restore: RestoreFacts,
-  isWhole = true,
+  hasAllMembers = true,
 ): Omit<ReadyPlan, 'summary'> => {
-  const backsUp = isWhole && restore.opening.length > 0 && desired.snapshot.when !== 'never'
+  const backsUp = hasAllMembers && restore.opening.length > 0 && desired.snapshot.when !== 'never'
   const snapshotOn = backsUp
     ? { member: desired.members[0]!.name, reason: 'the first backup of the restored cluster' }
     : undefined
@@ -178,7 +178,7 @@ export const readyRestorePlan = (
       firstStarts,
       restore,
       snapshotOn,
-      skipsVerdict: !isWhole,
+      skipsVerify: !hasAllMembers,
     }),
     units: firstStarts.map(({ member, unit }) => ({ member: member.name, settled: unit })),
   }
@@ -273,7 +273,9 @@ const restoreWarnings = (situation: RestoreSituation, verified: VerifiedSnapshot
   const { snapshot, contents } = verified
   const { release } = situation.desired
   const isClone = !contents.members.some((row) => isOnHosts(situation, row))
-  const unlinked = situation.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData)
+  const onDeletedFiles = situation.observed.hosts.filter(
+    ({ process, hasMemberData }) => process && !hasMemberData,
+  )
   return [
     ...[describeLossToEmptySnapshot(situation, verified) ?? []].flat(),
     ...v2RestoreWarnings(situation.observed),
@@ -308,7 +310,7 @@ const restoreWarnings = (situation: RestoreSituation, verified: VerifiedSnapshot
       !isClone && hostsWithMember(situation).length === 0 && oldRevision(situation) === '',
       'no old data shows the last revision: it is raised by a billion or more, but restart all clients if they may have seen a higher one',
     ),
-    ...unlinked.map(
+    ...onDeletedFiles.map(
       ({ member }) =>
         `${member} runs on deleted files: its data is lost when it stops, and cannot be recovered`,
     ),

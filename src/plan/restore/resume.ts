@@ -36,6 +36,7 @@ export const planResumedRestore = (situation: RestoreSituation, record: RestoreR
   if (findings.length > 0) return blocked('an earlier restore must be finished first', { findings })
   const opening = isDone ? [] : participants.map(({ member }) => member)
   const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name))
+  // `closed` hosts cannot start their service yet, and `opening` hosts start it on the new data.
   const restore = {
     sha256: snapshot.sha256,
     unprepared: [],

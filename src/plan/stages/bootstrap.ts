@@ -1,3 +1,5 @@
+/** The stages that create a cluster: prepare the hosts, start all members at once, and finish up. */
+
 import type { Layout } from '../../cluster/desired.js'
 import { bootstrapMarkerPath } from '../../cluster/paths.js'
 import { when } from '../findings.js'
@@ -23,19 +25,19 @@ export const fetch: StageDefinition<'fetch'> = {
   description: 'Downloads the release and verifies its checksum.',
   label: { mark: ' ', action: ({ version }) => `fetch etcd ${version}`, housekeeping: true },
   writes: false,
-  incidental: true,
-  plan: ({ desired, later, firstStarts, membership, changes, destinations = [] }) => {
+  needsNoApproval: true,
+  plan: ({ desired, later, firstStarts, membership, changes, newLayoutHosts = [] }) => {
     const needingRelease = [
-      ...[...firstStarts, ...destinations, ...(membership?.firstStarts ?? [])].filter(needsRelease),
+      ...[...firstStarts, ...newLayoutHosts, ...(membership?.firstStarts ?? [])].filter(needsRelease),
       ...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
     ]
     // Every member needs the later releases, even if it has the first one already.
-    const following = later.flatMap(({ release, members }) =>
+    const laterItems = later.flatMap(({ release, members }) =>
       members.map(({ name }) => ({ member: name, version: release.version })),
     )
     return [
       ...needingRelease.map(({ member }) => ({ member: member.name, version: desired.release.version })),
-      ...following,
+      ...laterItems,
     ].map((item) => ({ ...item, reason: 'to this machine, where it is verified before anything is changed' }))
   },
 }
@@ -143,7 +145,7 @@ const directoriesReason = ({ binDir, caDir, dataDir, walDir }: Layout): string =
   `if missing: ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`
 
 /** A member that already runs on the right files is left alone. */
-export const firstStart: StageDefinition<'bootstrap'> = {
+export const startAll: StageDefinition<'bootstrap'> = {
   kind: 'bootstrap',
   description:
     'Enables and starts all members at once, and restarts any that use outdated files from an unfinished bootstrap. Reports call this stage `found`.',
@@ -168,8 +170,11 @@ const startReason = ({ host, differences }: FirstStartHost): string => {
     : ''
 }
 
-/** An active member has had a quorum, so clients may have written to it. It must never start empty again. */
-export const guard: StageDefinition<'guard'> = {
+/**
+ * Keeps a member from ever starting without its WAL. Once the member is active, it has had a quorum, so
+ * clients may have written to it.
+ */
+export const requireWal: StageDefinition<'guard'> = {
   kind: 'guard',
   description: 'Waits until each member is active, then makes its unit require the WAL directory.',
   label: { mark: ' ', action: 'wait for', noun: 'member', housekeeping: true },
@@ -185,14 +190,14 @@ export const guard: StageDefinition<'guard'> = {
  * The markers are removed once the whole cluster is healthy. That includes markers left by a run that died
  * while removing them, which would later look like an unfinished bootstrap.
  */
-export const confirm: StageDefinition<'confirm'> = {
+export const removeMarkers: StageDefinition<'confirm'> = {
   kind: 'confirm',
   description: 'Removes the bootstrap marker.',
   label: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host', housekeeping: true },
   writes: false,
   finishesEarlierWork: true,
-  plan: ({ observed, firstStarts, skipsVerdict }) => {
-    const withMarker = skipsVerdict
+  plan: ({ observed, firstStarts, skipsVerify }) => {
+    const withMarker = skipsVerify
       ? []
       : observed.hosts.filter(
           ({ member, bootstrapMarker }) =>

@@ -177,7 +177,7 @@ export const staging: StageDefinition<'staging'> = {
   writes: true,
   certifies: ({ parts }) => parts.includes('certificate'),
   stagesFiles: true,
-  incidental: true,
+  needsNoApproval: true,
   plan: (facts) =>
     changesWithRestart(facts).map(({ member, parts }) => ({
       member: member.name,
@@ -234,7 +234,7 @@ export const prune: StageDefinition<'prune'> = {
   description: 'Deletes old releases from the hosts, except those in `keep` (X.Y.Z) and those in use.',
   label: { mark: '-', action: 'delete older releases on', noun: 'host', housekeeping: true },
   writes: true,
-  incidental: true,
+  needsNoApproval: true,
   plan: ({ desired, upgrade }) => {
     const versions = upgrade?.from.map(({ version }) => version) ?? []
     // If a member's version is unknown, any release may be needed again.
@@ -254,10 +254,10 @@ export const verify: StageDefinition<'verify'> = {
   writes: false,
   finishesEarlierWork: true,
   digest: 'nothing',
-  plan: ({ desired, observed, skipsVerdict }) => {
+  plan: ({ desired, observed, skipsVerify }) => {
     // The check does not hash large databases.
     const isHashed = hashPaceFor(observed.cluster?.statuses ?? []) === 'together'
     const reason = `every endpoint is healthy${isHashed ? ', and all hold the same data' : ''}`
-    return skipsVerdict ? [] : desired.members.map(({ name }) => ({ member: name, reason }))
+    return skipsVerify ? [] : desired.members.map(({ name }) => ({ member: name, reason }))
   },
 }

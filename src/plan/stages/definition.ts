@@ -2,7 +2,8 @@ import type { StageItems, StageKind } from '../stage.js'
 import type { PlannedWork } from './planned-work.js'
 
 /**
- * Everything about one kind of stage, except its executor (apply/apply-stages.ts).
+ * Everything about one kind of stage, except its executor (apply/apply-stages.ts). A stage is one kind of
+ * work within a step, and has an item for each member that it works on.
  *
  * To add a stage, write its definition, declare its item in `StageItems` in the same file, and list the
  * definition in `STAGE_GROUPS`. The compiler then requires the executor.
@@ -25,10 +26,10 @@ export interface StageDefinition<K extends StageKind> {
   /** The part of the stage that counts for the plan's digest. By default, its kind and its items do. */
   readonly digest?: 'kind' | 'nothing'
   /**
-   * Set if the stage needs no approval in a later step of a run: it only serves another stage, or the need
-   * for it depends on what etcd has written to its disk by then.
+   * Set if a later step of a run may have this stage although the printed plan lacked it. Such a stage only
+   * serves another stage, or the need for it depends on what etcd has written to its disk by then.
    */
-  readonly incidental?: true
+  readonly needsNoApproval?: true
   /** Returns the items in the order of the work, or none if the stage is not needed. Must be pure. */
   readonly plan: (facts: PlannedWork) => readonly StageItems[K][]
 }

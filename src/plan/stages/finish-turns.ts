@@ -22,6 +22,7 @@ declare module '../stage.js' {
   }
 }
 
+/** Returns the members that get a new turn in this step. */
 const membersWithTurn = (facts: PlannedWork): readonly string[] => {
   const { operation } = facts.desired
   const stages = isRestartOperation(operation)
@@ -52,7 +53,7 @@ const recordedTurnItems = (facts: PlannedWork): readonly Item[] => {
     .map((turn) => ({ member: turn.member, reason: describeUnfinishedTurn(turn) }))
 }
 
-/** `restart` and `reboot` also have to check the host's other services, which their own marker file lists. */
+/** Lists the interrupted turns of `restart` and `reboot`. They must also check the host's other services. */
 const openRestartItems = ({ desired, observed }: PlannedWork): readonly Item[] =>
   desired.members
     .filter(({ name }) => isRestartOperation(desired.operation) && hasOpenRestartTurn(observed, name))

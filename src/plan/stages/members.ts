@@ -1,3 +1,5 @@
+/** The stages that add, remove, replace and move members, or rebuild a cluster from one member. */
+
 import type { DirectoryMove } from '../../cluster/paths.js'
 import { UNKNOWN_MEMBER_ID } from '../changes.js'
 import { when } from '../findings.js'
@@ -57,7 +59,10 @@ export const force: StageDefinition<'force'> = {
   },
 }
 
-/** This stage needs no approval: it changes no membership, and a busy database alone can trigger it. */
+/**
+ * Completes the member list in each member's database. This needs no approval: it changes no membership, and
+ * a busy database alone can trigger it.
+ */
 export const memberRows: StageDefinition<'member-rows'> = {
   kind: 'member-rows',
   description:
@@ -146,7 +151,7 @@ export const retire: StageDefinition<'retire'> = {
   writes: true,
   plan: ({ membership }) =>
     (membership?.leaving ?? [])
-      .filter(({ reached }) => reached)
+      .filter(({ isInHosts }) => isInHosts)
       .map(({ member, id }) => ({
         member: member.name,
         id,
@@ -159,8 +164,8 @@ export const readdress: StageDefinition<'readdress'> = {
   description: 'Updates the member list for a member that already serves at its new address.',
   label: { mark: '~', action: 'correct the address in the member list of', noun: 'member' },
   writes: true,
-  plan: ({ unlisted = [] }) =>
-    unlisted.map(({ member, row }) => ({
+  plan: ({ misaddressed = [] }) =>
+    misaddressed.map(({ member, row }) => ({
       member: member.name,
       id: row.id,
       reason: `listed at ${row.peerUrls.join(', ')}, and serves at ${member.peerUrl}`,

@@ -14,6 +14,6 @@ export const prepareNewLayout: StageDefinition<'new-places'> = {
   label: { mark: '+', action: ({ act }) => PREPARATION_LABELS[act], noun: 'host' },
   writes: true,
   certifies: ({ act }) => act === 'place-certificates',
-  plan: ({ desired: { layout }, destinations = [] }) =>
-    destinations.flatMap((host) => preparationItems({ ...layout, dataDir: '', walDir: '' }, host)),
+  plan: ({ desired: { layout }, newLayoutHosts = [] }) =>
+    newLayoutHosts.flatMap((host) => preparationItems({ ...layout, dataDir: '', walDir: '' }, host)),
 }

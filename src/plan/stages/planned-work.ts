@@ -22,7 +22,7 @@ export interface FirstStartHost {
   readonly differences: readonly Difference[]
 }
 
-/** The checksum of a restore's snapshot, and the names of the members that each of its stages works on. */
+/** The checksum of a restore's snapshot, and the members whose hosts have yet to pass each of its stages. */
 export interface RestoreFacts {
   readonly sha256: string
   readonly revokesLeases?: boolean
@@ -37,10 +37,10 @@ export interface RestoreFacts {
 /** The facts from which every stage is planned: the target, the observed state, and their differences. */
 export interface PlannedWork {
   readonly desired: TargetState
-  /** The releases that follow on the upgrade path. */
+  /** The targets that follow on the upgrade path, one for each further release. */
   readonly later: readonly TargetState[]
   readonly observed: Observed
-  /** In the order of `hosts`; empty if a cluster exists. */
+  /** The members to bootstrap, in the order of `hosts`; empty if a cluster exists. */
   readonly firstStarts: readonly FirstStartHost[]
   /** In the order of `hosts`; empty if there is no cluster yet. */
   readonly changes: readonly MemberChange[]
@@ -51,9 +51,9 @@ export interface PlannedWork {
   /** Stopped members, each with the reason why it is started before anything else. */
   readonly stopped?: readonly Item[]
   /** Members that serve at another address than the member list has. */
-  readonly unlisted?: readonly MovedMember[]
+  readonly misaddressed?: readonly MovedMember[]
   /** Members that get a new layout, and what is missing at its paths. */
-  readonly destinations?: readonly FirstStartHost[]
+  readonly newLayoutHosts?: readonly FirstStartHost[]
   /** Members whose data must move. */
   readonly relocated?: readonly MemberDataMove[]
   /** Set only for a restore. */
@@ -66,8 +66,8 @@ export interface PlannedWork {
   readonly rollout?: Rollout | undefined
   /** The data must be prepared for an older minor before the restarts. */
   readonly enablesDowngrade?: boolean
-  /** The step ends without a health check, because another observation follows. */
-  readonly skipsVerdict: boolean
+  /** The step ends without the health check of the stage `verify`, because another observation follows. */
+  readonly skipsVerify: boolean
 }
 
 /** The facts of a step without work. Planners spread this value and add their own facts. */

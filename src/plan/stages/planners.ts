@@ -66,7 +66,7 @@ const STAGE_GROUPS = {
     { title: () => 'Fetch the release', stages: [bootstrap.fetch] },
     {
       title: () => 'Bootstrap the cluster',
-      stages: [bootstrap.prepare, bootstrap.firstStart, bootstrap.guard],
+      stages: [bootstrap.prepare, bootstrap.startAll, bootstrap.requireWal],
     },
     { title: () => 'Prepare the new layout', stages: [prepareNewLayout] },
     { title: (n) => `Give ${count(n, 'member')} a certificate`, stages: [tlsFiles] },
@@ -94,7 +94,7 @@ const STAGE_GROUPS = {
     { title: () => 'End the downgrade', stages: [downgrade.endDowngrade] },
     { title: raftSnapshotTitle, stages: [raft.lateSaveSnapshots] },
     { title: (n) => `Renew the certificate of ${count(n, 'member')}`, stages: [change.lateCertificates] },
-    { stages: [change.verify, bootstrap.confirm] },
+    { stages: [change.verify, bootstrap.removeMarkers] },
     { title: () => 'Users and authentication', stages: [users.users, users.authentication, users.logins] },
   ],
   health: [],

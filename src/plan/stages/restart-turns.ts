@@ -1,4 +1,7 @@
-/** Decides which members have a turn in a `restart` or a `reboot`, also after a run that did not finish. */
+/**
+ * Decides which members `restart` and `reboot` work on, and in which order. Each member's part is its turn.
+ * Marker files on the hosts show which turns an interrupted run has already done.
+ */
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -62,7 +65,7 @@ const hasNewerFiles = (desired: TargetState, observed: Observed, member: Member)
 }
 
 /** Returns why a member is restarted or rebooted; undefined if it is skipped. */
-const turnOf = (
+const planTurn = (
   desired: TargetState,
   observed: Observed,
   member: Member,
@@ -104,7 +107,7 @@ export const restartTurns = (desired: TargetState, observed: Observed): readonly
           : 1
   return desired.members
     .flatMap((one): readonly RestartTurn[] => {
-      const [member, turn] = [one.name, turnOf(desired, observed, one)]
+      const [member, turn] = [one.name, planTurn(desired, observed, one)]
       if (turn === undefined) return []
       const edits = pendingEdits(desired, observed, one).map(({ shown }) => shown)
       return [

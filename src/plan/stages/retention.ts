@@ -24,9 +24,7 @@ export interface Retention {
 
 /**
  * Returns the older snapshots on the host of `member` to delete after a new one. If `snapshot-keep` is not
- * set, also returns its earlier value, to be recorded again. Deletes nothing if the snapshots were not listed
- * or members hold different data. Deletes at most one if `snapshot-keep` is not set and a host or a record
- * could not be read.
+ * set, also returns its earlier value, to be recorded again. Deletes nothing if no snapshots were listed.
  */
 export const planRetention = (
   { operation, snapshot }: Pick<TargetState, 'operation' | 'snapshot'>,
@@ -34,17 +32,17 @@ export const planRetention = (
   member: string,
 ): Retention => {
   if (snapshots === undefined || cluster === undefined) return {}
-  const own = snapshots.found.filter(({ clusterId }) => clusterId === cluster.clusterId)
-  const keeps = snapshot.isKeepOmitted ? lastGivenSnapshotKeep(own) : undefined
+  const ofCluster = snapshots.found.filter(({ clusterId }) => clusterId === cluster.clusterId)
+  const keeps = snapshot.isKeepOmitted ? lastGivenSnapshotKeep(ofCluster) : undefined
   const rule = !snapshot.isKeepOmitted
-    ? { keep: snapshot.keep, among: own, reason: `snapshot-keep is ${snapshot.keep}` }
+    ? { keep: snapshot.keep, among: ofCluster, reason: `snapshot-keep is ${snapshot.keep}` }
     : keeps
-      ? { keep: keeps.count, among: own, reason: `snapshot-keep was last set to ${keeps.count}` }
+      ? { keep: keeps.count, among: ofCluster, reason: `snapshot-keep was last set to ${keeps.count}` }
       : operation === 'backup'
-        ? { among: own, ...defaultKeepForBackup(snapshots.found, own, snapshot.keep) }
+        ? { among: ofCluster, ...defaultKeepForBackup(snapshots.found, ofCluster, snapshot.keep) }
         : {
             keep: snapshot.keep,
-            among: own.filter(({ takenBy }) => takenBy === 'deploy'),
+            among: ofCluster.filter(({ takenBy }) => takenBy === 'deploy'),
             reason: `snapshot-keep was never set, so ${snapshot.keep} of those that deploys took are kept`,
           }
   // The new snapshot always stays, even if the clock of another runner was ahead.
@@ -53,9 +51,9 @@ export const planRetention = (
     .slice(rule.keep - 1)
     .filter(({ inUse }) => !inUse)
     .reverse()
-  // While members have diverged, an older snapshot may be the only correct one. A host that could not be read
-  // may have recorded a larger `snapshot-keep`, so the number of snapshots is then not reduced.
-  const unrecorded = snapshot.isKeepOmitted ? snapshotWithLostRecord(own, keeps) : undefined
+  // While members have diverged, an older snapshot may be the only correct one, so none is deleted. An unread
+  // host or a lost record may hide a larger `snapshot-keep`, so at most one is deleted then.
+  const unrecorded = snapshot.isKeepOmitted ? snapshotWithLostRecord(ofCluster, keeps) : undefined
   const isUnsure =
     unrecorded !== undefined || (snapshot.isKeepOmitted && snapshots.hostsRead < snapshots.hosts)
   const reason = unrecorded
@@ -73,12 +71,12 @@ export const planRetention = (
  * releases did not sync the record. Snapshots from before the first record never had one.
  */
 const snapshotWithLostRecord = (
-  own: readonly StoredSnapshot[],
+  ofCluster: readonly StoredSnapshot[],
   keeps: KeepSetting | undefined,
 ): StoredSnapshot | undefined => {
-  const since = keeps?.time ?? own.findLast(({ release }) => release !== '')?.time
+  const since = keeps?.time ?? ofCluster.findLast(({ release }) => release !== '')?.time
   if (since === undefined) return undefined
-  return own.find(({ release, time }) => release === '' && Date.parse(time) > Date.parse(since))
+  return ofCluster.find(({ release, time }) => release === '' && Date.parse(time) > Date.parse(since))
 }
 
 const lastGivenSnapshotKeep = (snapshots: readonly StoredSnapshot[]): KeepSetting | undefined =>
@@ -91,10 +89,10 @@ const lastGivenSnapshotKeep = (snapshots: readonly StoredSnapshot[]): KeepSettin
  */
 const defaultKeepForBackup = (
   all: readonly StoredSnapshot[],
-  own: readonly StoredSnapshot[],
+  ofCluster: readonly StoredSnapshot[],
   defaultKeep: number,
 ) => {
-  const since = own.at(-1)?.time ?? ''
+  const since = ofCluster.at(-1)?.time ?? ''
   const currentIds = new Set(all.filter(({ time }) => time > since).map(({ clusterId }) => clusterId))
   const former = lastGivenSnapshotKeep(all.filter(({ clusterId }) => !currentIds.has(clusterId)))
   return former !== undefined && former.count > defaultKeep

@@ -1,6 +1,6 @@
 import { minorOf } from '../../cluster/version.js'
 import {
-  canLoseMembers,
+  hasStaleRaftBug,
   oldLogPrecaution,
   raftSnapshotsNeeded,
   snapshotObstacle,
@@ -29,11 +29,12 @@ export const saveSnapshots: StageDefinition<'save-snapshots'> = {
   writes: true,
   digest: 'nothing',
   plan: (facts) => {
-    const { desired, observed, membership, unlisted } = facts
+    const { desired, observed, membership, misaddressed } = facts
     const need = facts.enablesDowngrade ? undefined : raftSnapshotsNeeded(observed)
     const reason =
       need?.reason ?? (oldLogPrecaution(desired, observed, facts.upgrade) === 'save' && BEFORE_37)
-    if (!reason || unlisted || changesMemberList(membership) || snapshotObstacle(desired, observed)) return []
+    if (!reason || misaddressed || changesMemberList(membership) || snapshotObstacle(desired, observed))
+      return []
     return desired.members.map(({ name }) => ({ member: name, reason }))
   },
 }
@@ -52,14 +53,14 @@ export const lateSaveSnapshots: StageDefinition<'late-save-snapshots'> = {
   plan: (facts) => {
     const { desired, later, observed, membership, upgrade } = facts
     const { version } = desired.release
-    if (!canLoseMembers(version) || later.length > 0 || facts.rollout) return []
+    if (!hasStaleRaftBug(version) || later.length > 0 || facts.rollout) return []
     if (upgrade?.from.some(({ version: from }) => minorOf(from) !== minorOf(version))) {
       return desired.members.map(({ name }) => ({ member: name, reason: AFTER_UPGRADE }))
     }
     const { cluster } = observed
     if (membership === undefined || cluster === undefined || !changesMemberList(membership)) return []
     // Between the stages of an upgrade to 3.7, the members run different minor versions.
-    if (cluster.statuses?.some((status) => !canLoseMembers(status.version))) return []
+    if (cluster.statuses?.some((status) => !hasStaleRaftBug(status.version))) return []
     const joining = membership.joining.map(({ member }) => member.name)
     return desired.members
       .filter(({ name, peerUrl }) => joining.includes(name) || findListedMember(cluster, peerUrl))

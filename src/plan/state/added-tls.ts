@@ -1,4 +1,7 @@
-/** The files and flags that an adopted member needs to migrate from plain HTTP to TLS. */
+/**
+ * The files and flags that an adopted member (one that another tool installed) needs to migrate from plain
+ * HTTP to TLS. A port is identified by the prefix of its flags: `peer-`, or an empty one for clients.
+ */
 import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import { type Member, withScheme } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'

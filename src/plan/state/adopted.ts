@@ -1,4 +1,4 @@
-/** Queries on members that another tool has installed. */
+/** An adopted member was installed by another tool. A deploy changes it through a systemd drop-in. */
 import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
 import { overridePaths } from '../../cluster/paths.js'
 import { nextStartVariables } from '../../etcd/settings/environment.js'
@@ -35,15 +35,15 @@ export const runsWithoutCa = (hosts: readonly HostObserved[]): boolean =>
   })
 
 /**
- * Checks whether a member meets the requirement of `layout: own` that no input can supply: TLS with the same
- * CAs for clients and peers. Advice suggests `layout: own` only then.
+ * Checks whether an adopted member could migrate to etcd-deploy's layout (`layout: own`). That needs TLS with
+ * the same CAs for clients and peers, which no input can supply.
  */
-export const fitsOwnLayout = ({ files, adopted }: HostObserved): boolean =>
+export const canGetOurLayout = ({ files, adopted }: HostObserved): boolean =>
   Boolean(files.ca?.text) && sameCaBundle(files.ca?.text ?? '', adopted?.peerCaPem ?? '')
 
-export const allFitOwnLayout = (hosts: readonly HostObserved[]): boolean =>
-  hosts.filter(isAdopted).every(fitsOwnLayout)
+export const allCanGetOurLayout = (hosts: readonly HostObserved[]): boolean =>
+  hosts.filter(isAdopted).every(canGetOurLayout)
 
 /** Returns a suffix for advice that offers `layout: own` as an alternative; empty if that is impossible. */
-export const orOwnLayout = (host: HostObserved): string =>
-  fitsOwnLayout(host) ? ', or set layout to own' : ''
+export const orMigrateAdvice = (host: HostObserved): string =>
+  canGetOurLayout(host) ? ', or set layout to own' : ''

@@ -31,13 +31,13 @@ export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): M
   }
 }
 
-/** A voter whose host has its data, and another address, peer port or scheme than the member list. */
+/** A voter that has its data, and whose address, peer port or scheme in `hosts` is not the listed one. */
 export interface MovedMember {
   readonly member: Member
   readonly row: MemberListed
   /** The member still serves, at the old address. */
   readonly up: boolean
-  /** The addresses in its current unit, if the unit or its line in `hosts` has `listen=` or `peer=`. */
+  /** Its old addresses, from its unit. Set only if the unit or `hosts` uses `listen=` or `peer=`. */
   readonly was?: Addressing
 }
 
@@ -79,9 +79,9 @@ export const findMovedMembers = (desired: Desired, observed: Observed): readonly
 }
 
 /**
- * Returns the member list entry of a host's member, by the IDs in its data. If its service has other
- * directories than the inputs, no IDs are known, so name and peer URL must match. A host that has lost its
- * data has no entry.
+ * Returns the member list entry of a host's member, found by the IDs in its data; undefined if the host has
+ * lost its data. IDs are read only from the requested directories. If the service uses other directories,
+ * the entry is found by name and peer URL.
  */
 export const rowOfHost = (
   { layout }: Desired,
@@ -92,9 +92,9 @@ export const rowOfHost = (
   if (dataOf) return members.find(({ id }) => id === dataOf.memberId && clusterId === dataOf.clusterId)
   const settings = runningSettings(host) ?? (unitHolds?.length ? unitSettings(host) : undefined)
   if (settings === undefined) return undefined
-  const isInPlace =
+  const usesRequestedDirs =
     settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === walDirFlag(layout)
-  return isInPlace
+  return usesRequestedDirs
     ? undefined
     : members.find(
         ({ name, peerUrls }) => name === host.member && peerUrls.some((url) => listensAt(settings, url)),

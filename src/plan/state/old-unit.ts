@@ -95,14 +95,14 @@ export const oldUnitWarnings = (host: AdoptedMember, to: Layout, unit: string): 
   const keysIn = (text: string) => parseUnit(text).map(({ key }) => key)
   const variablesOf = ({ environment = { given: [] } }: HostObserved) =>
     nextStartVariables(environment).map(({ name }) => name)
-  const kept = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))]
-  const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter(
-    (name) => !kept.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'),
+  const keptNames = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))]
+  const lostNames = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter(
+    (name) => !keptNames.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'),
   )
   return [
     ...when(
-      lost.length > 0,
-      `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`,
+      lostNames.length > 0,
+      `its new unit does not set ${[...new Set(lostNames)].join(', ')}: put what you still need into a drop-in`,
     ),
     adopted.units[0]?.path === unitPath(to)
       ? `do not run the tool that set it up again, which would overwrite ${unitPath(to)}; the old unit is kept in ${STATE_DIR}/${to.serviceName}/replaced`

@@ -32,8 +32,9 @@ export const ranOnHost = (
   rows: readonly MemberListed[],
 ): boolean => {
   if (confirmsName && row.name === member.name) return true
-  const own = [...allAddressesOf(member), peerAddressOf(member), ...addresses].map(canonicalAddress)
-  const isAtHost = (one: MemberListed): boolean => peerAddressesOf(one).some((at) => own.includes(at))
+  const hostAddresses = [...allAddressesOf(member), peerAddressOf(member), ...addresses].map(canonicalAddress)
+  const isAtHost = (one: MemberListed): boolean =>
+    peerAddressesOf(one).some((at) => hostAddresses.includes(at))
   const alsoMatches = (other: MemberListed): boolean =>
     other.id !== row.id && (other.name === member.name || isAtHost(other))
   return isNameless(row) && isAtHost(row) && !rows.some(alsoMatches)

@@ -1,4 +1,4 @@
-/** Reads the members' current configuration from their units, as values of the inputs. */
+/** Reads the configuration that members have now from their units, in the terms of the inputs. */
 import { type Desired, type InheritedSettings, isGiven, type KeptInput } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { toolPath } from '../../cluster/paths.js'
@@ -11,7 +11,7 @@ import { isOurUnit } from '../../etcd/unit/unit.js'
 import { type AdoptedMember, isAdopted, startConfigOf } from './adopted.js'
 import { unitTextOf } from './current-member.js'
 
-/** A unit that is ours, or is about to become ours. */
+/** The inputs that match a unit. The unit is ours, or is another tool's that `layout: own` will replace. */
 export interface PresentUnit extends UnitInputs {
   readonly isOurs: boolean
   /** Undefined if this action has set the member up. */

@@ -14,7 +14,7 @@ export interface Survivors {
   readonly holders: readonly OfflineData[]
   /** Names of the voters without usable data, except those in `unstarted`. */
   readonly missing: readonly string[]
-  /** Names of possible further members that are on none of these hosts. */
+  /** Names of members that contradictory data may or may not list, and that are on none of these hosts. */
   readonly possibleMembers: readonly string[]
   /** Names of voters that were added and never started. They have no data to lose or to bring back. */
   readonly unstarted: readonly string[]
@@ -29,7 +29,7 @@ export interface Survivors {
   readonly otherClusters: readonly OfflineData[]
   /** Hosts with data whose member or end of log could not be read. */
   readonly unread: readonly string[]
-  /** Names of members that are on none of these hosts, and whose peer address answers one of them. */
+  /** Names of members that are on none of these hosts, but still answer at their peer address. */
   readonly answering: readonly string[]
 }
 
@@ -48,15 +48,15 @@ export const findSurvivors = (
   { offlineData = [], hosts }: Observed,
 ): Survivors | undefined => {
   const clusterId = chooseClusterId(offlineData, desired.force?.clusterId)
-  const found = offlineData.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst)
+  const clusterData = offlineData.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst)
   const damaged = hosts.filter((host) => host.damaged !== undefined).map(({ member }) => member)
-  const usable = found
+  const usable = clusterData
     .filter(({ member }) => !damaged.includes(member))
     // A copy on another host is not a second vote.
     .filter(({ of }, at, all) => all.findIndex((other) => other.of.memberId === of.memberId) === at)
   // Removed members and learners may have data too. The most recent voter has the best member list.
-  const best = usable.find((entry) => isDataOfVoter(entry, entry.members)) ?? usable[0]
-  const reference = best ?? found[0]
+  const newestVoter = usable.find((entry) => isDataOfVoter(entry, entry.members)) ?? usable[0]
+  const reference = newestVoter ?? clusterData[0]
   if (clusterId === undefined || reference === undefined) return undefined
   const everyone = stayingAndLeavingMembers(desired)
   const indexInHosts = (row: MemberListed): number => {
@@ -66,7 +66,7 @@ export const findSurvivors = (
   const voters = reference.members
     .filter(({ isLearner }) => !isLearner)
     .sort((one, other) => indexInHosts(one) - indexInHosts(other))
-  const holders = usable.filter((entry) => entry === best || isDataOfVoter(entry, reference.members))
+  const holders = usable.filter((entry) => entry === newestVoter || isDataOfVoter(entry, reference.members))
   const withoutData = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id))
   const namesInHosts = everyone.map(({ name }) => name)
   const nameOf = (entry: MemberListed): string =>
@@ -80,7 +80,7 @@ export const findSurvivors = (
         ? withoutData.filter(({ name }) => name !== '').map(nameOf)
         : namesInHosts.filter((name) => !holders.some(({ member }) => member === name)),
     possibleMembers: (reference.perhaps ?? [])
-      .filter(({ id }) => !found.some(({ of }) => of.memberId === id))
+      .filter(({ id }) => !clusterData.some(({ of }) => of.memberId === id))
       .map(nameOf),
     unstarted: withoutData.filter(({ name }) => name === '').map(nameOf),
     quorum: quorumOf(voters.length || namesInHosts.length),
@@ -96,7 +96,7 @@ export const findSurvivors = (
       )
       .map(({ member }) => member),
     answering: voters
-      .filter(({ id }) => found.some(({ answering = [] }) => answering.includes(id)))
+      .filter(({ id }) => clusterData.some(({ answering = [] }) => answering.includes(id)))
       .map(nameOf),
   }
 }

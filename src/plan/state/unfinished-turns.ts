@@ -1,21 +1,27 @@
+/**
+ * A turn is one member's part of a rolling operation, including its hooks. A marker file records the turn
+ * until it ends, so that the next run can finish it.
+ */
+
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TurnMarker } from '../../cluster/roll/turn.js'
 
-export type TurnFacts = Pick<Observed, 'hosts'> & Partial<Pick<Observed, 'cluster'>>
+export type HostsAndCluster = Pick<Observed, 'hosts'> & Partial<Pick<Observed, 'cluster'>>
 
-/** The marker file of a member's turn in a rolling operation that an earlier run began. */
+/** A turn that an earlier run began, as its marker file records it. */
 export interface RecordedTurn extends TurnMarker {
-  /** The member whose host has the file. */
+  /** The name of the member whose host stores the marker. For a removal, that is a member that stays. */
   readonly host: string
 }
 
 /**
- * Returns the unfinished turns that the hosts have recorded, one for each member. A turn has the act `remove`
- * only if its member has left the cluster, because a hook may dispose of a removed member's machine.
+ * Returns the unfinished turns, one for each member. A removal is reported as `remove` only once the member
+ * is out of the member list, and as a restart (`roll`) until then. Otherwise the `after-member` hook might
+ * destroy the machine of a live member.
  */
-export const recordedTurns = ({ hosts, cluster }: TurnFacts): readonly RecordedTurn[] => {
-  const all = hosts.flatMap(({ member: host, unfinishedTurns = [] }) =>
+export const recordedTurns = ({ hosts, cluster }: HostsAndCluster): readonly RecordedTurn[] => {
+  const turns = hosts.flatMap(({ member: host, unfinishedTurns = [] }) =>
     unfinishedTurns.map((turn): RecordedTurn => {
       const { removal, act } = turn
       const hasLeft = removal && cluster?.members.every(({ id }) => id !== removal.id)
@@ -23,8 +29,8 @@ export const recordedTurns = ({ hosts, cluster }: TurnFacts): readonly RecordedT
     }),
   )
   // If a member has two markers, the marker of its removal is the newer one.
-  return all.filter(
-    (turn) => turn.removal || !all.some(({ member, removal }) => removal && member === turn.member),
+  return turns.filter(
+    (turn) => turn.removal || !turns.some(({ member, removal }) => removal && member === turn.member),
   )
 }
 

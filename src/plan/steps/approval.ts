@@ -6,7 +6,7 @@ import { fitToWidth, parseDigest } from './digest-format.js'
 import { digestedFacts, type FirstTarget, workHash } from './digest.js'
 import { deletionsInPlainDigest } from './plain-digest.js'
 
-/** Returns what a plan may delete under the approval `digest`; undefined if that approves other work. */
+/** Returns what a plan may delete if `digest` (from `expect-plan`) approves it; undefined if it does not. */
 export const approvedDeletions = (
   digest: string,
   { plan, target }: { readonly plan: ReadyPlan; readonly target: FirstTarget },
@@ -14,10 +14,11 @@ export const approvedDeletions = (
   observed: Observed,
 ): Deletions | undefined => {
   const facts = digestedFacts(plan, target, { request, hosts: observed.hosts })
-  const work = workHash(facts, request)
+  const hashOfWork = workHash(facts, request)
   // A legacy digest (plain-digest.ts) has a valid checksum by chance once in 65,536 times.
-  const parts = digest === work ? undefined : parseDigest(digest)
-  if (parts?.work !== fitToWidth('work', work)) return deletionsInPlainDigest(digest, plan, facts, observed)
+  const parts = digest === hashOfWork ? undefined : parseDigest(digest)
+  if (parts?.work !== fitToWidth('work', hashOfWork))
+    return deletionsInPlainDigest(digest, plan, facts, observed)
   const oldData = earlierRemovals(deletionsOf(plan).oldData, observed).find(
     (removals) => fitToWidth('oldData', oldDataHash(removals)) === parts.oldData,
   )

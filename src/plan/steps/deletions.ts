@@ -28,7 +28,10 @@ const deletionsIn = (stages: readonly Stage[]): Deletions => ({
 export const oldDataHash = (removals: readonly OldDataRemoval[]): string =>
   hashOf(removals.flatMap(({ member, paths }) => paths.map((path) => `${member} ${path}`)).sort())
 
-/** Returns every list of removals that earlier plans could have had as directories expired, none to all. */
+/**
+ * Returns each list of removals that an earlier plan could have had. More directories expire as time passes,
+ * so the lists range from none of `removals` to all of them.
+ */
 export const earlierRemovals = (
   removals: readonly OldDataRemoval[],
   { oldData }: Pick<Observed, 'oldData'>,

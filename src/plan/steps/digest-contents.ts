@@ -1,6 +1,7 @@
 /*
- * What the digest covers beyond stages and units: the contents that executors take from the inputs. Each part
- * is present only if the plan writes such contents, so that an unused input cannot void an approval.
+ * The digest is the hash by which `expect-plan` approves a plan. Besides stages and units, it covers what
+ * executors take from the inputs. Each part is present only if the plan writes such contents, so that an
+ * unused input cannot void an approval.
  *
  * Certificate and snapshot fields are excluded by name, so a new one is covered by default.
  * docs/develop/digest-inputs.md lists the inputs that are excluded on purpose.

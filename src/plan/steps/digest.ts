@@ -85,18 +85,18 @@ export const digestedStages = ({ stages }: ReadyPlan): readonly Stage[] => {
  * a CA rotation, that is their release and phase. For any other run it is also every action.
  */
 const digestedLaterSteps = ({ steps = [] }: ReadyPlan, laterTargets: readonly TargetState[]): object => {
-  const following = steps.slice(1)
+  const laterSteps = steps.slice(1)
   const followsOnlyTargets =
-    following.length <= laterTargets.length &&
-    following.every(({ stages }) => membersIn(stages, 'verify').length > 0) &&
-    following.every(({ stages }) => membersIn(stages, 'users', 'authentication').length === 0)
+    laterSteps.length <= laterTargets.length &&
+    laterSteps.every(({ stages }) => membersIn(stages, 'verify').length > 0) &&
+    laterSteps.every(({ stages }) => membersIn(stages, 'users', 'authentication').length === 0)
   const later = laterTargets.map(({ release: { version }, certificates: { caChange } }) =>
     caChange === undefined ? version : `${version} ${caChange.step}`,
   )
   return {
     ...(later.length > 0 && { later }),
     ...(!followsOnlyTargets && {
-      steps: following.map((step) =>
+      steps: laterSteps.map((step) =>
         actionsIn(step)
           .map(({ key }) => key)
           .sort(),

@@ -62,7 +62,7 @@ export const observedAfter = (observed: ReachableCluster, step: StepWork): Obser
       : host
   })
   const serving = servingAfter(step)
-  const certified = membersWithNewCertificate(step.stages)
+  const renewedMembers = membersWithNewCertificate(step.stages)
   const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step)
   // The marker files of a downgrade stay until all members run the same minor release.
   const isDowngradeUnfinished =
@@ -84,7 +84,7 @@ export const observedAfter = (observed: ReachableCluster, step: StepWork): Obser
     silent: silent.filter(({ member }) => !serving.includes(member)),
     // A new certificate may have a name that etcd's authentication accepts.
     refused: refused.filter(
-      (refusal) => !disablesAuthentication && !refusal.members.some((name) => certified.includes(name)),
+      (refusal) => !disablesAuthentication && !refusal.members.some((name) => renewedMembers.includes(name)),
     ),
     upgrade: upgradeFactsAfter(upgrade, cluster, step),
     ...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
@@ -103,9 +103,9 @@ const historiesAfter = (
   { stages }: StepWork,
 ): Pick<Observed, 'histories' | 'settingsHistories'> => {
   const removed = membersIn(stages, 'remove')
-  const gone = [...membersRestartedFor(stages, 'release'), ...removed]
+  const withoutHistory = [...membersRestartedFor(stages, 'release'), ...removed]
   return {
-    ...(histories && { histories: histories.filter(({ member }) => !gone.includes(member)) }),
+    ...(histories && { histories: histories.filter(({ member }) => !withoutHistory.includes(member)) }),
     ...(settingsHistories &&
       membersRestartedFor(stages, 'unit').length === 0 && {
         settingsHistories: settingsHistories.filter(({ member }) => !removed.includes(member)),
@@ -177,10 +177,10 @@ const statusesAfter = (
   const started = membersIn(step.stages, ...STARTING_STAGES)
   const serving = servingAfter(step)
   return hosts.flatMap(({ member, binaries }) => {
-    const own = removed.includes(member) ? undefined : before.find((status) => status.member === member)
-    if (!serving.includes(member) || (own && !started.includes(member))) return own ?? []
+    const old = removed.includes(member) ? undefined : before.find((status) => status.member === member)
+    if (!serving.includes(member) || (old && !started.includes(member))) return old ?? []
     // A member that did not answer before gets the data of the others.
-    const data = own ?? { storageVersion: '', ...before[0], isLeader: false }
+    const data = old ?? { storageVersion: '', ...before[0], isLeader: false }
     return { ...data, member, version: binaries.etcd?.version ?? '' }
   })
 }
@@ -215,7 +215,8 @@ const upgradeFactsAfter = (
   const hasRestarts = membersIn(stages, 'roll').length > 0
   const savesSnapshot = hasRestarts && target.etcd.args.includes(SNAPSHOT_COUNT)
   const completed = [...replaced, ...membersIn(stages, 'member-rows')]
-  // The raft snapshot that members write during an upgrade clears v2 data from the log, but not the store.
+  // A restart clears v2 data from the log, but never from the store. v2 requests that were found in the log
+  // also need the raft snapshot that members write with the temporary `--snapshot-count`.
   const remaining = v2.filter(
     (fact) =>
       hasV2DataInStore(fact) ||
@@ -290,8 +291,8 @@ const withoutRecordedDependents: Effect = ({ service: { notedDependents, ...serv
 
 /**
  * Forecasts a host in its new layout: the old unit is gone, the new paths have the release, CA file, key,
- * unit and data, and the service is enabled. Without `adopted` and `destination`, it only drops outdated
- * facts.
+ * unit and data, and the service is enabled. `destination` has the facts at the new paths. If it or `adopted`
+ * is missing, only outdated facts are dropped.
  */
 const withNewLayout: Effect = ({ adopted, destination, account, handshake, quotaBytes, ...host }, work) => {
   if (!adopted || !destination) return host

@@ -13,11 +13,10 @@ import { incompleteMemberListFindings, lowestServedVersion } from '../release/up
 import { servedVersion, servedVersions } from '../state/versions.js'
 
 /**
- * Returns the steps that bring members to the CA in `ca-cert`; undefined if no old CA has to be dropped, or
- * another tool owns the CA files. Members first trust both CAs, then get new certificates, then trust only
- * the new CA, because etcd reads its CA file only at the start (client/pkg/transport/listener.go). Clients
- * must trust the new CA before the second step, so only the first is returned unless `ca-rotation` is
- * `finish`.
+ * Returns the steps of a CA rotation: members trust both CAs, get new certificates, and then trust only the
+ * new CA. The steps are separate because etcd reads its CA file only at the start
+ * (client/pkg/transport/listener.go). Clients must trust the new CA before the second step, so only the first
+ * is returned unless `ca-rotation` is `finish`. Returns undefined if no old CA has to be dropped.
  */
 export const caChangeSteps = (
   { certificates, layouts }: TargetState,
@@ -86,8 +85,7 @@ export const targetPathTo = (request: TargetState, observed: Observed, now: Date
 
 /**
  * Returns the intermediate releases that etcd's rules require (etcd/releases/upgrade-rules.ts), followed by
- * `request`. There are none if none is needed or possible. If a member is down and cannot start on 3.6, the
- * only intermediate release is the one that the others run.
+ * `request`. Returns only `request` if none is needed, or if no upgrade path is possible.
  */
 const upgradePath = (request: TargetState, observed: Observed): TargetPath => {
   const { version } = request.release
@@ -100,12 +98,12 @@ const upgradePath = (request: TargetState, observed: Observed): TargetPath => {
     incompleteMemberListFindings(request, observed).length > 0 ? lowestServedVersion(observed) : ''
   if (othersVersion !== '')
     return [{ ...request, release: { ...request.release, version: othersVersion } }, request]
-  const direct = checkUpgrade({ from, to: version, flags: [] })
-  const [, next = version] = direct.ok ? [] : direct.path
+  const directCheck = checkUpgrade({ from, to: version, flags: [] })
+  const [, next = version] = directCheck.ok ? [] : directCheck.path
   // A member that is past the next release would need a downgrade, which a person must decide on.
   const isAhead = from.some((member) => compareMinors(member.version, next) > 0)
-  if (direct.ok || isAhead || direct.path.at(-1) !== version) return [request]
-  const [first, ...others] = direct.path.slice(1, -1).map((release, index, between) => ({
+  if (directCheck.ok || isAhead || directCheck.path.at(-1) !== version) return [request]
+  const [first, ...others] = directCheck.path.slice(1, -1).map((release, index, between) => ({
     ...request,
     release: { ...request.release, version: release },
     ...(needsFreshLog(release, between[index + 1] ?? version) && {
@@ -121,8 +119,8 @@ const upgradePath = (request: TargetState, observed: Observed): TargetPath => {
  * repeated if it had no effect.
  */
 const withV2LogCleared = (path: TargetPath, request: TargetState, observed: Observed): TargetPath => {
-  const running = observed.hosts.map((host) => servedVersion(host, observed.cluster))
-  const version = running.find((one) => !isDowngrade(running, one)) ?? ''
+  const versions = observed.hosts.map((host) => servedVersion(host, observed.cluster))
+  const version = versions.find((one) => !isDowngrade(versions, one)) ?? ''
   const isNeeded =
     hasOnlyLoggedV2Data(observed.upgrade?.v2 ?? []) &&
     minorOf(version) === '3.5' &&
@@ -132,7 +130,7 @@ const withV2LogCleared = (path: TargetPath, request: TargetState, observed: Obse
   const release = {
     ...request.release,
     version,
-    ...(running.every((one) => one === version) && { kept: true as const }),
+    ...(versions.every((one) => one === version) && { kept: true as const }),
   }
   return [{ ...request, release, etcd: withFrequentRaftSnapshots(request.etcd) }, ...path]
 }

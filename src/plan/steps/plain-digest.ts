@@ -1,6 +1,7 @@
 /*
  * Reads the digests of etcd-deploy 1.1.0 and earlier. Such a digest is one SHA-256 over the work and the
- * housekeeping, so the approved housekeeping can be found only by hashing each candidate.
+ * housekeeping (deletions, and the stage `member-rows`). The approved housekeeping can therefore be found
+ * only by hashing each candidate.
  */
 import type { Observed } from '../../cluster/observed.js'
 import { sha256 } from '../differences/text-diff.js'
@@ -29,6 +30,7 @@ export const deletionsInPlainDigest = (
       ? [planned.snapshots, ...Array<undefined>(most + 1).keys()]
       : [0]
   for (const [index, members] of memberRowsChoices(plan, observed).entries()) {
+    // Only the first two choices are likely, so only they get the full search.
     const counts = candidateCounts(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS)
     for (const oldData of earlierRemovals(planned.oldData, observed)) {
       const stages = workFingerprint(withHousekeeping(digestedStages(plan), members, oldData))

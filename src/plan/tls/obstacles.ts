@@ -24,9 +24,9 @@ const unusedSettingFindings = (member: Member, host: AdoptedMember, now: Date): 
     !['', addedTlsFiles(host).serverCertificate].includes(lastFlag(settings, flag) ?? '')
   // A single member on loopback will serve peers at its host's address.
   const asPeer = isLocalUrl(member.peerUrl) ? member : { ...member, address: peerAddressOf(member) }
-  // `names` marks a certificate that an earlier step of the run will have issued.
-  const isValid = (file: FileAtPath | undefined, holder: Member, caPem: string): boolean =>
-    file !== undefined && ('names' in file || isCertificateValidFor(holder, file.text, caPem, now))
+  // Only a forecast certificate, which an earlier step of the run will issue, has the field `names`.
+  const isValid = (file: FileAtPath | undefined, subject: Member, caPem: string): boolean =>
+    file !== undefined && ('names' in file || isCertificateValidFor(subject, file.text, caPem, now))
   const isValidForPeers =
     adopted.peerCaPem !== '' && isValid(files.peerCertificate, asPeer, adopted.peerCaPem)
   const removeOrRenew = (prefix: string): string =>

@@ -76,14 +76,14 @@ const effectsOnClients = (desired: TargetState, host: AdoptedMember): readonly s
   if (desired.tlsStep === 'peers' || !servesPlainClients(settings)) return []
   if (desired.tlsStep === 'listen')
     return ['its client port serves TLS too; it still serves and advertises plain HTTP']
-  const [local] = socketsOf(settings, 'listen-client-urls').filter(
+  const [loopback] = socketsOf(settings, 'listen-client-urls').filter(
     ({ isPlain, address }) => isPlain && isLoopbackAddress(address),
   )
   return [
     'it advertises https, and no longer answers clients that use plain HTTP',
     ...when(
-      local !== undefined && !isGiven(desired, 'local-http-listener'),
-      `tools on its host need TLS at port ${local?.port} of loopback too, unless local-http-listener is true`,
+      loopback !== undefined && !isGiven(desired, 'local-http-listener'),
+      `tools on its host need TLS at port ${loopback?.port} of loopback too, unless local-http-listener is true`,
     ),
   ]
 }

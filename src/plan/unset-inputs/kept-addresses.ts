@@ -1,4 +1,7 @@
-/** Fills in `listen=` and `peer=` where a line of `hosts` leaves them out. */
+/**
+ * Fills in `listen=` and `peer=` where a line of `hosts` leaves them out. It also sets each member's
+ * `detours`: the addresses that its host must use instead of an advertised one, as behind NAT.
+ */
 import {
   type Addressing,
   detoursTo,
@@ -16,8 +19,8 @@ import { isLocalUrl } from '../locate/choose-cluster.js'
 import type { PresentUnit } from '../state/present-members.js'
 
 /**
- * Returns the inputs with the addresses that each member keeps, and with the `detours` by which its own host
- * reaches it. `units` is in the order of `hosts`. If a host was wiped, the member list has its peer address.
+ * Returns the inputs with the addresses that each member keeps. `units` is in the order of `hosts`. If a host
+ * was wiped, the member list has its peer address.
  */
 export const withKeptAddresses = (
   inputs: Desired,
@@ -81,10 +84,10 @@ const withAddressesOfUnit = (given: Member, { address, name, words }: PresentUni
 }
 
 /** Returns the `detours` that reach a member both before and after its restart with `next`. */
-const detoursDuringChange = (now: Addressing, next: Addressing): Pick<Member, 'detours'> => {
-  const [from, to] = [substituteAddress(now), substituteAddress(next)]
-  const viaLoopback = { to: now.address, via: LOOPBACK }
-  if (now.address !== next.address)
+const detoursDuringChange = (current: Addressing, next: Addressing): Pick<Member, 'detours'> => {
+  const [from, to] = [substituteAddress(current), substituteAddress(next)]
+  const viaLoopback = { to: current.address, via: LOOPBACK }
+  if (current.address !== next.address)
     return from === undefined
       ? detoursTo(next)
       : { detours: [viaLoopback, ...(detoursTo(next).detours ?? [])] }

@@ -41,33 +41,33 @@ export const keptCertificates = (
   const keep = inputChooser(inputs)
   const { certificates } = inputs
   // etcd's authentication and `--peer-cert-allowed-cn` identify a member by its peer certificate.
-  const leaves = trustedCertificates(inputs, present, 'peerCertificate')
+  const certs = trustedCertificates(inputs, present, 'peerCertificate')
   // A copy of one member's certificate on another host is an error, and does not cover that host.
   const coveringOwnHost = present.flatMap(({ host, address = '' }) => {
     const leaf = readCertificate(host.files.peerCertificate?.text ?? '')
     return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : []
   })
   const isShared =
-    2 * leaves.filter(isMarkedShared).length >= Math.max(leaves.length, 1) ||
+    2 * certs.filter(isMarkedShared).length >= Math.max(certs.length, 1) ||
     coveringOwnHost.some((one) =>
       coveringOwnHost.some(({ pem, address }) => pem === one.pem && address !== one.address),
     )
-  const subjects = leaves
+  const subjects = certs
     .map(({ subject }) => subject)
     .filter((subject) => subject.length > 0 && checkSubject(subject).length === 0)
   const isTakenOver = present.some(({ isOurs }) => !isOurs)
   const mode = keep('certificate-mode', certificates.mode, isShared ? (['shared'] as const) : [])
   const coversOtherMembers =
-    isTakenOver || isShared || mode === 'shared' || new Set(leaves.map(({ pem }) => pem)).size < leaves.length
+    isTakenOver || isShared || mode === 'shared' || new Set(certs.map(({ pem }) => pem)).size < certs.length
   // `sansOfMajority` drops a member's own addresses by itself, unless there is only one certificate.
   const ownAddresses =
-    leaves.length < 2
+    certs.length < 2
       ? [
           ...present.flatMap(({ address }) => address ?? []),
           ...inputs.members.flatMap((member) => allAddressesOf(member).slice(1)),
         ]
       : []
-  const implied = [
+  const automaticSans = [
     '127.0.0.1',
     'localhost',
     ...(coversOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
@@ -75,8 +75,8 @@ export const keptCertificates = (
     ...present.flatMap(({ address = '', words }) => allAddressesOf({ address, ...words }).slice(1)),
   ]
   const names = isTakenOver
-    ? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...leaves])
-    : sansOfMajority(leaves)
+    ? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...certs])
+    : sansOfMajority(certs)
   return {
     ...certificates,
     mode,
@@ -84,10 +84,10 @@ export const keptCertificates = (
     key: keep(
       'certificate-key',
       certificates.key,
-      leaves.map(({ key }) => KEYS.find((known) => known === key)),
+      certs.map(({ key }) => KEYS.find((known) => known === key)),
     ),
     sans: keep('certificate-sans', certificates.sans, [
-      names.filter((name) => !canonicalSans(implied).includes(name)),
+      names.filter((name) => !canonicalSans(automaticSans).includes(name)),
     ]),
   }
 }
@@ -103,14 +103,14 @@ const canonicalSans = (names: readonly string[]): readonly string[] => {
 
 const sansIn = ({ sans }: CertificateFacts): readonly string[] => canonicalSans([...sans.dns, ...sans.ips])
 
-const sansOfMajority = (leaves: readonly CertificateFacts[]): readonly string[] => {
-  const all = leaves.flatMap(sansIn)
-  return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > leaves.length)
+const sansOfMajority = (certs: readonly CertificateFacts[]): readonly string[] => {
+  const all = certs.flatMap(sansIn)
+  return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > certs.length)
 }
 
 /** Clients may connect by any name or address that one of the certificates covers. */
-const sansOfAny = (leaves: readonly CertificateFacts[]): readonly string[] =>
-  canonicalSans(leaves.flatMap(sansIn))
+const sansOfAny = (certs: readonly CertificateFacts[]): readonly string[] =>
+  canonicalSans(certs.flatMap(sansIn))
 
 /**
  * Returns the addresses of present and removed members, which are not to be kept as extra names in new

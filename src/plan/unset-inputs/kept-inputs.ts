@@ -33,21 +33,25 @@ import { keptMembersOnly } from './members-only.js'
 export const fillUnsetInputs = (inputs: Desired, observed: Observed): Desired => {
   const present = presentMembers(inputs, observed.hosts)
   const units = observed.hosts.map((host) => present.find((one) => one.host === host))
-  const addressed = withKeptAddresses(inputs, units, present.length > 0 ? observed.cluster : undefined)
-  const located = withKeptPortsAndNames(withLeavingAsListed(addressed, observed, present), observed, present)
+  const withAddresses = withKeptAddresses(inputs, units, present.length > 0 ? observed.cluster : undefined)
+  const resolved = withKeptPortsAndNames(
+    withLeavingAsListed(withAddresses, observed, present),
+    observed,
+    present,
+  )
   const isTakenOver = present.some(({ isOurs }) => !isOurs)
   const free = freePathsAndPorts(
-    located,
+    resolved,
     observed.hosts,
-    isTakenOver && located.etcd.peerPort !== DEFAULT_PEER_PORT,
+    isTakenOver && resolved.etcd.peerPort !== DEFAULT_PEER_PORT,
   )
-  const certificates = keptCertificates(addressed, observed, present)
+  const certificates = keptCertificates(withAddresses, observed, present)
   return {
-    ...located,
+    ...resolved,
     layout: keptLayout(inputs, present, free),
     etcd: {
-      ...keptSettings(located, present, free.metricsPort),
-      ...keptInheritedSettings(located, observed, present),
+      ...keptSettings(resolved, present, free.metricsPort),
+      ...keptInheritedSettings(resolved, observed, present),
       ...keptMembersOnly(certificates, observed.hosts, present),
     },
     certificates,
@@ -64,14 +68,14 @@ export const guessUnsetInputs = (inputs: Desired, unitTexts: readonly string[]):
   const known = units.filter((unit) => unit !== undefined)
   if (known.length === 0) return inputs
   const atPorts = withKeptPorts(withKeptAddresses(inputs, units), known)
-  const located = withNamesIfDistinct(
+  const resolved = withNamesIfDistinct(
     atPorts,
     stayingAndLeavingMembers(atPorts).map((member, index) => keptName(member, units[index])),
   )
   return {
-    ...located,
+    ...resolved,
     layout: keptLayout(inputs, known, inputs.layout),
-    etcd: keptSettings(located, known, METRICS_PORT),
+    etcd: keptSettings(resolved, known, METRICS_PORT),
   }
 }
 
@@ -114,8 +118,8 @@ export const needsAnotherObservation = (observedWith: Desired, next: Desired): b
 }
 
 /**
- * Gives each member marked `leave` its address from etcd's member list. A member is skipped if the unit on
- * its host is for another name, or a line of `hosts` has that address.
+ * Gives each member marked `leave` its address from etcd's member list. The member is left as it is if its
+ * host's unit has another name, or if a line of `hosts` already has that address.
  */
 const withLeavingAsListed = (
   inputs: Desired,
@@ -188,8 +192,8 @@ const withNamesIfDistinct = (inputs: Desired, names: readonly string[]): Desired
  * its default name. A unit with another address does not count, because it may be on a copy of another
  * member's disk.
  */
-const keptName = ({ name, address }: Member, own: PresentUnit | undefined, listed = ''): string => {
-  const found = listed || (own?.address === address ? (own.name ?? '') : '')
+const keptName = ({ name, address }: Member, unit: PresentUnit | undefined, listed = ''): string => {
+  const found = listed || (unit?.address === address ? (unit.name ?? '') : '')
   return name === defaultMemberName(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name
 }
 
@@ -225,8 +229,8 @@ const keptLayout = (
 }
 
 /**
- * Returns the data and WAL directories as the inputs set them, or else as most members have them, with the
- * layout's marks for inherited ones. Even `layout: own` moves them only if an input asks for it.
+ * Returns the data and WAL directories as the inputs set them, or else as most members have them. Even
+ * `layout: own` moves them only if an input asks for it. Directories from another tool are marked as such.
  */
 export const keptDirectories = (
   inputs: Desired,
@@ -239,7 +243,7 @@ export const keptDirectories = (
     present.map((one) => one.dataDir),
     fallback,
   )
-  const log = mostCommon(
+  const logDir = mostCommon(
     present.map((one) => one.log),
     '',
   )
@@ -247,13 +251,13 @@ export const keptDirectories = (
   const walDir = isGiven(inputs, 'wal-dir')
     ? inputs.layout.walDir
     : inherits
-      ? log
-      : log.replace(/\/wal$/, '')
+      ? logDir
+      : logDir.replace(/\/wal$/, '')
   return {
     dataDir,
     walDir,
     ...(inherits && { inheritsDirectories: true as const }),
-    ...(inherits && log !== '' && walDir === log && { isLogInWalDir: true as const }),
+    ...(inherits && logDir !== '' && walDir === logDir && { isLogInWalDir: true as const }),
   }
 }
 
@@ -306,11 +310,11 @@ const keptInheritedSettings = (
   const typical = mostCommon(all, all[0])
   const isShared = ({ value }: { value: string }): boolean =>
     all.every(({ urls }) => urls.some((url) => url.value === value))
-  const forNew = { ...typical, urls: typical.urls.filter(isShared) }
+  const newMemberSettings = { ...typical, urls: typical.urls.filter(isShared) }
   return {
     inherited: stayingAndLeavingMembers(desired).map(({ name }, index) => ({
       member: name,
-      ...(present.find(({ host }) => host === hosts[index])?.inherited ?? forNew),
+      ...(present.find(({ host }) => host === hosts[index])?.inherited ?? newMemberSettings),
     })),
   }
 }

@@ -21,10 +21,10 @@ export const keptMembersOnly = (
   present: readonly PresentMember[],
 ): Pick<Desired['etcd'], 'membersOnly'> => {
   const isNew = present.length === 0 && hosts.every(canRestrictPeerPort)
-  const kept = present.map(({ settings }) => settings.value(ALLOWED_CN) !== '')
+  const membersHaveFlag = present.map(({ settings }) => settings.value(ALLOWED_CN) !== '')
   const name = commonNameIn(subject)
   const isNameExclusive = canBeAllowed(name) && clientsNamed(clients, [name]).length === 0
-  return mostCommon(kept, isNew && isNameExclusive) ? { membersOnly: true } : {}
+  return mostCommon(membersHaveFlag, isNew && isNameExclusive) ? { membersOnly: true } : {}
 }
 
 /** Checks that a host has no member, and no variable with which etcd would refuse the flag. */

@@ -61,13 +61,14 @@ const newUnsafeFlagFindings = ({ etcd }: Desired, { hosts }: Observed): readonly
   const members = hosts.filter((host) => host.hasMemberData && serviceSettings(host) !== undefined)
   return etcd.args.flatMap((flag) => {
     const check = checkFlag('', flag, etcd.args)
+    // `kept` marks an unsafe flag: a cluster that has it may keep it, but no other may add it.
     if (check?.verdict !== 'kept') return []
-    const without = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member)
-    if (members.length > 0 && without.length === 0) return []
+    const lacking = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member)
+    if (members.length > 0 && lacking.length === 0) return []
     const why =
-      without.length === members.length
+      lacking.length === members.length
         ? 'only a cluster that already runs with it may keep it'
-        : `${without.join(' and ')} ${without.length === 1 ? 'runs' : 'run'} without it`
+        : `${lacking.join(' and ')} ${lacking.length === 1 ? 'runs' : 'run'} without it`
     return [
       {
         kind: 'flag-unsafe',
@@ -183,10 +184,13 @@ const describeVersion = ({ process }: HostObserved, version: string): string =>
 const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, running: string): readonly string[] => {
   const { etcd, etcdctl } = host.binaries
   const path = toolPath(layout, 'etcd')
-  const started = host.process?.argv[0] ?? (host.service.unit && parseExecStart(host.service.unit.text)?.[0])
+  const startedBinary =
+    host.process?.argv[0] ?? (host.service.unit && parseExecStart(host.service.unit.text)?.[0])
   if (etcd === undefined) {
     const where =
-      started === undefined || started === path ? '' : `: it starts ${started} (is bin-dir right?)`
+      startedBinary === undefined || startedBinary === path
+        ? ''
+        : `: it starts ${startedBinary} (is bin-dir right?)`
     return [`there is no ${path}${where}`]
   }
   if (etcd.version === '') return [`${path} does not run`]
@@ -203,7 +207,7 @@ const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, running: str
  * hosts started with different releases.
  */
 const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRelease => {
-  const ours = hosts.flatMap(({ member, bootstrapMarker: marker }) => {
+  const fromMarkers = hosts.flatMap(({ member, bootstrapMarker: marker }) => {
     const version =
       marker !== undefined && sameMarker(marker, bootstrapMarker(desired))
         ? versionInMarker(marker)
@@ -211,12 +215,12 @@ const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRele
     return version === undefined ? [] : [{ member, version }]
   })
   // Older releases of this action wrote no version into the marker. Their members run what is installed.
-  const begun = ours.length > 0 ? ours : hosts.flatMap(installedVersionIfHasData)
-  const [version, ...others] = new Set(begun.map((entry) => entry.version))
+  const startVersions = fromMarkers.length > 0 ? fromMarkers : hosts.flatMap(installedVersionIfHasData)
+  const [version, ...others] = new Set(startVersions.map((entry) => entry.version))
   if (others.length > 0) {
     return {
       ok: false,
-      findings: begun.map((entry) => ({
+      findings: startVersions.map((entry) => ({
         kind: 'bootstrap-versions-differ',
         about: aboutMembers(entry.member),
         problem: `its bootstrap was started with etcd ${entry.version}`,

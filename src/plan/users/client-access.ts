@@ -20,13 +20,13 @@ const missingUserWarnings = (
   { authConfigs, seen, willBeOn }: ClusterAuth,
 ): readonly string[] => {
   const { users = [], certificates } = desired
-  const known = [
+  const knownUsers = [
     ROOT,
     ...deployUserNames(desired, authConfigs),
     ...users.map(({ name }) => name),
     ...seen.names,
   ]
-  const missing = (certificates.clients ?? []).filter(({ name }) => willBeOn && !known.includes(name))
+  const missing = (certificates.clients ?? []).filter(({ name }) => willBeOn && !knownUsers.includes(name))
   const acceptsCnLogin = authConfigs.some((authConfig) => authConfig.acceptsCnLogin)
   const byCertificate = missing.filter(({ usesPassword }) => acceptsCnLogin && !usesPassword)
   const byPassword = missing.filter((client) => !byCertificate.includes(client))

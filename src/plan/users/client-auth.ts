@@ -52,7 +52,7 @@ export const authConfigOfRunningMember = (
   return { member, acceptsCnLogin, etcdctlUser: '', gatewayUser, plainAddresses: [], isNew: false }
 }
 
-/** The forecast of a restarted process has no environment, so the variables of its unit are used. */
+/** A forecast process has no environment, so the variables of its unit are used instead. */
 const effectiveFlags = (host: HostObserved): readonly EtcdFlag[] =>
   host.environment?.process
     ? (serviceSettings(host)?.known ?? [])
@@ -68,19 +68,19 @@ export const authConfigsOf = (desired: Desired, observed: Observed): readonly Cl
     const checksCommonNames = !adopted || hasCertificateLogin(flags)
     const acceptsCnLogin = member.clientUrl.startsWith('https:') && checksCommonNames
     const file = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`]
-    // In a forecast, a certificate that is yet to be issued has `names`. An adopted member's certificate
-    // keeps its subject when it is renewed, and has `subject` if it is the member's first.
+    // A forecast certificate, which is yet to be issued, has the field `names`. An adopted member's first one
+    // also has `subject`; a renewed one keeps its old subject.
     const isNew = !isForeign && (file === undefined || 'names' in file || !host.hasMemberData)
-    const isKnown = acceptsCnLogin && (isNew || !observed.users?.withOtherPair.includes(member.name))
-    const nameIn = (one: typeof file): string =>
+    const isUserKnown = acceptsCnLogin && (isNew || !observed.users?.withOtherPair.includes(member.name))
+    const cnOf = (one: typeof file): string =>
       isNew || (one && 'subject' in one)
         ? commonNameIn(desired.certificates.subject)
         : commonNameOf(one?.text ?? '')
     return {
       member: member.name,
       acceptsCnLogin,
-      etcdctlUser: isKnown ? nameIn(file) : '',
-      gatewayUser: checksCommonNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
+      etcdctlUser: isUserKnown ? cnOf(file) : '',
+      gatewayUser: checksCommonNames && servesGateway(flags) ? cnOf(files.serverCertificate) : '',
       plainAddresses: socketsOf(flags, 'listen-client-urls').flatMap(({ isPlain, address }) =>
         when(isPlain, address),
       ),

@@ -55,17 +55,18 @@ const permissionChange = (
   const present = permissionsOfRoles(currentRoles, seen)
   if (!currentRoles.includes(ROOT) && canonicalPermissions(present) === canonicalPermissions(wanted))
     return undefined
-  const ownRole = roleOfUser(user.name)
-  const stored = seen.roles.find(({ name }) => name === ownRole)?.permissions
+  const userRole = roleOfUser(user.name)
+  const storedPermissions = seen.roles.find(({ name }) => name === userRole)?.permissions
   const isStored = (one: Permission): boolean =>
-    stored?.some((other) => rangeKey(other) === rangeKey(one) && other.right === one.right) === true
+    storedPermissions?.some((other) => rangeKey(other) === rangeKey(one) && other.right === one.right) ===
+    true
   const ranges = new Set(wanted.map(rangeKey))
   return {
-    ...(stored === undefined && { addsRole: true }),
+    ...(storedPermissions === undefined && { addsRole: true }),
     grants: user.grants.filter((grant) => !isStored(permissionOf(grant))),
-    revokes: (stored ?? []).filter((one) => !ranges.has(rangeKey(one))),
-    gains: currentRoles.includes(ownRole) ? [] : [ownRole],
-    loses: currentRoles.filter((role) => role !== ownRole),
+    revokes: (storedPermissions ?? []).filter((one) => !ranges.has(rangeKey(one))),
+    gains: currentRoles.includes(userRole) ? [] : [userRole],
+    loses: currentRoles.filter((role) => role !== userRole),
   }
 }
 
@@ -125,9 +126,9 @@ const describePermissionChange = (
   seen: UsersSeen,
 ): string => {
   // A grant replaces the permission on the same range, so that one is narrowed without being revoked.
-  const staying = permissionsOfRoles([roleOfUser(user.name)], seen).filter((one) => !revokes.includes(one))
+  const remaining = permissionsOfRoles([roleOfUser(user.name)], seen).filter((one) => !revokes.includes(one))
   const lost = [
-    ...[...revokes, ...uncoveredBy(user, staying)].map(
+    ...[...revokes, ...uncoveredBy(user, remaining)].map(
       ({ right, from }) => `${right} on ${from === '\0' ? 'all keys' : showKey(from)}`,
     ),
     ...loses.map((role) => `the role ${showName(role)}`),

@@ -54,8 +54,8 @@ export const checkGatewayImpersonation = (
     deployUserNames(desired, authConfigs).includes(name) ||
     users.some((user) => user.name === name) ||
     seen.users.some((user) => user.name === name && user.roles.length > 0)
-  const exposing = authConfigs.filter(({ gatewayUser }) => willBeOn && isUser(gatewayUser))
-  const plainAddresses = exposing.flatMap((authConfig) => authConfig.plainAddresses)
+  const exposedConfigs = authConfigs.filter(({ gatewayUser }) => willBeOn && isUser(gatewayUser))
+  const plainAddresses = exposedConfigs.flatMap((authConfig) => authConfig.plainAddresses)
   // A root user gains nothing by impersonation, and is needed to switch to `etcd-user` under authentication.
   const nonRootPasswordUsers = users
     .filter(({ usesPassword, isRoot }) => usesPassword && !isRoot)
@@ -63,24 +63,24 @@ export const checkGatewayImpersonation = (
   const hasRoot = (name: string): boolean =>
     users.find((user) => user.name === name)?.isRoot ??
     seen.users.some((user) => user.name === name && user.roles.includes(ROOT))
-  const issued = (certificates.clients ?? []).filter(
+  const certsWithoutCn = (certificates.clients ?? []).filter(
     ({ name, usesPassword }) => usesPassword && !hasRoot(name),
   )
-  const hasClientsWithoutCn = nonRootPasswordUsers.length > 0 || issued.length > 0
+  const hasClientsWithoutCn = nonRootPasswordUsers.length > 0 || certsWithoutCn.length > 0
   const isPlainOnNetwork = !plainAddresses.every(isLoopbackAddress)
-  const who = [
+  const clientClauses = [
     ...when(hasClientsWithoutCn, 'has a certificate without a name (CN), as clients with a password do'),
     ...when(
       plainAddresses.length > 0,
       `reaches a listener without TLS${isPlainOnNetwork ? '' : ' on loopback'}`,
     ),
   ]
-  if (exposing.length === 0 || who.length === 0) return { findings: [], warnings: [] }
-  const exposedUsers = [...new Set(exposing.map(({ gatewayUser }) => gatewayUser))]
-  const problem = `whoever ${who.join(', or ')}, can act as the members' user ${exposedUsers.map(showName).join(', ')} without any password, because etcd's JSON gateway lends it that name`
+  if (exposedConfigs.length === 0 || clientClauses.length === 0) return { findings: [], warnings: [] }
+  const exposedUsers = [...new Set(exposedConfigs.map(({ gatewayUser }) => gatewayUser))]
+  const problem = `whoever ${clientClauses.join(', or ')}, can act as the members' user ${exposedUsers.map(showName).join(', ')} without any password, because etcd's JSON gateway lends it that name`
   const next = adviceOnImpersonation(desired, auth, exposedUsers)
-  if (seen.isOn && issued.length > 0) {
-    const names = issued.map(({ name }) => name).join(', ')
+  if (seen.isOn && certsWithoutCn.length > 0) {
+    const names = certsWithoutCn.map(({ name }) => name).join(', ')
     const finding = {
       kind: 'members-name-lent' as const,
       about: aboutInput('client-certificates'),

@@ -49,8 +49,8 @@ export const planAuthenticationRollback = (observed: Observed): Plan | undefined
     const what = isOutdated ? 'it was set for another cluster' : 'an earlier run enabled it'
     return { member, isOutdated, reason: `${what}, and ended before it had verified the logins` }
   })
-  const answers = cluster !== undefined || silent.some(({ reason }) => authenticationRefusal(reason))
-  if (unverified.length === 0 || !answers) return undefined
+  const isAnswering = cluster !== undefined || silent.some(({ reason }) => authenticationRefusal(reason))
+  if (unverified.length === 0 || !isAnswering) return undefined
   return {
     kind: 'ready',
     stages: [{ kind: 'revert-authentication', items: unverified }],
@@ -73,9 +73,9 @@ const needsUserChecks = (desired: Desired, { cluster, users, usersUnread }: Obse
   (hasClientsWithoutCn(desired) && (cluster === undefined || usersUnread !== undefined))
 
 /**
- * Adds the work on users to the step that would end a run. That work becomes part of a bootstrap, or of a
- * step that changes no member. After any other step it is a separate step, so that it is based on a new
- * observation.
+ * Adds user changes to the last step of a run. A bootstrap, or a step that changes no member, includes
+ * them directly. Any other step is marked as not final if users need work, so that the work is planned as a
+ * separate step from a new observation.
  */
 export const withUsersLast = <S extends { readonly plan: Plan; readonly target: Target }>(
   step: S,
@@ -87,21 +87,28 @@ export const withUsersLast = <S extends { readonly plan: Plan; readonly target: 
   if (isBootstrap || onlyFinishesEarlierWork(plan.stages)) {
     const isNew = isBootstrap && observed.cluster === undefined
     const work = planUsers(target, isNew ? { ...observed, users: NO_USERS } : observed)
+    // Only a `BlockedPlan` has the field `kind`.
     return { ...step, plan: 'kind' in work ? work : withUsersWork(plan, work, observed) }
   }
   const { cluster } = observed
-  const later = cluster && planUsers(target, observedAfter({ ...observed, cluster }, { ...plan, target }))
-  return later && !('kind' in later) && later.stages.length === 0
-    ? { ...step, plan: withUsersWork(plan, later, observed) }
+  const forecastWork =
+    cluster && planUsers(target, observedAfter({ ...observed, cluster }, { ...plan, target }))
+  return forecastWork && !('kind' in forecastWork) && forecastWork.stages.length === 0
+    ? { ...step, plan: withUsersWork(plan, forecastWork, observed) }
     : { ...step, target: { ...target, isFinal: false } }
 }
 
 type UsersPlan = Required<Pick<StepPlan, 'stages' | 'summary' | 'notes' | 'warnings' | 'clientEffects'>>
 
 const withUsersWork = (plan: ReadyPlan, work: UsersPlan, { cluster }: Observed): ReadyPlan => {
-  const joined = (list: 'notes' | 'warnings' | 'clientEffects') =>
+  const mergeList = (list: 'notes' | 'warnings' | 'clientEffects') =>
     work[list].length > 0 && { [list]: [...(plan[list] ?? []), ...work[list]] }
-  const withRemarks = { ...plan, ...joined('notes'), ...joined('warnings'), ...joined('clientEffects') }
+  const withRemarks = {
+    ...plan,
+    ...mergeList('notes'),
+    ...mergeList('warnings'),
+    ...mergeList('clientEffects'),
+  }
   if (work.stages.length === 0) return withRemarks
   const isNew = ({ kind }: UsersPlan['stages'][number]): boolean =>
     !plan.stages.some((own) => own.kind === kind)
@@ -126,8 +133,8 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   const work = computeUsersWork(desired, observed, { seen, authConfigs })
   const { changes, switches } = work
   // Between the stages of an upgrade, some members run an older release than the requested one.
-  const running = observed.cluster?.statuses?.map((status) => status.version) ?? []
-  const version = lowestVersion([desired.release.version, ...running])
+  const versions = observed.cluster?.statuses?.map((status) => status.version) ?? []
+  const version = lowestVersion([desired.release.version, ...versions])
   const hasWork = changes.length + switches.length > 0
   const auth = { authConfigs, seen, willBeOn, changes }
   const access = checkClientAccess(desired, auth)
@@ -149,8 +156,8 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
       : "the requested certificates conflict with the cluster's authentication"
     return blocked(summary, { findings })
   }
-  // With these facts, no other stage than `verify` has work.
-  const stages = planStages({ ...NO_WORK, desired, observed, usersWork: work, skipsVerdict: false }).filter(
+  // The members already match `desired`, so only these stages are relevant.
+  const stages = planStages({ ...NO_WORK, desired, observed, usersWork: work, skipsVerify: false }).filter(
     ({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind),
   )
   const remarks = remarksOnUsers(desired, { seen, authConfigs })
@@ -254,16 +261,18 @@ const remarksOnUsers = (
 ): Pick<UsersPlan, 'notes' | 'warnings' | 'clientEffects'> => {
   const { users = [], authentication: willBeOn = seen.isOn } = desired
   const enablesAuth = willBeOn && !seen.isOn
-  const known = [ROOT, ...deployUserNames(desired, authConfigs), ...users.map(({ name }) => name)]
-  const others = seen.names.filter((name) => !known.includes(name))
+  const knownUsers = [ROOT, ...deployUserNames(desired, authConfigs), ...users.map(({ name }) => name)]
+  const otherUsers = seen.names.filter((name) => !knownUsers.includes(name))
   const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name)
   const uncompared = withPassword.filter((name) => seen.names.includes(name))
-  const listed = listSample(others.map((name) => prefixRange(name).from).reduce(sampleWithKey, NO_KEYS))
+  const otherUsersText = listSample(
+    otherUsers.map((name) => prefixRange(name).from).reduce(sampleWithKey, NO_KEYS),
+  )
   return {
     notes: [
       ...when(
-        managesUsers(desired) && others.length > 0,
-        `users that are not in the input users are left as they are: ${listed}`,
+        managesUsers(desired) && otherUsers.length > 0,
+        `users that are not in the input users are left as they are: ${otherUsersText}`,
       ),
       ...when(
         !willBeOn && !seen.isOn && users.length > 0,

@@ -1,4 +1,7 @@
-/** Derives from the stages of any operation what happens to the systemd units that depend on etcd. */
+/**
+ * Reports what a plan does to dependents: the systemd units that stop when etcd stops. `notedDependents` are
+ * those that an earlier run stopped, and `downDependents` those that it then failed to start.
+ */
 import { shell } from '../../advised-command.js'
 import type { ServiceFact } from '../../cluster/facts/service.js'
 import { type Message, ofMember } from '../../message.js'
@@ -130,11 +133,11 @@ export const withDependentEffects = (plan: Plan, hosts: readonly HostWithDepende
   if (plan.kind === 'blocked') return plan
   const withEffects = <S extends StepPlan>(step: S, index = 0): S => {
     // Units that an earlier run stopped are started in the first step.
-    const known =
+    const hostsAtStep =
       index === 0
         ? hosts
         : hosts.map((host) => ({ ...host, service: { ...host.service, notedDependents: [] } }))
-    const effects = dependentEffects(step.stages, known)
+    const effects = dependentEffects(step.stages, hostsAtStep)
     const warnings =
       index === 0 ? [...leftDownWarnings(hosts), ...idleDependentWarnings(step.stages, hosts)] : []
     return {

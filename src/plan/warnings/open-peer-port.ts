@@ -17,7 +17,7 @@ import type { Message } from '../../message.js'
 import { peerNameOn } from '../certificates/common-name.js'
 import { when } from '../findings.js'
 import { needsTlsFiles, withAddedTlsFiles } from '../state/added-tls.js'
-import { fitsOwnLayout, isAdopted } from '../state/adopted.js'
+import { canGetOurLayout, isAdopted } from '../state/adopted.js'
 
 const RESTRICTING_FLAGS = [ALLOWED_CN, ALLOWED_HOSTNAME]
 
@@ -62,7 +62,7 @@ const nameToAllow = (desired: Desired, { hosts }: Observed): string => {
     const hasNoSuchFlags = [...RESTRICTING_FLAGS, 'peer-client-cert-file'].every(
       (flag) => settings?.value(flag) === '',
     )
-    return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && fitsOwnLayout(host)
+    return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && canGetOurLayout(host)
   })
   const [name = '', ...others] = new Set(members.map(peerNameOn))
   return canBeLimited && others.length === 0 ? name : ''

@@ -35,7 +35,7 @@ const VALUE_OF: Readonly<Record<KeptInput, (desired: Desired) => unknown>> = {
 /** An adopted member gets these inputs through our drop-in. It keeps its own paths and ports. */
 const SET_BY_DROP_IN: readonly string[] = ['local-http-listener', 'metrics-urls'] satisfies KeptInput[]
 
-/** Returns the kept inputs that are set to something else than the cluster would keep without them. */
+/** Returns the inputs that are set, and that differ from the value that the cluster would otherwise keep. */
 const keptInputsThatDiffer = (request: Desired, observed: Observed): readonly KeptInput[] => {
   const kept = fillUnsetInputs({ ...request, leftOut: KEPT_INPUTS, ownLayout: true }, observed)
   const keepsOtherUnit = observed.hosts.some((host) => keepsOtherLayout(request, host))

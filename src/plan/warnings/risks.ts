@@ -73,8 +73,8 @@ const flagRisks = ({ etcd }: Pick<Desired, 'etcd'>, host: HostSettings): readonl
 
 const variableRisks = (desired: Desired, host: HostSettings): readonly Risk[] => {
   const next = nextStartOf(desired, host)?.variables ?? []
-  const now = (host.environment && processVariables(host.environment)) ?? []
-  const all = new Map([...now, ...next].map((variable) => [variable.name, variable]))
+  const running = (host.environment && processVariables(host.environment)) ?? []
+  const all = new Map([...running, ...next].map((variable) => [variable.name, variable]))
   return [...all.values()].flatMap((variable) => {
     const name = flagForVariable(variable.name)
     if (name === undefined || isNeededForTls(host, name)) return []

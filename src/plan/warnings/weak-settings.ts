@@ -15,10 +15,11 @@ import { when } from '../findings.js'
  * is never the case for a member in a container.
  */
 export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = false): readonly Message[] => {
-  const plain = (flag: Listener) => socketsOf(settings, flag).filter(({ isPlain }) => isPlain)
-  const onNetwork = (flag: Listener) => plain(flag).filter(({ address }) => !isLoopbackAddress(address))
+  const plainSockets = (flag: Listener) => socketsOf(settings, flag).filter(({ isPlain }) => isPlain)
+  const onNetwork = (flag: Listener) =>
+    plainSockets(flag).filter(({ address }) => !isLoopbackAddress(address))
   const isOpen = onNetwork('listen-client-urls').length + onNetwork('listen-peer-urls').length > 0
-  const [local] = plain('listen-client-urls')
+  const [loopbackSocket] = plainSockets('listen-client-urls')
   const canClose = !isInContainer && servesClientsWithTls(settings)
   const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '')
   const hasAutoTls = servesWithAutoTls(settings)
@@ -36,9 +37,9 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
       ? [
           `etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; ${advice}`,
         ]
-      : local
+      : loopbackSocket
         ? [
-            `unless authentication is on, every user of the host can read and write all data without a certificate, at port ${local.port} of loopback${canClose ? '; local-http-listener: false closes it' : ''}`,
+            `unless authentication is on, every user of the host can read and write all data without a certificate, at port ${loopbackSocket.port} of loopback${canClose ? '; local-http-listener: false closes it' : ''}`,
           ]
         : []),
     ...when(

@@ -1,6 +1,7 @@
 /**
- * Warns of settings that weaken a member's security. The warnings are based on the settings that it has after
- * the run, not on the inputs. So they remain if an omitted input keeps its value, and end with the weakness.
+ * Warns of settings that weaken a member's security. The warnings are based on its settings after the run,
+ * not on the inputs. A warning therefore repeats as long as the setting is in effect, even if the input is no
+ * longer given.
  */
 import { type Desired, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -19,41 +20,41 @@ import { servedVersion } from '../state/versions.js'
 import { openPeerPortWarnings } from './open-peer-port.js'
 import { settingWarnings, sandboxWarning } from './weak-settings.js'
 
-const ownLayoutWarnings = (desired: Desired, observed: Observed, member: Member): readonly Message[] => {
+const ourUnitWarnings = (desired: Desired, observed: Observed, member: Member): readonly Message[] => {
   const argv = ['etcd', ...memberFlags(desired, member).map(({ name, value }) => `--${name}=${value}`)]
   const { variables = [] } = nextStartOf(desired, hostOf(observed, member)) ?? {}
-  const sandbox = !desired.etcd.hardening
+  // `true`: the unit is ours, so the advice is `hardening`.
+  const sandboxWarnings = !desired.etcd.hardening
     ? [sandboxWarning(true)]
     : sandboxLines(desired).includes('ProtectHome=yes')
       ? []
       : ['its sandbox does not protect home directories, because one of its directories is among them']
-  return [...settingWarnings(resolveSettings({ argv, variables }).known), ...sandbox]
+  return [...settingWarnings(resolveSettings({ argv, variables }).known), ...sandboxWarnings]
 }
 
-/**
- * Returns warnings on the weaknesses that a member will have after a deploy, without its name. Only this
- * action's unit is checked for a sandbox. A new member in another tool's layout gets no warning.
- */
+/** Returns warnings on the weaknesses that a member has after a deploy. The texts do not name the member. */
 const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member): readonly Message[] => {
   const host = hostOf(observed, member)
+  // A member that another tool installed keeps that tool's unit, unless `layout: own` gives it ours.
   if (isAdopted(host) && !desired.ownLayout)
     return settingWarnings(settingsAfterRun(desired, member, host, servedVersion(host, observed.cluster)))
   const running = runningSettings(host)
+  // Members in containers (`runBy`) are never changed. `true` omits advice on inputs.
   if (observed.hosts.some(({ runBy }) => runBy !== undefined))
     return running ? settingWarnings(running.known, true) : []
   // A new member in another tool's layout copies the other members, which already get the warnings.
-  return desired.layout.adopted ? [] : ownLayoutWarnings(desired, observed, member)
+  return desired.layout.adopted ? [] : ourUnitWarnings(desired, observed, member)
 }
 
 export const withWeaknessWarnings = (plan: ReadyPlan, desired: Desired, observed: Observed): ReadyPlan => {
   if (desired.operation !== 'deploy') return plan
-  const ofMembers = desired.members.flatMap((member) =>
+  const memberWarnings = desired.members.flatMap((member) =>
     weaknessesOfMember(desiredFor(desired, member), observed, member).map((text) =>
       ofMember(member.name, text),
     ),
   )
   const warnings = [
-    ...ofMembers,
+    ...memberWarnings,
     ...openPeerPortWarnings(desired, observed),
     ...certificateNameWarnings(desired, observed),
   ]

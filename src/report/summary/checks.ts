@@ -12,7 +12,7 @@ import type { Outcome } from '../outcome.js'
 
 interface Check {
   readonly phase: RolloutPhase
-  /** The earlier phases whose time is included. */
+  /** The earlier phases whose time is added to this check's duration. */
   readonly after?: readonly RolloutPhase[]
   readonly title: string
 }

@@ -25,10 +25,10 @@ export const totalMs = ({ timings }: Outcome): number => timings.reduce((sum, { 
 const writeGapLine = (outcome: Outcome): readonly Piece[] => {
   if (outcome.writeGap === undefined) return []
   const { longestMs, during, failed, unmeasuredMs, limitMs } = outcome.writeGap
-  const applies = during?.phase === 'preparation' ? ' for the restarts' : ''
+  const limitScope = during?.phase === 'preparation' ? ' for the restarts' : ''
   const notes = [
     ...(during ? [escapeMarkdown(describePhase(during))] : []),
-    ...(limitMs === undefined ? [] : [`limit ${formatDuration(limitMs)}${applies}`]),
+    ...(limitMs === undefined ? [] : [`limit ${formatDuration(limitMs)}${limitScope}`]),
   ].join('; ')
   const figures = [
     `Took ${formatDuration(totalMs(outcome))}`,

@@ -68,8 +68,8 @@ const tableByMember = (outcome: Outcome, columns: Columns): readonly Piece[] => 
 }
 
 /**
- * The health result is the most recent state, followed by the last observation of a rolling restart and then
- * the status from before the run.
+ * Uses the most recent source that exists: the final health check, the last observation of a rolling restart,
+ * or the status from before the run.
  */
 const latestMemberStates = ({ operation, verdict, lastSeen, before = [] }: Outcome): readonly MemberRow[] => {
   if (verdict !== undefined && verdict.endpoints.length > 0) return verdict.endpoints.map(rowFromVerdict)
@@ -82,25 +82,26 @@ const latestMemberStates = ({ operation, verdict, lastSeen, before = [] }: Outco
   }))
 }
 
-const rowFromVerdict = (seen: EndpointHealth): MemberRow => ({
-  name: seen.name,
-  id: seen.memberId,
-  endpoint: seen.endpoint,
+const rowFromVerdict = (endpoint: EndpointHealth): MemberRow => ({
+  name: endpoint.name,
+  id: endpoint.memberId,
+  endpoint: endpoint.endpoint,
   health: [
-    seen.healthy ? '✅ healthy' : `❌ unhealthy: ${seen.error}`,
-    ...seen.alarms.map((alarm) => `alarm ${alarm}`),
+    endpoint.healthy ? '✅ healthy' : `❌ unhealthy: ${endpoint.error}`,
+    ...endpoint.alarms.map((alarm) => `alarm ${alarm}`),
   ].join(', '),
-  version: seen.version,
-  role: seen.version === '' ? '' : seen.isLeader ? 'leader' : seen.isLearner ? 'learner' : 'follower',
-  readLatency: readLatencyCell(seen),
-  dbSize: seen.version === '' ? '' : inMebibytes(seen.dbSize),
+  version: endpoint.version,
+  role:
+    endpoint.version === '' ? '' : endpoint.isLeader ? 'leader' : endpoint.isLearner ? 'learner' : 'follower',
+  readLatency: readLatencyCell(endpoint),
+  dbSize: endpoint.version === '' ? '' : inMebibytes(endpoint.dbSize),
 })
 
-const readLatencyCell = (seen: EndpointHealth): string => {
+const readLatencyCell = (endpoint: EndpointHealth): string => {
   // The report of an older release has only `tookMs`.
-  const { tookMs, latencyMs = tookMs, latencyMethod } = seen
+  const { tookMs, latencyMs = tookMs, latencyMethod } = endpoint
   if (latencyMs === undefined) return ''
-  if (!hasServedRead(seen)) return `failed after ${formatDuration(latencyMs)}`
+  if (!hasServedRead(endpoint)) return `failed after ${formatDuration(latencyMs)}`
   return `${latencyOverhead(latencyMethod) ? '≤ ' : ''}${latencyMs.toFixed(1)} ms`
 }
 
@@ -145,13 +146,13 @@ const describeChange = (outcome: Outcome, name: string): string => {
   const { plan, roll, defragmented = [], changed, failure } = outcome
   const { operation } = operationAndMode(outcome.operation)
   if (isRestartOperation(operation)) return describeRestart(outcome, operation, name)
-  const size = defragmented.find(({ member }) => member === name)
-  if (size) return `defragmented: ${inMebibytes(size.before)} → ${inMebibytes(size.after)}`
+  const sizes = defragmented.find(({ member }) => member === name)
+  if (sizes) return `defragmented: ${inMebibytes(sizes.before)} → ${inMebibytes(sizes.after)}`
   const stages = plan?.kind === 'ready' ? allStages(plan) : []
-  const rolling = stages
+  const restartItems = stages
     .flatMap((stage) => (stage.kind === 'roll' ? stage.items : []))
     .filter(({ member }) => member === name)
-  const parts = [...new Set(rolling.flatMap((item) => item.parts))].join(', ')
+  const parts = [...new Set(restartItems.flatMap((item) => item.parts))].join(', ')
   // Unused releases are pruned on all hosts, which changes no member.
   const isTouched = stages.some((stage) => stage.kind !== 'prune' && membersChangedBy(stage).includes(name))
   if (roll?.rolled.includes(name)) return `updated: ${parts}`
@@ -160,7 +161,7 @@ const describeChange = (outcome: Outcome, name: string): string => {
   if (!isTouched) return ''
   const isComplete = changed && failure === undefined
   if (!changed) return parts === '' ? '' : `planned: ${parts}`
-  if (rolling.length > 0) return `${isComplete ? 'updated' : 'may be incomplete'}: ${parts}`
+  if (restartItems.length > 0) return `${isComplete ? 'updated' : 'may be incomplete'}: ${parts}`
   if (!isComplete) return 'may be incomplete'
   if (plan !== undefined && planKind(plan) === 'bootstrap') return 'created'
   const done = MEMBER_CHANGES.filter(([kinds]) => membersIn(stages, ...kinds).includes(name))

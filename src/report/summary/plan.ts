@@ -96,10 +96,10 @@ const stageTable = (lines: readonly StageLine[]): readonly Piece[] =>
     lines.map(({ mark, title, reason }) => [mark, title, reason]),
   )
 
-const overviewList = (answers: readonly OverviewItem[]): readonly Piece[] =>
+const overviewList = (items: readonly OverviewItem[]): readonly Piece[] =>
   when(
-    answers.length > 0,
-    block(...answers.map(({ about, text }) => `- **${escapeMarkdown(about)}:** ${escapeMarkdown(text)}`)),
+    items.length > 0,
+    block(...items.map(({ about, text }) => `- **${escapeMarkdown(about)}:** ${escapeMarkdown(text)}`)),
   )
 
 const titledList = (title: string, items: readonly string[]): readonly Piece[] =>
@@ -109,12 +109,12 @@ const fileDiffs = (files: readonly ShownFile[]): readonly Piece[] => {
   const [first] = files
   if (files.length === 1 && first !== undefined && first.diff.length <= SHORT_DIFF)
     return [block(escapeMarkdown(first.title)), codeBlock('diff', first.diff)]
-  const left = files.length - MAX_FILES
+  const omitted = files.length - MAX_FILES
   return [
     ...files
       .slice(0, MAX_FILES)
       .map(({ title, diff }) => ({ title: escapeMarkdown(title), pieces: [codeBlock('diff', diff)] })),
-    ...(left <= 0 ? [] : [block(`… and ${count(left, 'more file')}.`)]),
+    ...(omitted <= 0 ? [] : [block(`… and ${count(omitted, 'more file')}.`)]),
   ]
 }
 

@@ -166,8 +166,8 @@ const streamSnapshot = async (
     'cannot save a snapshot',
     runAndParse(etcdctl, save, (result) => toAnswer(result, String)),
   )
-  const witness = dataSourceAt(etcdctl, source)
-  const after = await valueOrThrow(NOT_COMPARED, witness.status())
+  const sourceQueries = dataSourceAt(etcdctl, source)
+  const after = await valueOrThrow(NOT_COMPARED, sourceQueries.status())
   if (after.memberId !== source.memberId)
     throw fail(NOT_COMPARED, `another member answers at ${endpoint} now`, {
       next: "list each member's own URL in endpoints",
@@ -192,7 +192,7 @@ const streamSnapshot = async (
     before: cluster.statuses!.find(({ member }) => member === name)!.revision!,
     after: after.revision,
     compacted: async () =>
-      (await valueOrThrow(NOT_COMPARED, witness.hash(LATEST_REVISION, after))).compactRevision,
+      (await valueOrThrow(NOT_COMPARED, sourceQueries.hash(LATEST_REVISION, after))).compactRevision,
   })
   if (typeof freshness === 'object')
     throw fail('the snapshot does not match the data of its member', freshness.wrong)

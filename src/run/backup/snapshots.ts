@@ -6,7 +6,7 @@ import type { SnapshotSearch } from '../../health/status.js'
 import { listSnapshots } from '../../host/stored-snapshots.js'
 import {
   newestCompleteSnapshot,
-  ownSnapshotsNewestFirst,
+  backupsNewestFirst,
   requireRecentSnapshot,
   storedSnapshot,
 } from '../../plan/restore/choose-snapshot.js'
@@ -36,11 +36,11 @@ export const snapshotsForPlan = async (
   for (const answer of answers) if (answer.status === 'rejected') ci.info(errorSentence(answer.reason))
   const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
   // A snapshot's name has the start time of its run, in whole seconds.
-  const isOwn = ({ takenBy, time }: StoredSnapshot): boolean =>
+  const isFromThisRun = ({ takenBy, time }: StoredSnapshot): boolean =>
     takenBy === 'deploy' && Date.parse(time) === Math.floor(startedAt.getTime() / 1000) * 1000
   return {
-    found: ownSnapshotsNewestFirst(
-      lists.flat().map((stored) => (isOwn(stored) ? { ...stored, inUse: true } : stored)),
+    found: backupsNewestFirst(
+      lists.flat().map((stored) => (isFromThisRun(stored) ? { ...stored, inUse: true } : stored)),
     ),
     hostsRead: lists.length,
     hosts: stayingAndLeavingMembers(desired).length,
@@ -107,7 +107,7 @@ export const collectSnapshots = async (
     if (lists.length === 0) throw answer.reason
     ci.warning(errorSentence(answer.reason))
   }
-  const found = ownSnapshotsNewestFirst(lists.flat())
+  const found = backupsNewestFirst(lists.flat())
   progress.snapshots = { found, hostsRead: lists.length, hosts: desired.members.length }
   return found
 }

@@ -34,8 +34,8 @@ const readClientAccess = async (
     const authConfigs = await readAuthConfigs()
     const names = [...authConfigs.map(({ gatewayUser }) => gatewayUser), ...clients.map(({ name }) => name)]
     const accounts = await queryAccounts(runCalls, [...new Set(names)].filter(Boolean))
-    const seen = { ...accounts, isOn: true, roles: [], withOtherPair: [] }
-    return { authConfigs, seen, willBeOn: true, changes: [] }
+    const users = { ...accounts, isOn: true, roles: [], withOtherPair: [] }
+    return { authConfigs, seen: users, willBeOn: true, changes: [] }
   } catch (error) {
     return { unread: errorClause(error) }
   }

@@ -21,12 +21,12 @@ const commonNameInPem = (pem: string): string => commonNameIn(readCertificate(pe
 
 /** Returns the clients with the member's common name. `isLimited`: its peer port allows only that name. */
 const clientsNamedLikeMember = async (site: Site, clients: Clients) => {
-  const found = site.discovery?.pems.certificate
-  if (found !== undefined && clientsNamed(clients, [commonNameInPem(found)]).length === 0) return []
+  const foundPem = site.discovery?.pems.certificate
+  if (foundPem !== undefined && clientsNamed(clients, [commonNameInPem(foundPem)]).length === 0) return []
   const facts = await readRunningFacts(site)
   const config = site.discovery?.config
   const allowed = runningSettings({ ...facts, ...(config && { config }) })?.value(ALLOWED_CN) ?? ''
-  return clientsNamed(clients, [commonNameInPem(found ?? facts.pems.certificate)]).map(({ name }) => ({
+  return clientsNamed(clients, [commonNameInPem(foundPem ?? facts.pems.certificate)]).map(({ name }) => ({
     name,
     isLimited: admitsNameExplicitly(allowed, name),
   }))

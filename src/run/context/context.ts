@@ -1,5 +1,5 @@
-// Connects the stages and the engine to a run: builds their contexts, the SSH driver, the policy and the
-// listener.
+// Connects a run to the stages of a plan, and to the engine, which changes members one at a time. Builds
+// their contexts, the SSH driver, the policy and the listener. A turn is one member's part of a rollout.
 
 import type { WriteProbe } from '../../apply/write-probe.js'
 import type { ApplyContext, StageContext } from '../../apply/context.js'
@@ -142,36 +142,37 @@ export interface EngineHosts {
   /** Members of the task that are down and are not queried. */
   readonly gone?: readonly Member[] | undefined
   /** The write probe, if it has been running since the preparation. */
-  readonly prepared?: RolloutProbe | undefined
+  readonly earlyProbe?: RolloutProbe | undefined
 }
 
 /**
  * Runs an engine on the real hosts, with the user's member hooks, and records its progress. Throws
  * RolloutFailure.
  */
-export const runEngine = async <T>(
+export const runEngineOverSsh = async <T>(
   run: Run,
   {
     observed,
     turns,
-    cleanupSites: all,
+    cleanupSites: allSites,
     rolledBack = [],
     memberCas,
     requestMs,
     atOldAddresses = [],
     gone = [],
-    prepared,
+    earlyProbe,
   }: EngineHosts,
   task: RolloutTask,
   engine: Engine<T>,
   rules = DEFAULT_RULES,
 ): Promise<T> => {
   const { desired } = run.inputs
-  const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member))
-  const tls = await clientTls(run, memberCas, all)
+  const cleanupSites = allSites.filter(({ member }) => desired.members.some(({ name }) => name === member))
+  const tls = await clientTls(run, memberCas, allSites)
   const gateways = openGateways(desired, cleanupSites, tls)
   const loopbacks = new Map(cleanupSites.map((site) => [site.member, keepAliveClient(site)]))
-  const probe = prepared ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }))
+  const probe =
+    earlyProbe ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }))
   const writeProbe = probe?.writeProbe
   const recorder = rolloutListener(run, writeProbe, task)
   // An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
@@ -286,7 +287,7 @@ export const createApplyContext = (
   const { progress, inputs } = run
   // The observed address is outdated for a member that this step has restarted or set up again.
   const restarted = new Set<string>()
-  const locate = (member: Member): Member => {
+  const withCurrentAddress = (member: Member): Member => {
     const host = observed.hosts.find((candidate) => candidate.member === member.name)
     return host && !restarted.has(member.name) ? atCurrentAddress(member, host) : member
   }
@@ -302,12 +303,12 @@ export const createApplyContext = (
     return {
       ...known,
       get currentMember() {
-        return locate(member)
+        return withCurrentAddress(member)
       },
     }
   })
   const locateMoving = (members: readonly Member[]): readonly Member[] =>
-    members.filter((member) => locate(member) !== member).map(locate)
+    members.filter((member) => withCurrentAddress(member) !== member).map(withCurrentAddress)
   const preparation = preparationProbe(async () => {
     const { members } = inputs.desired
     const joining = membersIn(plan.stages, 'join')
@@ -333,11 +334,21 @@ export const createApplyContext = (
     runEngine: (task, engine, rules, { checked: members, gone } = { checked: inputs.desired.members }) => {
       const narrowed = withDesired(run, { ...inputs.desired, members })
       const atOldAddresses = locateMoving(members)
-      const prepared = preparation.handOver()
+      const earlyProbe = preparation.handOver()
       const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] })
-      return runEngine(
+      return runEngineOverSsh(
         narrowed,
-        { observed, turns, cleanupSites, rolledBack, memberCas, requestMs, atOldAddresses, gone, prepared },
+        {
+          observed,
+          turns,
+          cleanupSites,
+          rolledBack,
+          memberCas,
+          requestMs,
+          atOldAddresses,
+          gone,
+          earlyProbe,
+        },
         task,
         engine,
         rules,

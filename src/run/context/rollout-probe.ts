@@ -44,7 +44,7 @@ interface ProbeAccess {
   readonly tls: ForwardedTls | undefined
   /** Members at the old addresses where they respond until their restart. */
   readonly atOldAddresses: readonly Member[]
-  /** Set if the probe starts with the preparation. */
+  /** Set if the probe starts with the stages that prepare a rolling restart, before the engine runs. */
   readonly isEarly?: true
 }
 
@@ -55,16 +55,16 @@ export const startRolloutProbe = async (
   { sites, tls, atOldAddresses, isEarly }: ProbeAccess,
 ): Promise<RolloutProbe | undefined> => {
   if (!run.inputs.desired.roll.canary || clusterId === '') return undefined
-  const start =
+  const probeOrReason =
     nearQuota.length === 0
       ? await connectWriteProbe(run, sites, tls, atOldAddresses)
       : `No write probe, so the write gap is not measured: the database of ${nearQuota.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`
-  if (typeof start === 'string') {
+  if (typeof probeOrReason === 'string') {
     // The rolling restart tries again, and logs the reason then.
-    if (!isEarly) run.ci.info(start)
+    if (!isEarly) run.ci.info(probeOrReason)
     return undefined
   }
-  const writeProbe = start
+  const writeProbe = probeOrReason
   if (!writeProbe) return undefined
   const from = performance.now()
   if (isEarly) await writeProbe.beginPreparation()

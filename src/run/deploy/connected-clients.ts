@@ -53,8 +53,8 @@ export const logConnectedClients = async (
 
 /** Lists a member's clients other than members: remote ones by address, local ones by program name. */
 const describeClients = ({ addresses, programs }: ConnectedClients, members: readonly Member[]): string => {
-  const own = [...members.flatMap(allAddressesOf), '127.0.0.1', '::1']
-  const others = addresses.filter((address) => !own.includes(address))
-  const here = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`)
-  return [...others, ...here].join(', ') || 'only members'
+  const memberAddresses = [...members.flatMap(allAddressesOf), '127.0.0.1', '::1']
+  const others = addresses.filter((address) => !memberAddresses.includes(address))
+  const localClients = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`)
+  return [...others, ...localClients].join(', ') || 'only members'
 }

@@ -36,9 +36,9 @@ export const planFrom = ({ inputs, startedAt }: Run, observed: Observed): PlanWi
   planRun(inputs.desired, observed, { now: startedAt, newToken: randomBytes(16).toString('hex') })
 
 /**
- * Plans the next step and prints it. Publishes the whole plan if it is the first, is blocked, or differs from
- * what was shown at the `previous` step. Throws Failure if it is blocked or `expect-plan` does not approve
- * it. Cleaning up after an earlier run needs no approval.
+ * Plans the next step (the work until the next observation) and prints it. Prints the whole plan if it is the
+ * first, is blocked, or differs from what was shown at the `previous` step. Throws Failure if it is blocked
+ * or `expect-plan` does not approve it. Cleaning up after an earlier run needs no approval.
  */
 export const decideNextStep = (
   run: Run,
@@ -53,14 +53,15 @@ export const decideNextStep = (
     throw blockedFailure(plan, describeStateBeforeStep(previous?.plan))
   }
   const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] }
-  const leftovers = stagesBeforeReplan(plan.stages)
-  if (requested.mode === 'do' && leftovers.length < plan.stages.length) {
+  const firstStages = stagesBeforeReplan(plan.stages)
+  if (requested.mode === 'do' && firstStages.length < plan.stages.length) {
     // This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. It cannot
     // be left to a host's timer, because the last member of a minor upgrade cannot be rolled back.
-    for (const { title, reason } of stageLines(leftovers)) run.ci.info(`${title}: ${reason}`)
+    for (const { title, reason } of stageLines(firstStages)) run.ci.info(`${title}: ${reason}`)
     run.ci.info('the rest is planned after that')
     return decision
   }
+  // At a terminal, the CLI shows a refused plan itself, and asks again. It is not printed here then.
   const isShownLater = run.inputs.asksAgain === true && run.progress.changed
   if (previous === undefined) {
     const approved = approvedPlan(run, observed, { plan, target })

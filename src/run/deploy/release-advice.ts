@@ -7,9 +7,9 @@ import type { PlanWithTarget } from '../../plan/step.js'
 import { servedVersions } from '../../plan/state/versions.js'
 
 /**
- * Returns the warning about the plan's release, if any. A `version` that is set has been checked with the
- * inputs. `releaseWarning` exempts the releases that this action chooses by itself, so those get a warning
- * only in the plan that installs them.
+ * Returns the warning about the plan's release, if any. If `version` is set, the inputs have already warned.
+ * A release that this action chooses by itself is exempt from `releaseWarning`, and gets a warning only in
+ * the plan that installs it.
  */
 export const releaseAdvice = (
   requested: Desired,

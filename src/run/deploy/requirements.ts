@@ -122,16 +122,16 @@ const MAX_ATTEMPTS = 3
  * for the fourth time.
  */
 export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
-  const done = new Map<string, number>()
+  const attempts = new Map<string, number>()
   return (stages) => {
     const fingerprint = workFingerprint(stages)
-    const times = done.get(fingerprint) ?? 0
+    const times = attempts.get(fingerprint) ?? 0
     if (times === MAX_ATTEMPTS) {
       throw new Failure({
         what: 'the planned changes were made, but the same changes are still needed',
         ...retryAfter('check the journals of all members'),
       })
     }
-    done.set(fingerprint, times + 1)
+    attempts.set(fingerprint, times + 1)
   }
 }

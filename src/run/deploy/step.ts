@@ -1,4 +1,5 @@
-/** The parts of one iteration of the loop in deploy.ts. `previous` is the step that the run applied last. */
+// One iteration of the loop in deploy.ts. A step is the work between two observations of the hosts, and
+// `previous` is the step that the run applied last.
 import type { Observed } from '../../cluster/observed.js'
 import type { Site } from '../../host/site.js'
 import { describeStateBeforeStep } from '../../plan/blocked.js'

@@ -1,4 +1,4 @@
-/** During an unfinished rollout, gathers the history and health of the members that were changed. */
+// During an unfinished rollout, gathers the history (such as crashes) and health of the changed members.
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -21,8 +21,8 @@ import { hostCollector } from '../health/host-collector.js'
 import { type Run, withDesired } from '../run.js'
 
 /**
- * Adds the members' histories if an upgrade is unfinished, or if `next`, the plan without histories, changes
- * versions or settings or removes a member. Otherwise it queries no host.
+ * Returns `observed` with the members' histories if an upgrade is unfinished, or if the plan changes versions
+ * or settings or removes a member. `next` is that plan, made without histories.
  */
 export const withHistories = async (
   observed: Observed,
@@ -37,21 +37,22 @@ export const withHistories = async (
     members.some((other) => isDowngrade([version], other.version)) ||
     (completed !== undefined && !completed.isAssumed && compareMinors(version, `${completed.from}.0`) > 0)
   if (!members.some(({ version }) => isNewer(version)) && !dependsOnHistories(next)) return observed
-  const read = await Promise.all(
+  const replies = await Promise.all(
     members.flatMap(({ member, version }) =>
       sites.filter((site) => site.member === member).map((site) => readOrExplain(site, version)),
     ),
   )
-  const histories = read
+  // Keeps the history of an upgraded member, and that of a version that crashed and no longer runs.
+  const histories = replies
     .map(({ release }) => release)
     .filter(({ member, version, crashes = 0 }) =>
-      members.some((now) => now.member === member && now.version === version)
+      members.some((current) => current.member === member && current.version === version)
         ? isNewer(version) || version === previous?.upgrade?.to
         : crashes > 0,
     )
   const hasData = ({ member }: MemberHistory): boolean =>
     observed.hosts.some((host) => host.member === member && host.hasMemberData)
-  const settingsHistories = read.map(({ settings }) => settings).filter(hasData)
+  const settingsHistories = replies.map(({ settings }) => settings).filter(hasData)
   return { ...observed, ...(histories.length > 0 && { histories }), settingsHistories }
 }
 
@@ -80,9 +81,9 @@ export const showUpgradeEvidence = async (
   observed: Observed,
   next: Plan,
 ): Promise<void> => {
-  const lacking =
+  const unchanged =
     next.kind === 'ready' ? [...membersRestartedFor(allStages(next), 'unit'), ...(next.remaining ?? [])] : []
-  const histories = observed.histories ?? membersAhead(observed, lacking)
+  const histories = observed.histories ?? membersAhead(observed, unchanged)
   if (histories.length === 0) return
   const { desired } = run.inputs
   const members = currentMembers(desired, observed)

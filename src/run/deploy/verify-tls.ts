@@ -20,7 +20,7 @@ import type { Run } from '../run.js'
 
 /** The result for one member. Each entry is a clause. */
 interface TlsCheck {
-  readonly faults: readonly string[]
+  readonly problems: readonly string[]
   readonly unchecked: readonly string[]
 }
 
@@ -51,18 +51,18 @@ const checkPlainHttpRefused = async (site: Site, sockets: readonly Socket[]): Pr
   const where = (answer: string): readonly string[] =>
     sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`)
   return {
-    faults: where('answers').map((socket) => `it answers plain HTTP at ${socket}`),
+    problems: where('answers').map((socket) => `it answers plain HTTP at ${socket}`),
     unchecked: where('unknown').map((socket) => `whether plain HTTP is disabled at ${socket}`),
   }
 }
 
 /** Queries a member's client port over TLS, unless the health check has done that. */
 const checkTlsServed = async (site: Site, { clientUrl }: Member): Promise<TlsCheck> => {
-  if (!isPlainUrl(clientUrl)) return { faults: [], unchecked: [] }
+  if (!isPlainUrl(clientUrl)) return { problems: [], unchecked: [] }
   const endpoint = withScheme(clientUrl, 'https')
-  if (!canQuery(site)) return { faults: [], unchecked: [`whether it serves at ${endpoint}`] }
+  if (!canQuery(site)) return { problems: [], unchecked: [`whether it serves at ${endpoint}`] }
   const status = await queryEndpoint({ run: etcdctlOn(site), access: { endpoint } }, STATUS)
-  return { faults: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] }
+  return { problems: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] }
 }
 
 /**
@@ -76,7 +76,7 @@ export const requireRequestedTls = async (
 ): Promise<void> => {
   const { tls } = desired
   if (tls === undefined) return
-  const seen = await Promise.all(
+  const results = await Promise.all(
     memberSites(desired, sites).map(async ({ member, site }) => ({
       name: member.name,
       ...(await (tls === 'only'
@@ -84,18 +84,20 @@ export const requireRequestedTls = async (
         : checkTlsServed(site, member))),
     })),
   )
-  const faults = seen.flatMap(({ name, faults }) => faults.map((text) => `${name}: ${text}`))
-  if (faults.length > 0) {
+  const problems = results.flatMap(({ name, problems }) => problems.map((text) => `${name}: ${text}`))
+  if (problems.length > 0) {
     throw new Failure({
       what: `tls: ${tls} is not in effect`,
-      why: faults.join('; '),
+      why: problems.join('; '),
       state: 'every endpoint is healthy',
       next: 'compare its URLs and TLS files with systemctl cat of the service and the first lines that etcd logs',
       kinds: ['tls-not-in-force'],
     })
   }
   const notes = mergeSentences(
-    seen.flatMap(({ name, unchecked }) => unchecked.map((what) => ofMember(name, `could not check ${what}`))),
+    results.flatMap(({ name, unchecked }) =>
+      unchecked.map((what) => ofMember(name, `could not check ${what}`)),
+    ),
   )
   for (const note of notes) ci.info(note)
   if (notes.length === 0)

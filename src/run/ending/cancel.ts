@@ -159,6 +159,7 @@ export const abortedRunFailure = (
   const isRestore = facts?.kinds?.includes('restore-unfinished')
   const unchangedState = progress?.changed ? undefined : NOTHING_CHANGED.state
   const at = `${why}${progress?.at ?? 'before it began'}`
+  // If the run aborted itself and the work failed too, both become one message with one next step.
   if (!isOnlyTheAbort && !isCancelled(signal) && facts?.fixFirst !== undefined && !facts.each && !isRestore)
     return new Failure({
       ...mergeAbortAndFailure({ ...abort, why: at, state: unchangedState }, facts),

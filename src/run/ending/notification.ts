@@ -26,9 +26,8 @@ const fingerprint = (value: unknown): string =>
   createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12)
 
 /**
- * Returns the cluster's name. A cluster without one is identified by a hash of its inputs. If only `config`
- * is set, a run with a broken file cannot read the name and posts under the hash, so the second entry is that
- * hash.
+ * Returns the names under which runs post about a cluster: its name or, without one, a hash of its inputs.
+ * If only `config` is set, both are returned, because a run with a broken file can only post under the hash.
  */
 export const clusterNames = ({ read, cluster, file }: GivenInputs): readonly [string, ...string[]] => {
   const given = read('cluster')
@@ -110,11 +109,11 @@ export const buildNotification = (
       outcome.operation === 'plan' && digest !== '' && planKind(outcome.plan!) !== 'none'
     const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : isAppliedByMerge ? howToApply(digest) : ''
     // Labels for control characters take space, so they must be in place before the plan is shortened.
-    const shown = redactAll(
+    const printable = redactAll(
       { ...outcome, operation: planOperation(outcome), ...(isAppliedByMerge && { planDigest: undefined }) },
       { redact: visible, redactName: visible },
     )
-    const markdown = hint + renderOutputs(shown)['plan-markdown']
+    const markdown = hint + renderOutputs(printable)['plan-markdown']
     return { kind: 'comment', ...about, digest, markdown }
   }
   if (failure === undefined) {

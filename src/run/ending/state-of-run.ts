@@ -23,7 +23,7 @@ export const withChangesOfRun = (
 }
 
 const describeChanges = (stages: readonly Stage[], rolledBack: readonly string[]): readonly string[] => {
-  const unconfirmed = membersIn(stages, 'revert-leftovers')
+  const resolved = membersIn(stages, 'revert-leftovers')
   const describe = (verb: string, members: readonly string[]): readonly string[] =>
     members.length === 0
       ? []
@@ -32,7 +32,7 @@ const describeChanges = (stages: readonly Stage[], rolledBack: readonly string[]
   return [
     ...describe(
       'confirmed',
-      [...new Set(unconfirmed)].filter((member) => !rolledBack.includes(member)),
+      [...new Set(resolved)].filter((member) => !rolledBack.includes(member)),
     ),
     ...describe('rolled back', rolledBack),
     ...(changes.length === 0

@@ -142,9 +142,8 @@ export const withFailureExplained = async <T>(
 }
 
 /**
- * Returns the member whose journal explains a failure best: `member` if its service is down, else the first
- * unhealthy one that is down, else `member`. The journal of a member that only waits for another one explains
- * less.
+ * Returns the member whose journal explains a failure best. That is a member whose service is down, if there
+ * is one, because the journal of a member that only waits for another explains less.
  */
 const memberToShow = (run: Run, member: string, down: readonly DownMember[]): string => {
   const isDown = (name: string): boolean => down.some((one) => one.member === name)
@@ -161,10 +160,11 @@ const withCauses = (
   down: readonly DownMember[],
 ): Partial<FailureFacts> => {
   const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site)
-  const lost = groupBy(refused, ({ layout }) => `${layout.serviceName} ${logDirectory(layout)}`).map(
-    describeRefusedStart,
-  )
-  const added = [...down.map((one) => one.why), ...lost].filter(
+  const lostWalClauses = groupBy(
+    refused,
+    ({ layout }) => `${layout.serviceName} ${logDirectory(layout)}`,
+  ).map(describeRefusedStart)
+  const added = [...down.map((one) => one.why), ...lostWalClauses].filter(
     (cause) => cause !== '' && why?.includes(cause) !== true,
   )
   return {
@@ -218,8 +218,8 @@ const showService = async (run: Run, site: Site, lastStart = ''): Promise<void> 
   const [status, journal] = await Promise.all([serviceStatus(site), serviceJournal(site, JOURNAL_LINES)])
   // journald cannot always attribute a short-lived process to its unit. Its lines are then only in
   // `lastStart`.
-  const known = journal.split('\n')
-  const lines = [...known, ...lastStart.split('\n').filter((line) => !known.includes(line))]
+  const journalLines = journal.split('\n')
+  const lines = [...journalLines, ...lastStart.split('\n').filter((line) => !journalLines.includes(line))]
   logService(run, site, [status, lines.join('\n')])
 }
 

@@ -67,16 +67,16 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
   const { timeoutMs } = desired.health
   const context = ruleContext(run, collector.from)
   const attempts = [...(run.progress.failedConnections ?? [])]
-  let first: ProbeAttempt | undefined
-  let last!: ProbeAttempt
+  let firstProbe: ProbeAttempt | undefined
+  let lastProbe!: ProbeAttempt
   let isStopped = false
   const probeVerdict = await waitHealthy({
     observe: async () => {
       const began = performance.now()
-      last = await probeOnce(collector, context, first === undefined)
-      first ??= last
-      attempts.push(toAttempt(began, performance.now(), last.verdict))
-      return last.verdict
+      lastProbe = await probeOnce(collector, context, firstProbe === undefined)
+      firstProbe ??= lastProbe
+      attempts.push(toAttempt(began, performance.now(), lastProbe.verdict))
+      return lastProbe.verdict
     },
     isHopeless: async (verdict) => {
       if (isWaitingPointless(verdict, context) || collector.isRejected?.()) return true
@@ -93,27 +93,35 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
     },
   })
   // After a wait, the details are read again, so that their metrics cover all of it.
-  const earlier = last.details ? undefined : await first?.details
-  const timed = last.reads
-    ? Promise.resolve(last.reads)
-    : timeReads(collector, probeVerdict).then((reads) => watchReads(collector, context, probeVerdict, reads))
+  const earlier = lastProbe.details ? undefined : await firstProbe?.details
+  const timedReads = lastProbe.reads
+    ? Promise.resolve(lastProbe.reads)
+    : timeReads(collector, probeVerdict).then((reads) =>
+        watchForStalls(collector, context, probeVerdict, reads),
+      )
   const [reads, details] = await untilAborted(
     Promise.all([
-      timed,
-      last.details ??
-        collectDetails(collector, { verdict: probeVerdict, passedFirstProbe: false, reads: timed, earlier }),
+      timedReads,
+      lastProbe.details ??
+        collectDetails(collector, {
+          verdict: probeVerdict,
+          passedFirstProbe: false,
+          reads: timedReads,
+          earlier,
+        }),
     ]),
     run.signal,
   )
   const members = probeVerdict.endpoints.map(({ name }, index) => {
-    const read = details.members?.[index]
+    const memberSignals = details.members?.[index]
     // The flags of a cluster that is checked through `endpoints` are unknown.
     return {
-      ...read,
-      quota: read?.quota ?? (desired.members.length > 0 ? databaseQuota(desired, name) : undefined),
+      ...memberSignals,
+      quota: memberSignals?.quota ?? (desired.members.length > 0 ? databaseQuota(desired, name) : undefined),
     }
   })
-  const signals = { ...context, ...last.probed, ...details, members, reads }
+  const signals = { ...context, ...lastProbe.probed, ...details, members, reads }
+  // This is the final verdict. The earlier evaluations only decided whether to keep waiting or measuring.
   const verdict = withAttempts(evaluateHealth(signals), attempts, run.progress.changed)
   return { signals, verdict: withSkippedChecks(verdict, run.progress.leftOut), isStopped }
 }
@@ -136,21 +144,22 @@ const probeOnce = async (
   const probed = await collector.probe()
   const evaluate = (signals: DetailSignals): HealthVerdict =>
     evaluateHealth({ ...context, ...probed, ...signals })
+  // Latency is left out here, because it is checked against the timed reads below.
   const verdict = evaluateHealth({
     ...context,
     ...probed,
     expected: { ...context.expected, maxLatencyMs: undefined },
   })
   if (!verdict.healthy) return { probed, verdict }
-  const timed = timeReads(collector, verdict)
+  const timedReads = timeReads(collector, verdict)
   const details = isFirst
-    ? collectDetails(collector, { verdict, passedFirstProbe: true, reads: timed })
+    ? collectDetails(collector, { verdict, passedFirstProbe: true, reads: timedReads })
     : undefined
   // After a cancel, nothing awaits the details.
   details?.catch(() => undefined)
-  const measured = await timed
+  const measured = await timedReads
   const hasTrouble = !isFirst || evaluate({ ...(await details), reads: measured }).findings.some(isAboutSpeed)
-  const reads = hasTrouble ? await watchReads(collector, context, verdict, measured) : measured
+  const reads = hasTrouble ? await watchForStalls(collector, context, verdict, measured) : measured
   return { probed, verdict: evaluate({ reads }), reads, details }
 }
 
@@ -158,7 +167,7 @@ const probeOnce = async (
  * Timed reads take only milliseconds, so they can easily miss a stall. After any sign of trouble,
  * `max-latency` is therefore checked against several seconds of reads.
  */
-const watchReads = async (
+const watchForStalls = async (
   collector: Collector,
   { expected }: RuleContext,
   verdict: HealthVerdict,

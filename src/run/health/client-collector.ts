@@ -48,12 +48,12 @@ export const clientCollector = (
       answers = await probeHealth(probe, attempts++)
       return { answers }
     },
-    details: async (waited) => {
+    details: async (probeResult) => {
       const [others, data] = await Promise.all([
-        details?.(waited),
+        details?.(probeResult),
         // Data is compared only once: waiting does not fix a difference, and hashing all keys is expensive.
         compared ??
-          waited.earlier?.data ??
+          probeResult.earlier?.data ??
           (answers && compareData(comparableMembers(answers), dataQueries(probe, answers))),
       ])
       return { ...others, data }

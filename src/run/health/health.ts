@@ -53,9 +53,11 @@ export const health = (run: Run): Promise<void> =>
 const checkHealth = async (run: Run): Promise<void> => {
   if (run.inputs.desired.endpoints.length > 0) await healthFromRunner(run)
   else
+    // The first callback checks with root. The second runs instead if the login cannot become root anywhere.
     await withLocatedMembers(
       run,
-      (located, sites, _, logins) => healthFromHosts(located, { initialRun: run, sites, logins: logins! }),
+      (locatedRun, sites, _, logins) =>
+        healthFromHosts(locatedRun, { initialRun: run, sites, logins: logins! }),
       (logins) => healthWithoutRoot(run, logins),
     )
   enforceFailOn(run)
@@ -67,8 +69,8 @@ export const healthWithoutWaiting = (run: Run): Promise<void> => {
   return health(withDesired(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } }))
 }
 
-const healthFromHosts = async (run: Run, first: InitialConnection): Promise<void> => {
-  const collector = reconnectingCollector(run, first)
+const healthFromHosts = async (run: Run, connection: InitialConnection): Promise<void> => {
+  const collector = reconnectingCollector(run, connection)
   await checkWithRoot(run, collector).finally(collector.close)
 }
 
@@ -78,12 +80,12 @@ const checkWithRoot = async (run: Run, collector: ReconnectingCollector): Promis
   const clientAccess = startClientAccess(run, sites)
   await withLostQuorumAdvice(run, sites, () =>
     requireHealthy(run, collector).finally(async () => {
-      const { certificates, readings: members } = await collector.running()
+      const { certificates, readings: members } = await collector.inspection()
       recordCertificateExpiry(run, certificates)
       run.progress.readings = { from: 'hosts', members, snapshots: await findNewestSnapshot(run, lists) }
     }),
   )
-  await probeCommits(run, collector.sites(), (await collector.running()).requestMs)
+  await probeCommits(run, collector.sites(), (await collector.inspection()).requestMs)
   await checkSnapshotAge(run, lists)
   await issueCheckedCertificates(run, sites, await clientAccess())
 }

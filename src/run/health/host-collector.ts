@@ -18,7 +18,7 @@ const INSPECTION_WAIT_MS = 1000
 export interface HostCollector extends Collector {
   readonly timeReads: ReadTimer
   /** The latest reading of the hosts. */
-  readonly running: () => Promise<HostInspection>
+  readonly inspection: () => Promise<HostInspection>
 }
 
 /**
@@ -27,35 +27,35 @@ export interface HostCollector extends Collector {
  */
 export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: number): HostCollector => {
   const atStart = inspectRunningMembers(run, sites)
-  let running = atStart
-  let finishSurvey = startClientPortChecks(run.inputs.desired.members, sites)
-  const finishPeerSurvey = startPeerPortChecks(run.inputs.desired.members, sites)
+  let inspection = atStart
+  let finishClientPorts = startClientPortChecks(run.inputs.desired.members, sites)
+  const finishPeerPorts = startPeerPortChecks(run.inputs.desired.members, sites)
   const collector = clientCollector(run, probeFromHosts(run, sites), {
     isStopped: () => isClusterStopped(run, sites),
     details: async ({ verdict, passedFirstProbe }) => {
       if (!passedFirstProbe) {
-        running = inspectRunningMembers(run, sites)
-        finishSurvey = startClientPortChecks(run.inputs.desired.members, sites)
+        inspection = inspectRunningMembers(run, sites)
+        finishClientPorts = startClientPortChecks(run.inputs.desired.members, sites)
       }
       const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name))
       const [{ members, otherRun }, peerPorts, raft, unfinishedRestore] = await Promise.all([
-        running,
-        finishPeerSurvey(verdict.endpoints),
+        inspection,
+        finishPeerPorts(verdict.endpoints),
         findRaftMismatches(verdict, sites),
-        running.then(({ mayBeRestoring }) => (mayBeRestoring ? findUnfinishedRestore(sites) : undefined)),
+        inspection.then(({ mayBeRestoring }) => (mayBeRestoring ? findUnfinishedRestore(sites) : undefined)),
       ])
-      const ports = await finishSurvey(serving)
+      const ports = await finishClientPorts(serving)
       const withPorts = members.map((member, index) => ({ ...member, clientPort: ports[index] }))
       // A run that has ended since the start explains failed attempts, but no error that remains.
-      const ended = verdict.healthy ? (await atStart).otherRun : undefined
-      return { members: withPorts, peerPorts, ...raft, unfinishedRestore, otherRun: otherRun ?? ended }
+      const endedRun = verdict.healthy ? (await atStart).otherRun : undefined
+      return { members: withPorts, peerPorts, ...raft, unfinishedRestore, otherRun: otherRun ?? endedRun }
     },
   })
   return {
     ...withMetrics(run, collector, { sources: metricsFromHosts(run, sites), sites, windowMs }),
     // Reads are timed after the probe, and the inspection of the hosts would compete with them.
-    probe: () => collector.probe().finally(() => waitAtMost(running, INSPECTION_WAIT_MS)),
+    probe: () => collector.probe().finally(() => waitAtMost(inspection, INSPECTION_WAIT_MS)),
     timeReads: readTimerOverSsh(run.inputs.desired, sites),
-    running: () => running,
+    inspection: () => inspection,
   }
 }

@@ -17,9 +17,10 @@ export const withLostQuorumAdvice = async (
     await check()
   } catch (error) {
     const { verdict } = run.progress
-    const serves =
+    const mayHaveQuorum =
       !verdict || isBlockedByAuthentication(verdict) || verdict.endpoints.some(({ healthy }) => healthy)
-    if (run.signal.aborted || !(error instanceof Failure) || serves || isDisruptedByRun(verdict)) throw error
+    if (run.signal.aborted || !(error instanceof Failure) || mayHaveQuorum || isDisruptedByRun(verdict))
+      throw error
     // The advice needs the members' data, which is not read at the paths that a search has found.
     if (sites.some(({ discovery }) => discovery)) throw error
     const { lostQuorumAdvice } = await import(/* webpackChunkName: "planner" */ './recovery-advice.js')

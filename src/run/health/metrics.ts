@@ -76,17 +76,17 @@ const readAfterProbe = async (
   { sources }: MetricsRequest,
 ): Promise<Readings> => {
   const first = await Promise.all(sources.map((source) => source.first()))
-  const read = valuesOf(first)
-  const isCheap = !read.some(({ wasReadOnHost }) => wasReadOnHost)
-  if (!passedFirstProbe || !isCheap || !read.some(({ text }) => hasHadSlowSync(text))) return []
+  const readings = valuesOf(first)
+  const isCheap = !readings.some(({ wasReadOnHost }) => wasReadOnHost)
+  if (!passedFirstProbe || !isCheap || !readings.some(({ text }) => hasHadSlowSync(text))) return []
   return Promise.all(
     sources.map(async (source, index) => (first[index]!.ok ? source.again() : first[index]!)),
   )
 }
 
 /**
- * Compares the first reading with later ones if there is a sign of trouble, and then waits for peer
- * connections.
+ * Returns the members' signals with their metrics, and their peer connections. If there is a sign of trouble,
+ * reads the metrics again for a few seconds (the window), and compares them with the first reading.
  */
 const collectMetrics = async (
   run: Run,
@@ -110,12 +110,12 @@ const collectMetrics = async (
     )
 
   let [last, signals]: [Readings, readonly Signal<MetricsSignal>[]] = [first, signalsUpTo(first)]
-  const timed = await reads
+  const latencies = await reads
   // The counters of a member that has run for months hardly move when it becomes slow, but its reads do.
   const wasSlow = verdict.endpoints.some(({ tookMs = 0 }, index) => {
     const timeouts = members[index]?.timeouts ?? DEFAULT_TIMEOUTS
     // A slow link can also keep the reads from being timed. etcdctl's check takes two round trips or more.
-    const readMs = timed?.[index]?.latencyMs ?? tookMs / 2
+    const readMs = latencies?.[index]?.latencyMs ?? tookMs / 2
     return tookMs >= timeouts.electionMs || readMs >= roundTripLimitMs(timeouts)
   })
   const hasTrouble =
@@ -127,7 +127,7 @@ const collectMetrics = async (
   const mayHaveSlowDisk = duringProbe.some(
     (one, index) =>
       one.ok &&
-      mayHaveBecomeSlow(one.value, valuesOf(duringProbe), readDelayMs(verdict, index, timed?.[index])),
+      mayHaveBecomeSlow(one.value, valuesOf(duringProbe), readDelayMs(verdict, index, latencies?.[index])),
   )
   if (hasTrouble || mayHaveSlowDisk) {
     const elapsedMs = () =>
@@ -147,6 +147,7 @@ const collectMetrics = async (
     signals = signalsUpTo(last, await Promise.all(roundTrips))
   }
 
+  // The first poll reuses the last reading.
   const unused = [last]
   const siteOf = (name: string) => sites.find(({ member }) => member === name)
   const links = await pollUntil(
@@ -184,16 +185,16 @@ const isInconclusive = ({ healthy }: HealthVerdict, signals: readonly Signal<Met
 const metricsSignal = (
   first: Signal<MetricsReading>,
   last: Signal<MetricsReading>,
-  known: RaftTimeouts | undefined,
+  knownTimeouts: RaftTimeouts | undefined,
 ): Signal<MetricsSignal> => {
   if (!last.ok) return last
   const [before, after] = [first.ok ? first.value : last.value, last.value]
-  const timeouts = known ?? DEFAULT_TIMEOUTS
+  const timeouts = knownTimeouts ?? DEFAULT_TIMEOUTS
   const texts = before === after ? [after.text] : [before.text, after.text]
   const read = parseVitalMetrics(texts, { now: after.now, ...timeouts })
   if (read === undefined) return noMetrics('they lack the start time of the process')
   const windowMs = after.receivedAt - before.receivedAt
-  return { ok: true, value: { ...read, ...timeouts, knowsTimeouts: known !== undefined, windowMs } }
+  return { ok: true, value: { ...read, ...timeouts, knowsTimeouts: knownTimeouts !== undefined, windowMs } }
 }
 
 type KernelTimes = readonly (number | undefined)[]

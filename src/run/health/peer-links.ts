@@ -47,6 +47,7 @@ export const requirePeerLinks = async (
   const endpoints = run.progress.verdict?.endpoints ?? []
   if (endpoints.length < 2) return
   const siteOf = (name: string) => sites.find(({ member }) => member === name)
+  // The first poll reuses `first`.
   const unused = [first]
   const observe = async () => withOpenStreams(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf)
   const replies = await pollUntil(observe, areAllLinked, {

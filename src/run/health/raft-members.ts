@@ -1,8 +1,8 @@
-import { canLoseMembers, findRaftMismatch } from '../../cluster/status/raft-members.js'
+import { hasStaleRaftBug, findRaftMismatch } from '../../cluster/status/raft-members.js'
 import type { DetailSignals } from '../../health/signals.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
-import { queryRaftMembers } from '../../observe/raft-members.js'
+import { fetchAndObserveRaft } from '../../observe/raft-members.js'
 
 /** Finds the members whose raft membership differs from the member list, or is unknown. Never rejects. */
 export const findRaftMismatches = async (
@@ -13,8 +13,8 @@ export const findRaftMismatches = async (
     endpoints.map(async ({ name, version }) => {
       // Without a quorum there is no member list.
       const site = members.length > 0 ? sites.find(({ member }) => member === name) : undefined
-      const seen = site && (await queryRaftMembers(site, version).catch(() => undefined))
-      return { name, seen, mayDisagree: version === '' || canLoseMembers(version) }
+      const seen = site && (await fetchAndObserveRaft(site, version).catch(() => undefined))
+      return { name, seen, mayDisagree: version === '' || hasStaleRaftBug(version) }
     }),
   )
   return {

@@ -98,10 +98,10 @@ export const reconnectingCollector = (run: Run, first: InitialConnection): Recon
       await includeLateHosts()
       return collector.probe()
     },
-    details: (waited) => collector.details(waited),
+    details: (probeResult) => collector.details(probeResult),
     timeReads: (...args) => collector.timeReads(...args),
     isStopped: () => isClusterStopped(run, sites),
-    running: () => collector.running(),
+    inspection: () => collector.inspection(),
     sites: () => sites,
     close: () => {
       isClosed = true

@@ -85,14 +85,14 @@ const requireCheckableWithoutRoot = (
     'expect-cluster-id': health.expectClusterId !== '',
     'max-snapshot-age': maxSnapshotAgeMs !== undefined,
   }).flatMap(([input, isSet]) => (isSet ? input : []))
-  const mayBeSecond =
+  const mayBeSecondCluster =
     etcd.peerPort !== DEFAULT_PEER_PORT || sites.some(({ layout }) => layout.serviceName !== 'etcd')
   const obstacles = [
     ...inputs.map((input) => ({
       why: `the metrics port cannot answer ${input}`,
       next: input === 'expect-cluster-id' ? `set ${input} to none for this check` : `leave out ${input}`,
     })),
-    ...(mayBeSecond && namedMetricsUrl(desired) === undefined
+    ...(mayBeSecondCluster && namedMetricsUrl(desired) === undefined
       ? [
           {
             why: `peer-port or service-name may mean a second cluster on these hosts, and ${METRICS_URL} may be another's`,

@@ -1,4 +1,4 @@
-/** Observes a cluster that another tool has set up, for the operations that configure members. */
+// Observes an adopted cluster (one that another tool has set up), for the operations that configure members.
 import { type Desired, stayingAndLeavingMembers, withMembersReplaced } from '../../cluster/desired.js'
 import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { AdoptedHost, EtcdCandidate, FileToCheck } from '../../cluster/observed-host.js'
@@ -115,9 +115,9 @@ export const observeAdopted = async (
   }
   const first = await observeAs(desiredForAdoptedCluster(run, hosts, model, []))
   // Only the member list has the name of a member whose host was wiped.
-  const listed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? [])
+  const renamed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? [])
   const { firstPass, ...located } =
-    joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await observeAs(listed)
+    joinedMemberNames(renamed) === joinedMemberNames(first.desired) ? first : await observeAs(renamed)
   requireClientTools(
     run,
     located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running),
@@ -150,9 +150,8 @@ const withPathFacts = async (found: LocatedAndObserved): Promise<LocatedAndObser
 }
 
 /**
- * Reads the service and files of one host's etcd, and returns its name, discovery and facts. A container gets
- * no facts. A host without etcd gets no discovery either, nor does one that keeps this action's unit and
- * layout.
+ * Reads the service and files of one host's etcd, and returns its name, discovery and facts. A container has
+ * only a discovery. A host without etcd, or with a member that keeps this action's unit, has neither.
  */
 const examineMemberOnHost = async (
   run: DiscoveryContext,
@@ -161,16 +160,19 @@ const examineMemberOnHost = async (
   etcd: EtcdCandidate | undefined,
 ): Promise<ExaminedHost> => {
   if (etcd === undefined) return { member, etcdName: '' }
-  const named = (start: EtcdCandidate) => ({
+  const memberAndName = (start: EtcdCandidate) => ({
     member: withUsableDetours(member, startSettings(start)),
     etcdName: startSettings(start)?.value('name') ?? '',
   })
   const { serviceName, ...container } = etcd
   if (serviceName === undefined || startsContainer(etcd))
-    return { ...named(etcd), discovery: await discoverMember(run, session, member, container) }
+    return { ...memberAndName(etcd), discovery: await discoverMember(run, session, member, container) }
   const service = await readService(session, serviceName)
-  if (service === undefined || keepsOurUnit(run.inputs.desired, service)) return named(etcd)
-  const read = async (before: ExaminedService, wanted: readonly FileToCheck[]): Promise<ExaminedService> => {
+  if (service === undefined || keepsOurUnit(run.inputs.desired, service)) return memberAndName(etcd)
+  const withFiles = async (
+    before: ExaminedService,
+    wanted: readonly FileToCheck[],
+  ): Promise<ExaminedService> => {
     const privileges = etcd.running?.process ?? service.privileges
     const files = wanted.length === 0 ? [] : await checkMemberFiles(session, privileges, wanted, serviceName)
     return { ...before, files: [...before.files, ...files] }
@@ -178,10 +180,10 @@ const examineMemberOnHost = async (
   // With `layout: own` the inputs say where the files must go, and not where they are.
   const given = run.inputs.desired.ownLayout ? {} : run.inputs.givenPlaces
   const unread = { etcd, service, files: [] }
-  const configured = await read(unread, configFilesToCheck(unread))
-  const examined = await read(configured, filesToCheckForAdopted(configured, given))
+  const configured = await withFiles(unread, configFilesToCheck(unread))
+  const examined = await withFiles(configured, filesToCheckForAdopted(configured, given))
   const { discovery, facts } = describeAdopted(member, examined, given)
-  return { ...named(asRunningEtcd(examined)), discovery, facts }
+  return { ...memberAndName(asRunningEtcd(examined)), discovery, facts }
 }
 
 /**
@@ -194,12 +196,12 @@ const desiredForAdoptedCluster = (
   model: EtcdCandidate,
   listed: readonly MemberListed[],
 ): Desired => {
-  const own = hosts.flatMap(({ member, etcdName: name }) =>
+  const rowsFromHosts = hosts.flatMap(({ member, etcdName: name }) =>
     name === '' ? [] : { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false },
   )
   const everyone = withListedNames(
     hosts.map(({ member }) => member),
-    [...listed.filter(({ name }) => name !== ''), ...own],
+    [...listed.filter(({ name }) => name !== ''), ...rowsFromHosts],
   )
   const atPorts = withPortsOf(withMembersReplaced(desired, everyone), model)
   // A given name differs from the found one while the service is being renamed.
@@ -210,10 +212,10 @@ const desiredForAdoptedCluster = (
   )
   const [first] = layouts
   if (desired.ownLayout || first === undefined) return located
-  const hasOwnMember = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined)
+  const hasOurMember = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined)
   return {
     ...located,
-    layout: hasOwnMember ? located.layout : first[1],
+    layout: hasOurMember ? located.layout : first[1],
     layouts: Object.fromEntries(layouts),
     givenLayout: givenPlaces,
   }

@@ -1,8 +1,8 @@
 /**
- * Locates and observes the members for the operations that configure them. The observation's first round trip
- * uses the paths and ports from the inputs and the units. If its result reveals other paths or ports, it is
- * repeated with those. Only the last attempt is completed, because at the wrong paths or ports healthy
- * members seem to have lost their quorum.
+ * Locates and observes the members for the operations that configure them. The first round trip to the hosts
+ * uses the paths and ports from the inputs and the units, and is repeated if it reveals others. Only the last
+ * attempt is completed, because at the wrong paths or ports healthy members seem to have lost their quorum.
+ * `ownLayout` means that the members must move to etcd-deploy's layout.
  */
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -43,24 +43,24 @@ export const newMemberFinder = (
 ): (() => Promise<LocatedAndObserved>) => {
   let requested = run.inputs.desired
   let last: Desired | undefined
-  let search: GivenPaths | undefined
+  let criteria: GivenPaths | undefined
   const findAdopted = async (desired: Desired) => {
-    const found = search && (await observeAdopted(withDesired(run, desired), sessions, search))
+    const found = criteria && (await observeAdopted(withDesired(run, desired), sessions, criteria))
     if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted)) return found
     const completed = await withNewLayoutFacts(requested, found)
     last = completed.desired
     return completed
   }
   return async () => {
-    const again = last && (await findAdopted(last))
-    if (again) return again
-    const { desired, firstPass } = await firstRoundTripInOwnLayout(requested, last, sessions)
-    const former = formerLayoutToSearch(desired, firstPass.observed)
-    last = former ? { ...desired, ownLayout: true } : desired
-    search = former ?? searchCriteria(desired, firstPass.observed, run.inputs.givenPlaces)
+    const foundAgain = last && (await findAdopted(last))
+    if (foundAgain) return foundAgain
+    const { desired, firstPass } = await firstRoundTripInOurLayout(requested, last, sessions)
+    const oldLayout = formerLayoutToSearch(desired, firstPass.observed)
+    last = oldLayout ? { ...desired, ownLayout: true } : desired
+    criteria = oldLayout ?? searchCriteria(desired, firstPass.observed, run.inputs.givenPlaces)
     const found = await findAdopted(last)
     if (found) return found
-    search = undefined
+    criteria = undefined
     requested = withPinnedInputs(requested, last)
     return { desired, sites: makeSites(sessions, desired), observed: await firstPass.complete() }
   }
@@ -88,7 +88,7 @@ const guessFromUnits = async (requested: Desired, sessions: readonly HostSession
  * including the service name. Repeats it a few times while it reveals other paths or ports. Returns the
  * inputs with the last result. `last` has the inputs of the previous observation. Throws Failure.
  */
-const firstRoundTripInOwnLayout = async (
+const firstRoundTripInOurLayout = async (
   requested: Desired,
   last: Desired | undefined,
   sessions: readonly HostSession[],
@@ -115,10 +115,10 @@ const formerLayoutToSearch = (desired: Desired, { hosts }: Observed): GivenPaths
   if (desired.operation !== 'deploy') return undefined
   const peerPort = peerPortOfServiceToRename(desired, hosts)
   if (peerPort !== undefined) return { peerPort }
-  const moves = hosts.some(
+  const hasNewPaths = hosts.some(
     ({ process, service }) => process && hasOtherPathsOrUser(service.unit?.text ?? '', desired.layout),
   )
-  return moves ? { serviceName: desired.layout.serviceName } : undefined
+  return hasNewPaths ? { serviceName: desired.layout.serviceName } : undefined
 }
 
 /**
@@ -148,13 +148,14 @@ const withNewLayoutFacts = async (
     },
   })
   const first = await observe(filled)
-  const isChosen = isGiven(requested, 'ca-dir') || presentMembers(filled, hosts).some(({ isOurs }) => isOurs)
+  const isCaDirFixed =
+    isGiven(requested, 'ca-dir') || presentMembers(filled, hosts).some(({ isOurs }) => isOurs)
   // The default directory is often Kubernetes' own.
   const isTaken = ({ destination, ...host }: HostObserved): boolean =>
     destination !== undefined &&
     ((hasOtherCa(filled, destination) && !keepsTlsFiles(filled, host)) ||
       (destination.exposed ?? []).some(({ of }) => of === 'ca'))
-  return isChosen || !first.observed.hosts.some(isTaken)
+  return isCaDirFixed || !first.observed.hosts.some(isTaken)
     ? first
     : observe({ ...filled, layout: { ...filled.layout, caDir: separateCaDir(serviceName) } })
 }

@@ -66,7 +66,7 @@ export const findMembers = async (
   const run = withDesired(initialRun, desired)
   if (units.length === 0) return locatedByInputs(desired, sessions)
   const missing = filesMissingOnAllHosts(desired.layout, units)
-  // Our drop-in may start a different release from the one in the unit.
+  // Our drop-in may start a different release from the one in the unit. `other` leads to a search below.
   const inUnits = units.some((reply) => !reply.missing.includes(dropIn))
     ? 'other'
     : layoutInUnits(desired, units)
@@ -97,8 +97,8 @@ const mergeLayout = (
   inUnits: Layout,
   missing: ReturnType<typeof filesMissingOnAllHosts>,
 ): Layout => {
-  const elsewhere = missing.filter(({ key }) => inUnits[key] !== desired.layout[key])
-  const wrong = elsewhere.filter(({ key }) => key in given)
+  const misplaced = missing.filter(({ key }) => inUnits[key] !== desired.layout[key])
+  const wrong = misplaced.filter(({ key }) => key in given)
   if (wrong.length > 0) {
     throw failureBeforeAnyChange({
       what: 'the members cannot be queried with these inputs',
@@ -106,8 +106,8 @@ const mergeLayout = (
       next: `set ${wrong.map(({ input, key }) => `${input} to ${inUnits[key]}`).join(' and ')}, to match the members' units`,
     })
   }
-  if (elsewhere.length > 0)
-    ci.info(`the members have ${elsewhere.map(({ input, key }) => `${input} ${inUnits[key]}`).join(' and ')}`)
+  if (misplaced.length > 0)
+    ci.info(`the members have ${misplaced.map(({ input, key }) => `${input} ${inUnits[key]}`).join(' and ')}`)
   return { ...inUnits, ...Object.fromEntries(Object.entries(given).filter(([key]) => key in inUnits)) }
 }
 
@@ -134,16 +134,19 @@ const searchHosts = async (
     ...desired,
     members: desired.members.map((one) => withAdvertisedUrls(one, etcdOf(one), model)),
   }
-  const unnamed = await Promise.all(
+  const unnamedSites = await Promise.all(
     sessions.map(async (session, index) =>
       makeSite(session, desired, await discoverMember(run, session, memberOn(atUrls, session), etcds[index])),
     ),
   )
-  if (hasCopies && model.running && !unnamed.some(canQuery)) return locatedByInputs(desired, sessions)
-  requireClientTools(run, unnamed)
-  const members = withListedNames(atUrls.members, await requireMemberList(atUrls, unnamed.filter(canQuery)))
+  if (hasCopies && model.running && !unnamedSites.some(canQuery)) return locatedByInputs(desired, sessions)
+  requireClientTools(run, unnamedSites)
+  const members = withListedNames(
+    atUrls.members,
+    await requireMemberList(atUrls, unnamedSites.filter(canQuery)),
+  )
   const found = withDataOf(withPortsOf({ ...desired, members }, model), model, givenPlaces.dataDir)
-  const sites = unnamed.map((site, index) => {
+  const sites = unnamedSites.map((site, index) => {
     const { name } = members[desired.members.indexOf(hosts[index]!.member)]!
     return makeSite({ ...site, member: name }, found, site.discovery)
   })

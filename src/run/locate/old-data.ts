@@ -39,8 +39,8 @@ export const findOldData = async (
     // A host may have got another address since its member was set up.
     const isByName = choice.kind === 'none' && (givenPlaces.peerPort ?? givenPlaces.clientPort) === undefined
     const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName)
-    const own = choice.kind === 'found' ? choice.etcds[index] : named
-    const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, own, all)
+    const selected = choice.kind === 'found' ? choice.etcds[index] : named
+    const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, selected, all)
     const listed = await listOldData(session, {
       serviceName,
       directories: [...locations.folders, ...dataDirs],
@@ -52,13 +52,15 @@ export const findOldData = async (
     const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName)
     return { member: session.member, serviceName, isLocked, found }
   })
-  const read = (await Promise.all(listings.map((listing) => listing.catch(warn)))).flat()
+  const results = (await Promise.all(listings.map((listing) => listing.catch(warn)))).flat()
   return {
-    found: read.flatMap(({ found }) => found).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)),
+    found: results.flatMap(({ found }) => found).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)),
     services: Object.fromEntries(
-      read.filter((one) => one.isLocked).map((one) => [one.member, one.serviceName]),
+      results.filter((one) => one.isLocked).map((one) => [one.member, one.serviceName]),
     ),
-    unread: desired.members.flatMap(({ name }) => (read.some(({ member }) => member === name) ? [] : name)),
+    unread: desired.members.flatMap(({ name }) =>
+      results.some(({ member }) => member === name) ? [] : name,
+    ),
     now: startedAt.toISOString(),
   }
 }

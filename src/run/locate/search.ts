@@ -104,8 +104,8 @@ const withSnapshotTool = async (site: Site, { toolkit }: Discovery): Promise<Dis
 }
 
 /**
- * Throws Failure unless enough hosts can query their running members: all if the members take turns,
- * otherwise one. Warns of those that cannot.
+ * Throws Failure unless enough hosts can query their running members: all for a defragmentation, restart or
+ * reboot, and otherwise one. Warns of the hosts that cannot.
  */
 export const requireClientTools = (
   { ci, inputs: { desired } }: DiscoveryContext,

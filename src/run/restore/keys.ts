@@ -38,15 +38,15 @@ interface TargetHost {
  * writes them. Throws Failure.
  */
 export const restoreKeys = async (initialRun: Run): Promise<void> => {
-  const choose = await prepareSource(initialRun)
+  const chooseSource = await prepareSource(initialRun)
   return withLocatedMembers(initialRun, async (run, sites, cleanupSites) => {
     const { desired } = run.inputs
     const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name))
     const observed = await observeHosts(withDesired(run, { ...desired, members }), sites)
     const refusal = refusalOfWrites(desired, observed)
     if (refusal) await showPlan(run, observed, refusal)
-    const source = await choose(sites, {
-      placed: run,
+    const source = await chooseSource(sites, {
+      locatedRun: run,
       clusterId: observed.cluster?.clusterId ?? '',
       machines: observed.hosts.map(({ machine }) => machine),
     })

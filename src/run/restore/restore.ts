@@ -68,13 +68,13 @@ import { type RestoreObservation, makeRestoreSource, testSnapshotBeforeRestore }
 
 /** Restores a snapshot as a new cluster on `hosts`, or only shows the plan. Throws Failure. */
 export const restore = async (initialRun: Run): Promise<void> => {
-  const choose = await prepareSource(initialRun)
+  const chooseSource = await prepareSource(initialRun)
   await withCluster(initialRun, async (observe) => {
     const situation = await readRestoreSituation(await observe(), settingsDigest(initialRun.inputs.desired))
-    const earlier = committedRestore(situation) ?? repeatedRestore(situation)
-    return earlier
-      ? continueRestore(withRestoreTarget(situation, earlier), earlier)
-      : beginRestore(situation, choose)
+    const record = committedRestore(situation) ?? repeatedRestore(situation)
+    return record
+      ? continueRestore(withRestoreTarget(situation, record), record)
+      : beginRestore(situation, chooseSource)
   })
 }
 
@@ -158,8 +158,8 @@ const refuseRestoreOnFindings = (situation: RestoreObservation, findings: readon
 
 /**
  * Prints the plan of a restore, and returns it with the digest to record on the hosts. Throws Failure if the
- * plan is blocked. Unless the run only plans, also throws if `expect-plan` is set and matches neither this
- * plan nor the interrupted restore `continued` with the same settings.
+ * plan is blocked, or if `expect-plan` does not approve it. The digest of the interrupted restore `continued`
+ * stays valid as long as the settings are the same.
  */
 const publishAndCheckApproval = (situation: RestoreObservation, plan: Plan, continued?: SharedRecord) =>
   situation.run.group('Plan', () => {
@@ -197,13 +197,13 @@ const continueRestore = async (situation: RestoreObservation, record: RestoreRec
  * Chooses and tests the snapshot, shows the plan and, unless the run only plans, applies the restore from its
  * start. It also takes over from a restore that was interrupted before its commit. Throws Failure.
  */
-const beginRestore = async (seen: RestoreObservation, choose: ChooseSource): Promise<void> => {
+const beginRestore = async (seen: RestoreObservation, chooseSource: ChooseSource): Promise<void> => {
   const { run, sites } = seen
   refuseRestoreOnFindings(seen, ownershipFindings(seen))
   refuseRestoreOnFindings(seen, identityFindings(seen))
-  const begun = uncommittedRestore(seen)
-  const pinned = begun && asksForSameRestore(seen, begun) ? begun.snapshot : undefined
-  const source = await choose(sites, { ...factsForSnapshotChoice(seen), pinned })
+  const interrupted = uncommittedRestore(seen)
+  const pinned = interrupted && asksForSameRestore(seen, interrupted) ? interrupted.snapshot : undefined
+  const source = await chooseSource(sites, { ...factsForSnapshotChoice(seen), pinned })
   const token = randomBytes(16).toString('hex')
   const situation = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token })
   refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt))
@@ -218,7 +218,7 @@ const beginRestore = async (seen: RestoreObservation, choose: ChooseSource): Pro
     )
     const record = newRestoreRecord(situation, verified, token)
     recordRestoreForReport(run, record)
-    const continued = begun && isSameRestore(begun, record) ? begun : undefined
+    const continued = interrupted && isSameRestore(interrupted, record) ? interrupted : undefined
     const { plan, digest } = await publishAndCheckApproval(
       situation,
       planRestore(situation, verified, run.startedAt),
@@ -244,7 +244,7 @@ const factsForSnapshotChoice = (situation: RestoreObservation): SourceContext =>
     ),
   )
   return {
-    placed: withDesired(situation.run, situation.desired),
+    locatedRun: withDesired(situation.run, situation.desired),
     clusterId: oldClusterId(situation),
     machines: hosts.map(({ machine }) => machine),
     destroyedId: firstDestroyedMember(hosts)?.clusterId,

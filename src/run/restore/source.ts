@@ -24,7 +24,7 @@ import {
   chooseSnapshot,
   parseSnapshotName,
   newestSnapshotsOfLaterClusters,
-  type OwnPeers,
+  type RestoredPeers,
   refuseSnapshotOfNeighbour,
   refuseSnapshotOfSuccessor,
   type SnapshotSelector,
@@ -42,7 +42,7 @@ export type { SnapshotSource }
 /** The facts from the hosts that decide which snapshot is meant. */
 export interface SourceContext {
   /** The run with the members' real names, if they differ from those in the inputs. */
-  readonly placed?: Run
+  readonly locatedRun?: Run
   /** The cluster that is on the hosts now; empty if there is none. */
   readonly clusterId: string
   /** The cluster that was destroyed on the hosts; absent if none was. */
@@ -50,7 +50,7 @@ export interface SourceContext {
   /** `uname -m` of each host. */
   readonly machines?: readonly string[]
   /** Only for a whole restore. */
-  readonly own?: OwnPeers
+  readonly own?: RestoredPeers
   /** The snapshot that an earlier run of the same restore chose. */
   readonly pinned?: Pick<ChosenSnapshot, 'name' | 'sha256' | 'member' | 'path'> | undefined
 }
@@ -116,8 +116,8 @@ const peerUrlsInSnapshot = ({ pages }: SnapshotFileFacts): readonly string[] =>
 
 /**
  * Chooses the wanted snapshot in `snapshot-dir` on all hosts, verifies it, and returns it as the source of a
- * restore. Throws Failure. The operation `restore` also refuses a snapshot that may be of the wrong cluster,
- * unless `restore-from` names it.
+ * restore. Throws Failure. A whole restore (`own` has its peer URLs) also refuses a snapshot that may be of
+ * the wrong cluster, unless `restore-from` names it.
  */
 const sourceInSnapshotDir = async (
   run: Run,
@@ -154,11 +154,11 @@ const sourceAtHostPath = async (
   sessions: readonly HostSession[],
   { path, member }: { readonly path: string; readonly member?: string | undefined },
 ): Promise<SnapshotSource> => {
-  const only = member === undefined ? undefined : namedHost(run, sessions, member)
+  const onlyHost = member === undefined ? undefined : namedHost(run, sessions, member)
   const oldDataDir = parseOldDataDirectory(path)
   const { holder, facts, found } = await (oldDataDir === ''
-    ? findByPath(run, only ? [only] : sessions, path)
-    : findInOldData(run, sessions, { folder: oldDataDir, member: only?.member }))
+    ? findByPath(run, onlyHost ? [onlyHost] : sessions, path)
+    : findInOldData(run, sessions, { folder: oldDataDir, member: onlyHost?.member }))
   // Old data never had a digest, and never left its disk. Its member would have started from this very file.
   const allowUnhashed = request.allowUnhashed || oldDataDir !== ''
   const snapshot = {
@@ -244,12 +244,12 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
   }
   return (sessions, context) =>
     openAndLogSnapshotSource(run, NOTHING_CHANGED, async () => {
-      const { placed = run, pinned, destroyedId } = context
+      const { locatedRun = run, pinned, destroyedId } = context
       const clusterId = selectedClusterId(context)
       const open = (): Promise<SnapshotSource> => {
-        if (from.kind === 'path') return sourceAtHostPath(placed, request, sessions, pinned ?? from)
+        if (from.kind === 'path') return sourceAtHostPath(locatedRun, request, sessions, pinned ?? from)
         if (from.kind === 'name' && parseOldDataDirectory(from.name) !== '')
-          return sourceAtHostPath(placed, request, sessions, pinned ?? { path: from.name })
+          return sourceAtHostPath(locatedRun, request, sessions, pinned ?? { path: from.name })
         const wanted = pinned ? ({ kind: 'name', name: pinned.name } as const) : from
         return sourceInSnapshotDir(
           run,
@@ -259,7 +259,7 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
           context,
         )
       }
-      if (!pinned) warnOfUnreadHosts(placed, request, sessions)
+      if (!pinned) warnOfUnreadHosts(locatedRun, request, sessions)
       const source = await open()
       if (pinned && pinned.sha256 !== source.snapshot.sha256) {
         const why = 'it has changed since an earlier run of this restore used it'

@@ -47,9 +47,9 @@ export const testSnapshotBeforeRestore = async (
 ): Promise<VerifiedSnapshot> => {
   const { run, desired } = situation
   await deliver([copy])
-  const first = planRestoredHosts(situation, run.startedAt)[0]!
-  const binaries = needsRelease(first)
-    ? { machine: first.host.machine, version: desired.release.version }
+  const firstHost = planRestoredHosts(situation, run.startedAt)[0]!
+  const binaries = needsRelease(firstHost)
+    ? { machine: firstHost.host.machine, version: desired.release.version }
     : 'installed'
   // etcdutl opens some files whose revision it cannot raise.
   const bump = revisionBump({ revision: '0', oldRevision: '' })
@@ -64,11 +64,11 @@ export const testSnapshotBeforeRestore = async (
         answers: (await idIfReachable(copy.session, row)).length > 0,
       }))
       const { login } = copy.session
-      const tried = login && contents.access.isOn ? await scratch.tryLogin(login) : undefined
+      const loginResult = login && contents.access.isOn ? await scratch.tryLogin(login) : undefined
       return {
         snapshot,
         contents,
-        loginRefusal: tried && authenticationRefusal(tried.stderr),
+        loginRefusal: loginResult && authenticationRefusal(loginResult.stderr),
         outsiders: await Promise.all(probes),
         ...(await readClientsAndKeyLoss(situation, scratch)),
       }
