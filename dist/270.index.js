@@ -6332,6 +6332,7 @@ const hostAndPort = (url) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $W: function() { return /* binding */ keepsAddresses; },
 /* harmony export */   Gc: function() { return /* binding */ clientCertAuthFindings; },
+/* harmony export */   Iz: function() { return /* binding */ peerCertificateUsages; },
 /* harmony export */   Ku: function() { return /* binding */ portsWithoutCertificate; },
 /* harmony export */   Vr: function() { return /* binding */ withoutPlainUrls; },
 /* harmony export */   W_: function() { return /* binding */ hasClientCertAuth; },
@@ -6373,6 +6374,7 @@ const servesPlainClients = (settings) => urlsInEffect(settings, 'advertise-clien
 	urlsInEffect(settings, 'listen-client-urls', 'listen-client-http-urls').some(isPlainOnNetwork);
 const servesPlainPeers = (settings) => urlsInEffect(settings, 'listen-peer-urls', 'initial-advertise-peer-urls').some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj);
 const listensOnlyPlain = (settings, port) => urlsInEffect(settings, `listen-${port}-urls`).every((url) => /^(http|unix):/.test(url));
+const peerCertificateUsages = (settings) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(settings, 'peer-client-cert-file') ? ['serverAuth'] : ['serverAuth', 'clientAuth'];
 const servesWithAutoTls = (settings) => ((0,_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .usesAutoTls */ .l3)(settings, 'auto-tls') && !listensOnlyPlain(settings, 'client')) ||
 	((0,_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .usesAutoTls */ .l3)(settings, 'peer-auto-tls') && !listensOnlyPlain(settings, 'peer'));
 const hasClientCertAuth = (flags) => (0,_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(flags, 'client-cert-auth') ?? '');
@@ -8573,7 +8575,9 @@ const outageCauses = ({ members, alarms }, healthCauses, hasRootCause) => {
 	];
 };
 const withRootCauseAdvice = (merged, healthFindings) => {
-	const symptoms = merged.members.map((name) => healthFindings.find((finding) => diagnosisKind(finding) === merged.kind && finding.members.includes(name) && finding.rootCause));
+	// A member that is down and has no leader is listed only as `no-leader`.
+	const kinds = merged.kind === 'no-leader' ? [merged.kind, 'member-down'] : [merged.kind];
+	const symptoms = merged.members.map((name) => healthFindings.find((finding) => kinds.includes(diagnosisKind(finding)) && finding.members.includes(name) && finding.rootCause));
 	return symptoms.length > 0 && symptoms.every((part) => part !== undefined)
 		? { ...merged, next: (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .joinSteps */ .c9)(symptoms.map(asCause)).next }
 		: merged;
@@ -9073,14 +9077,22 @@ const describeAlarmRaiser = (entry, listed) => {
 		: `member ${listed.find(({ id }) => id === memberId)?.name || memberId}`;
 };
 
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
+var peer_names = __webpack_require__(729);
+// EXTERNAL MODULE: ./src/etcd/settings/tls.ts
+var tls = __webpack_require__(16887);
 // EXTERNAL MODULE: ./src/pki/certificate.ts
 var pki_certificate = __webpack_require__(14839);
 // EXTERNAL MODULE: ./src/pki/expiry.ts
 var expiry = __webpack_require__(41005);
 // EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
+// EXTERNAL MODULE: ./src/pki/verify.ts + 1 modules
+var verify = __webpack_require__(81151);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/health/certificate-expiry.ts
@@ -9095,7 +9107,13 @@ var certificate_expiry = __webpack_require__(97621);
 
 
 
+
+
+
+
+
 const SHORT_LIVED_MS = 1.5 * issue/* DAY_MS */.sO;
+const DEPLOY_ISSUES_ONE = 'run the deploy operation with ca-cert and ca-key, which issues a new one';
 const VALID_CERTIFICATES = (0,rule/* memberRule */.Rc)({
 	kind: 'certificates',
 	title: 'No certificate is due for renewal',
@@ -9165,10 +9183,61 @@ const CERTIFICATE_HAS_ADDRESS = (0,rule/* memberRule */.Rc)({
 			severity: 'error',
 			members: [name],
 			cause: `the certificate of ${name} is not valid for its address ${address}`,
-			next: 'run the deploy operation with ca-cert and ca-key, which issues a new one',
+			next: DEPLOY_ISSUES_ONE,
 			explains: ranking/* OUTAGE */.c,
 		};
 	}),
+});
+const peerTlsOf = ({ certificates, settings }) => {
+	if (!certificates?.ok || !settings || (0,tls/* listensOnlyPlain */.tD)(settings, 'peer'))
+		return undefined;
+	const pems = certificates.value;
+	const isShared = ['cert-file', 'trusted-ca-file'].every((flag) => (0,desired/* lastFlag */.p3)(settings, flag) && (0,desired/* lastFlag */.p3)(settings, flag) === (0,desired/* lastFlag */.p3)(settings, `peer-${flag}`));
+	const { certificate = '', ca = '' } = pems.peer ?? (isShared ? pems : {});
+	const [leaf] = (0,pki_certificate/* certificatesIn */.Yc)(certificate);
+	if (leaf === undefined || ca === '')
+		return undefined;
+	return {
+		certificatePem: certificate,
+		usages: (0,tls/* peerCertificateUsages */.Iz)(settings),
+		commonName: (0,peer_names/* commonNameIn */.cp)(leaf.subject),
+		ca,
+		allowedNames: (0,desired/* lastFlag */.p3)(settings, peer_names/* ALLOWED_CN */.Dz) ?? '',
+		isInContainer: pems.isInContainer,
+	};
+};
+const NAME_NOT_ALLOWED = { kind: 'names', rule: `has a common name that --${peer_names/* ALLOWED_CN */.Dz} does not allow` };
+const PEERS_ACCEPT_CERTIFICATES = (0,rule/* memberRule */.Rc)({
+	kind: 'certificates',
+	title: 'No peer certificate has an issuer, usage or common name that all peers reject',
+	subject: 'the peer certificates',
+	signal: (member, { members }) => {
+		const tls = members.length > 1 ? peerTlsOf(member) : undefined;
+		return tls && (0,signal/* knownSignal */.GK)(tls);
+	},
+	evaluate: (members, { renewal, members: all }) => {
+		// A running member that verifies no certificates accepts all of them.
+		if (renewal === undefined || members.length < all.filter(({ settings }) => settings).length)
+			return [];
+		const caPems = members.map(({ signal }) => signal.ca);
+		return members.flatMap(({ name, health, signal }) => {
+			const isNameAllowed = members.some((peer) => (0,peer_names/* admitsName */.i4)(peer.signal.allowedNames, signal.commonName));
+			const problem = isNameAllowed ? (0,verify/* whyAllPeersReject */.Mc)(signal, caPems, [renewal.now]) : NAME_NOT_ALLOWED;
+			// `VALID_CERTIFICATES` reports an expiry, and the hosts' clocks decide when a validity begins.
+			if (problem === undefined || problem.kind === 'time')
+				return [];
+			const fix = signal.isInContainer
+				? 'replace it with the tool that set up the containers'
+				: `${DEPLOY_ISSUES_ONE}${problem.kind === 'usage' ? '' : '; in an adopted cluster, replace the file yourself'}`;
+			return {
+				members: [name],
+				...(0,health_finding/* memberCause */.Of)(name, 'has a certificate that its peers reject on new connections'),
+				evidence: `it ${problem.rule}`,
+				next: `do not restart the member; ${fix}`,
+				...(health.down ? { severity: 'error', explains: ranking/* OUTAGE */.c } : { severity: 'warning' }),
+			};
+		});
+	},
 });
 
 // EXTERNAL MODULE: ./src/cluster/status/client-port.ts
@@ -10183,6 +10252,7 @@ const HEALTH_RULES = [
 	ROOM_ON_DISK,
 	CERTIFICATE_HAS_ADDRESS,
 	VALID_CERTIFICATES,
+	PEERS_ACCEPT_CERTIFICATES,
 	SERVICE_RUNNING,
 	ONE_LEADER,
 	ONE_CLUSTER,
@@ -24140,6 +24210,7 @@ const missingRootWarnings = (issuer, bundle) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $$: function() { return /* binding */ reviewUsages; },
 /* harmony export */   Jz: function() { return /* binding */ reviewValidity; },
 /* harmony export */   _: function() { return /* binding */ reviewCertificate; },
 /* harmony export */   qG: function() { return /* binding */ readSignedCertificate; },
@@ -24344,6 +24415,7 @@ __webpack_require__.d(__webpack_exports__, {
   Qe: function() { return /* binding */ unknownCriticalExtensions; },
   _f: function() { return /* binding */ verifyBeforeSigning; },
   H5: function() { return /* binding */ verifyChain; },
+  Mc: function() { return /* binding */ whyAllPeersReject; },
   vM: function() { return /* binding */ whyGoCannotParse; }
 });
 
@@ -24437,6 +24509,11 @@ const verifyChain = ({ certificatePem, caPem, at, usages, }) => {
 	return chains.length > 0
 		? problemsOfBestChain(leaf, chains, at, usages)
 		: [untrustedIssuerProblem(leaf.issuer)];
+};
+const whyAllPeersReject = (certificate, peerCaPems, clocks) => {
+	const checks = peerCaPems.flatMap((caPem) => clocks.map((at) => ({ ...certificate, caPem, at })));
+	const isRejected = checks.every((check) => verifyChain(check).length > 0);
+	return isRejected && checks[0] ? verifyChain(checks[0])[0] : undefined;
 };
 const verifyBeforeSigning = ({ bundle, issuer, sans, at, }) => {
 	const chains = bundle.filter((ca) => (0,pki_certificate/* isSameCa */.Rj)(ca, issuer) && maySign(ca)).map((ca) => [ca]);
@@ -42532,4 +42609,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f45017659883dc8d167847020814c68b06df77e58c77e8c110242e24e0bbd4bf') throw new Error('etcd-deploy was updated during this run; run it again');

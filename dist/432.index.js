@@ -655,4 +655,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f45017659883dc8d167847020814c68b06df77e58c77e8c110242e24e0bbd4bf') throw new Error('etcd-deploy was updated during this run; run it again');

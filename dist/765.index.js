@@ -1214,15 +1214,19 @@ const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
 /* harmony export */   Y: function() { return /* binding */ adoptedRenewal; },
 /* harmony export */   Z: function() { return /* binding */ withRenewedInPlace; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
 /* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
-/* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48436);
-/* harmony import */ var _pki_review_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57054);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(17247);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56266);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
+/* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48436);
+/* harmony import */ var _pki_review_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57054);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
+/* harmony import */ var _certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(17247);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56266);
+
+
 
 
 
@@ -1251,19 +1255,19 @@ const keyPairsOf = ({ files, adopted }) => ['server', 'peer'].flatMap((role) => 
 const renewalRequestFor = (desired, { leaf }) => {
 	const { sans, subject, key } = desired.certificates;
 	return {
-		...(0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_2__/* .requestLike */ .f)(leaf, { add: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-sans') ? sans : [] }),
-		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-subject') && { subject }),
-		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-key') && { key }),
+		...(0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__/* .requestLike */ .f)(leaf, { add: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-sans') ? sans : [] }),
+		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-subject') && { subject }),
+		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-key') && { key }),
 	};
 };
 const sharesKeyWithOthers = ({ leaf }, others) => others.flatMap(keyPairsOf).some((other) => other.leaf.x509.publicKey.equals(leaf.x509.publicKey));
 const requestedChanges = (desired, pair, others) => {
 	const request = renewalRequestFor(desired, pair);
-	const key = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-key') ? pair.leaf.key : request.key;
-	const wantsUniqueKey = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'per-member';
+	const key = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-key') ? pair.leaf.key : request.key;
+	const wantsUniqueKey = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'per-member';
 	return [
-		...(0,_pki_review_js__WEBPACK_IMPORTED_MODULE_3__/* .differencesFromRequest */ .w3)({ ...pair.leaf, key }, request),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(wantsUniqueKey && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
+		...(0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .differencesFromRequest */ .w3)({ ...pair.leaf, key }, request),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(wantsUniqueKey && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
 	];
 };
 const whyPairNotReplaceable = ({ certificate, key, leaf }, host) => {
@@ -1283,7 +1287,7 @@ const whyPairNotReplaceable = ({ certificate, key, leaf }, host) => {
 	return sharesKey ? 'shares its key with the certificate of the other port' : undefined;
 };
 const renewalObstacle = (desired, pair, host, isRequested) => {
-	const why = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_2__/* .whyNotReissuable */ .p)(pair.leaf) ?? whyPairNotReplaceable(pair, host);
+	const why = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__/* .whyNotReissuable */ .p)(pair.leaf) ?? whyPairNotReplaceable(pair, host);
 	if (why !== undefined)
 		return { why: `it ${why}`, next: 'renew it with the tool that issued it' };
 	const blocked = [pair.certificate, pair.key].find(({ obstacle }) => obstacle === 'name-taken');
@@ -1297,7 +1301,7 @@ const renewalObstacle = (desired, pair, host, isRequested) => {
 	if (desired.certificates.issuerPem === undefined && !(isRequested && desired.mode === 'plan')) {
 		return { why: 'this run cannot sign', next: 'set ca-key or ca-sign-command' };
 	}
-	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isFromSameAuthority */ .qW)(pair.certificate.text, desired.certificates, pair.caPem)
+	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isFromSameAuthority */ .qW)(pair.certificate.text, desired.certificates, pair.caPem)
 		? undefined
 		: {
 			why: `it comes from another CA (${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_1__/* .formatName */ .nD)(pair.leaf.issuer)})`,
@@ -1308,8 +1312,8 @@ const renewalObstacle = (desired, pair, host, isRequested) => {
 const unrelatedCaFindings = ({ certificates: { caPem } }, host) => {
 	const trusted = [host.files.ca?.text, host.adopted?.peerCaPem].join('\n');
 	const present = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)([trusted, ...keyPairsOf(host).map(({ certificate }) => certificate.text)].join('\n'));
-	const unknown = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(caPem).filter((ca) => !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(ca.pem + caPem, trusted) &&
-		!present.some((one) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .isSameCa */ .Rj)(one, ca) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(one.pem + caPem, ca.pem)));
+	const unknown = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(caPem).filter((ca) => !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(ca.pem + caPem, trusted) &&
+		!present.some((one) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .isSameCa */ .Rj)(one, ca) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(one.pem + caPem, ca.pem)));
 	return (present.length === 0 ? [] : unknown).map(({ subject }) => ({
 		kind: 'adopted-ca-differs',
 		problem: `it does not trust ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_1__/* .formatName */ .nD)(subject)} from ca-cert, and the CA files of an adopted cluster are never changed`,
@@ -1319,24 +1323,31 @@ const unrelatedCaFindings = ({ certificates: { caPem } }, host) => {
 };
 const keyWarnings = (desired, host, pair, isSharedAfter) => {
 	const { path, mode } = pair.key;
-	const wantsShared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'shared';
+	const wantsShared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'shared';
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(/[4-7]$/.test(mode), `${path} has mode 0${mode}, which lets every user read it; change that${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .orMigrateAdvice */ .Rc)(host)}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isSharedAfter && !wantsShared, `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(/[4-7]$/.test(mode), `${path} has mode 0${mode}, which lets every user read it; change that${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .orMigrateAdvice */ .Rc)(host)}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isSharedAfter && !wantsShared, `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
 	];
 };
 const decidePairRenewal = (desired, pair, { host, others, now }) => {
 	const { issuerPem = '', renewBeforeMs } = desired.certificates;
 	const requested = requestedChanges(desired, pair, others);
-	const due = (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_3__/* .reviewValidity */ .Jz)(pair.leaf, (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .issuerIn */ .NM)(pair.leaf.pem, issuerPem), now, renewBeforeMs);
-	const reasons = [...due, ...requested].map((clause) => `${pair.certificate.path} ${clause}`);
+	const due = (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .reviewValidity */ .Jz)(pair.leaf, (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .issuerIn */ .NM)(pair.leaf.pem, issuerPem), now, renewBeforeMs);
+	const servesPeers = pair.certificate.text === host.files.peerCertificate?.text;
+	const missing = servesPeers ? (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .reviewUsages */ .$$)(pair.leaf, (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .requiredPeerUsages */ .Mt)(host, others)) : [];
+	const reasons = [...due, ...missing, ...requested].map((clause) => `${pair.certificate.path} ${clause}`);
 	const obstacle = reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, requested.length > 0);
 	const renews = reasons.length > 0 && obstacle === undefined;
 	const warnings = keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others));
 	const noRenewal = { pairs: [], renew: [], findings: [], warnings };
-	if (renews)
-		return { ...noRenewal, pairs: [{ ...pair, request: renewalRequestFor(desired, pair) }], renew: reasons };
+	if (renews) {
+		const request = {
+			...renewalRequestFor(desired, pair),
+			...(missing.length > 0 && { usages: _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBER_USAGES */ .y }),
+		};
+		return { ...noRenewal, pairs: [{ ...pair, request }], renew: reasons };
+	}
 	if (obstacle === undefined)
 		return noRenewal;
 	const problem = `${reasons.join('; ')}, and is not renewed, because ${obstacle.why}`;
@@ -1350,12 +1361,12 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 	const pairs = decisions.flatMap((one) => one.pairs);
 	const findings = new Map(decisions.flatMap((one) => one.findings).map((one) => [one.problem, one]));
 	const renewed = pairs.map(({ certificate }) => certificate.path);
-	const reissued = (0,_certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_5__/* .reviewReissuedCas */ .ib)(desired, host, renewed, now);
+	const reissued = (0,_certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_6__/* .reviewReissuedCas */ .ib)(desired, host, renewed, now);
 	return {
 		pairs,
 		renew: [...new Set(decisions.flatMap((one) => one.renew))],
 		findings: [...unrelatedCaFindings(desired, host), ...reissued.findings, ...findings.values()],
-		notes: (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(pairs.length > 0 && host.foreignEtcd.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
+		notes: (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(pairs.length > 0 && host.foreignEtcd.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
 		warnings: [...new Set(decisions.flatMap((one) => one.warnings)), ...reissued.warnings],
 	};
 };
@@ -4355,27 +4366,35 @@ const describeRaftPosition = (cluster) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $_: function() { return /* binding */ uncoveredSourceAddresses; },
+/* harmony export */   Mt: function() { return /* binding */ requiredPeerUsages; },
 /* harmony export */   To: function() { return /* binding */ linkFindings; },
 /* harmony export */   Uu: function() { return /* binding */ linksRepairedByRestart; },
+/* harmony export */   Wl: function() { return /* binding */ CERTIFICATE_UNUSABLE; },
 /* harmony export */   cc: function() { return /* binding */ proxyWarnings; },
 /* harmony export */   di: function() { return /* binding */ rejectedSourceCause; },
 /* harmony export */   o7: function() { return /* binding */ isCutOff; },
 /* harmony export */   qs: function() { return /* binding */ proxyReasons; }
 /* harmony export */ });
 /* unused harmony export unreachedPeers */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
 /* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14839);
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52787);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
-/* harmony import */ var _certificates_common_name_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77251);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(79863);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
+/* harmony import */ var _pki_verify_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81151);
+/* harmony import */ var _certificates_common_name_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77251);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
+
+
+
 
 
 
@@ -4396,9 +4415,9 @@ const isCutOff = (host, hosts, now) => {
 		return true;
 	const clocks = [now, ...hosts.map((other) => hostTime(other, now))];
 	const [peerCert, serverCert] = [certificate, host.files.serverCertificate].map((file) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(file?.text ?? ''));
-	const isUnused = (port) => (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .listensOnlyPlain */ .tD)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .nextStartFlags */ .VP)(host), port);
+	const isUnused = (port) => (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .listensOnlyPlain */ .tD)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(host), port);
 	// An expired server certificate also takes the member out of service.
-	const inUse = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('peer'), peerCert), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('client'), serverCert)];
+	const inUse = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!isUnused('peer'), peerCert), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!isUnused('client'), serverCert)];
 	if (inUse.some((one) => one && clocks.every((clock) => one.notAfter <= clock)))
 		return true;
 	// Adopted members that use plain HTTP or auto-TLS for peers need no key pair.
@@ -4409,11 +4428,42 @@ const isCutOff = (host, hosts, now) => {
 		return true;
 	if (isUnused('peer'))
 		return false;
-	if ((0,_certificates_common_name_js__WEBPACK_IMPORTED_MODULE_6__/* .isNameRejected */ .yA)(host, hosts) || clocks.every((clock) => peerCert.notBefore > clock))
+	if ((0,_certificates_common_name_js__WEBPACK_IMPORTED_MODULE_8__/* .isNameRejected */ .yA)(host, hosts) || clocks.every((clock) => peerCert.notBefore > clock))
 		return true;
-	// The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start.
-	const areCasKnown = hosts.every(({ files, process, adopted }) => files.ca !== undefined && adopted?.peerCaPem !== '' && process?.caChangedSince !== true);
-	return areCasKnown && !hosts.some((other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .peerCaOn */ .U$)(other)));
+	const certificatePem = certificate?.text ?? '';
+	// If it is also from another CA, the member's own CA file may be wrong, and a new one would not help.
+	const isTrusted = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(certificatePem, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .peerCaOn */ .U$)(other));
+	if (coversNoOwnAddress(host, peerCert) && hosts.every((other) => !other.files.ca || isTrusted(other)))
+		return true;
+	// The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start. It
+	// is then assumed to trust the certificate, which leaves the problems that no CA can make up for.
+	const caPems = hosts.map((other) => other.files.ca === undefined || other.adopted?.peerCaPem === '' || other.process?.caChangedSince
+		? peerCert.pem
+		: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .peerCaOn */ .U$)(other));
+	const usages = requiredPeerUsages(host, hosts);
+	return (0,_pki_verify_js__WEBPACK_IMPORTED_MODULE_7__/* .whyAllPeersReject */ .Mc)({ certificatePem, usages }, caPems, clocks) !== undefined;
+};
+const CERTIFICATE_UNUSABLE = {
+	kind: 'certificate-unusable',
+	problem: 'its certificate has expired, does not match its key, or is accepted by no member',
+	next: 'run deploy, which renews it without a restart',
+	advice: _plan_js__WEBPACK_IMPORTED_MODULE_9__/* .DEPLOY_FIRST */ .X2,
+};
+const requiredPeerUsages = (host, hosts) => {
+	if (!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host))
+		return _pki_issue_js__WEBPACK_IMPORTED_MODULE_5__/* .MEMBER_USAGES */ .y;
+	const peers = hosts.filter(({ member, hasMemberData }) => member !== host.member && hasMemberData);
+	const isVerified = peers.length > 0 && peers.every((peer) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .peerCaOn */ .U$)(peer) !== '');
+	const flags = (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(host);
+	return isVerified && !(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .listensOnlyPlain */ .tD)(flags, 'peer') ? (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .peerCertificateUsages */ .Iz)(flags) : [];
+};
+const coversNoOwnAddress = (host, { x509 }) => {
+	// A forecast certificate has the text of its issuer.
+	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host) || 'names' in (host.files.peerCertificate ?? {}))
+		return false;
+	const urls = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceSettings */ .xw)(host)?.urls('initial-advertise-peer-urls', 'listen-peer-urls', 'advertise-client-urls');
+	const names = (urls ?? []).map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .urlHostname */ .ry)(url)));
+	return (names.length > 0 && !names.some((name) => ((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isIpAddress */ .oX)(name) ? x509.checkIP(name) : x509.checkHost(name))));
 };
 const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }) => {
 	const { ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(files.peerCertificate?.text ?? '')?.sans ?? {};
@@ -4421,23 +4471,23 @@ const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }) => {
 };
 const hostTime = ({ clockSkewMs }, now) => new Date(now.getTime() + clockSkewMs);
 const unreachedPeers = (desired, observed, member) => {
-	const { peers } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, member);
+	const { peers } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
 	if (peers === undefined || observed.cluster === undefined)
 		return [];
 	const { members: listed, statuses } = observed.cluster;
 	const isUp = ({ name }) => statuses?.some((status) => status.member === name) ??
-		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, { ...member, name }).service.activeState === 'active';
+		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, { ...member, name }).service.activeState === 'active';
 	return desired.members.filter((other) => {
 		const id = listed.find(({ name }) => name === other.name)?.id;
 		return other.name !== member.name && id !== undefined && isUp(other) && !peers.includes(id);
 	});
 };
 const peerProxyVariable = (observed, member, others) => {
-	const { environment } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, member);
+	const { environment } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
 	const variables = (environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .processVariables */ .vO)(environment)) ?? [];
 	return others.flatMap(({ peerUrl }) => {
 		const port = Number(/:(\d+)$/.exec(peerUrl)?.[1]);
-		return (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .proxyFor */ .iJ)(variables, { address: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__/* .peerAddressOf */ .uN)({ peerUrl }), port }) ?? [];
+		return (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .proxyFor */ .iJ)(variables, { address: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_15__/* .peerAddressOf */ .uN)({ peerUrl }), port }) ?? [];
 	})[0];
 };
 const proxyReasons = (desired, observed, member) => {
@@ -4450,7 +4500,7 @@ const proxyReasons = (desired, observed, member) => {
 		: [`runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}, and has no outgoing connection to ${namesWithCommas(unreached)}`];
 };
 const linksRepairedByRestart = (desired, observed, member) => {
-	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, member));
+	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member));
 	if (settings !== undefined && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensForPeersOf */ .OJ)(settings, member))
 		return 'all';
 	return proxyReasons(desired, observed, member).length > 0 ? 'own' : undefined;
@@ -4469,7 +4519,7 @@ const proxyWarnings = (desired, observed, member) => {
 	];
 };
 const linkFindings = (desired, observed, repaired, rejected = []) => {
-	const withRejectedSource = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, { name })).length > 0, name));
+	const withRejectedSource = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, { name })).length > 0, name));
 	const unreached = new Map(desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]));
 	const isUnreached = (from, to) => unreached.get(from)?.some(({ name }) => name === to) ?? false;
 	return desired.members.flatMap(({ name }) => {
@@ -4490,10 +4540,10 @@ const linkFindings = (desired, observed, repaired, rejected = []) => {
 			return [];
 		return {
 			kind: 'peer-link-missing',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(name),
 			problem: `has no outgoing connection to ${namesWithCommas(others)}`,
 			next: LINK_ADVICE,
-			...rejectedSourceCause((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, { name })),
+			...rejectedSourceCause((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, { name })),
 		};
 	});
 };
@@ -8349,10 +8399,14 @@ const planDeployStep = (request, observed, options) => {
 
 
 
+
 const DOWN_KINDS = ['member-down', 'no-quorum', 'restart-while-member-down', 'renewal-while-member-down'];
-const withStuckMembers = (plan, desired, observed) => {
+const withStuckMembers = (plan, desired, observed, now) => {
 	if (plan.kind === 'blocked')
-		return { ...plan, findings: plan.findings.map((finding) => withFrozenCause(finding, desired, observed)) };
+		return {
+			...plan,
+			findings: plan.findings.map((finding) => withFrozenCause(finding, desired, observed, now)),
+		};
 	if (desired.operation !== 'deploy' && desired.operation !== 'backup')
 		return plan;
 	const handled = (0,stage/* membersIn */.Jp)(plan.stages, 'roll', 'certificates', 'take-out', 'remove', 'disband');
@@ -8376,10 +8430,15 @@ const frozenMemberFinding = (desired, observed, host) => ({
 	...(0,checks_frozen/* remedyForFrozen */.Kd)(desired, observed, host),
 	down: true,
 });
-const withFrozenCause = (finding, desired, observed) => {
+const withFrozenCause = (finding, desired, observed, now) => {
 	const host = (0,checks_frozen/* frozenHosts */.c6)(observed).find(({ member }) => member === (0,plan_plan/* subjectName */.wn)(finding.about));
 	if (host === undefined || !DOWN_KINDS.includes(finding.kind))
 		return finding;
+	// A member that rejects the etcdctl on its host only seems hung, and could not rejoin after a restart.
+	if (!host.process?.suspended && (0,links/* isCutOff */.o7)(host, observed.hosts, now)) {
+		const { problem, next, advice } = links/* CERTIFICATE_UNUSABLE */.Wl;
+		return { ...finding, problem: `${finding.problem}; ${problem}`, next, advice };
+	}
 	const problem = host.process?.suspended ? `${finding.problem}; ${(0,checks_frozen/* describeFrozen */.Gb)(host)}` : finding.problem;
 	return { ...finding, problem, ...(0,checks_frozen/* remedyForFrozen */.Kd)(desired, observed, host) };
 };
@@ -8553,7 +8612,7 @@ const PASSES = [
 	lost_quorum/* withRecoveryOptions */.O_,
 	release_and_token/* blockNewUnsafeFlags */.BU,
 	// These explain or replace the findings above. A restore is last, because it also explains stuck members.
-	withStuckMembers,
+	(plan, request, observed, { options }) => withStuckMembers(plan, request, observed, options.now),
 	(plan, _, observed) => (0,unfinished_restore/* withUnfinishedRestore */.kQ)(plan, observed),
 	// Warnings and notes, in the order in which they are printed. They must be on the first step before it is
 	// copied into `steps`.
@@ -11957,21 +12016,19 @@ const neighbourRemarks = (host, { services }) => {
 /* harmony export */   t: function() { return /* binding */ startAgainFindings; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(47891);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
-/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(5565);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(5565);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69818);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80575);
 /* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(54864);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19180);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(95969);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
+/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(95969);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
 
 
 
@@ -11987,7 +12044,7 @@ const neighbourRemarks = (host, { services }) => {
 
 
 const pathsNeededToStart = (desired, { member, adopted }) => {
-	const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name: member });
+	const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, { name: member });
 	const files = layout.adopted
 		? [layout.adopted.program, ...Object.values(layout.adopted.files).map(({ path }) => path)]
 		: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd'), ...Object.values((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout))];
@@ -11997,9 +12054,9 @@ const pathsNeededToStart = (desired, { member, adopted }) => {
 const startAgainFindings = (requested, observed, name, now) => {
 	const member = requested.members.find((one) => one.name === name);
 	const [desired, host, facts] = [
-		(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(requested, member),
-		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member),
-		(0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .bootFactsOf */ .Js)(observed, name),
+		(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(requested, member),
+		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member),
+		(0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__/* .bootFactsOf */ .Js)(observed, name),
 	];
 	const work = { desired, observed, host, tasks: new Set(['start']) };
 	return [
@@ -12018,14 +12075,14 @@ const stateDirectoryFindings = ({ host, ...planned }) => [
 		...planned,
 		host: { ...host, exposed: (host.exposed ?? []).filter(({ of }) => of === 'state') },
 	}),
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(host.stateDir?.writable === false, {
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(host.stateDir?.writable === false, {
 		kind: 'not-writable',
 		problem: `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$} cannot be written to`,
 		next: 'mount its file system read-write',
 	}),
 ];
 const missingPathFindings = ({ layout }, { hasMemberData, deleted }, { missing }) => [
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!hasMemberData && !deleted, {
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!hasMemberData && !deleted, {
 		kind: 'data-missing',
 		problem: `its data is not in ${layout.dataDir}`,
 		next: 'correct data-dir and wal-dir, or leave them out; if the data is gone, take a backup, and replace the member',
@@ -12039,8 +12096,8 @@ const missingPathFindings = ({ layout }, { hasMemberData, deleted }, { missing }
 	})),
 ];
 const binaryFindings = (observed, host) => {
-	const change = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .pendingRelease */ .J4)(observed, host);
-	if (change && ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.to) || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isDowngrade */ .qk)([change.from], change.to))) {
+	const change = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__/* .pendingRelease */ .J4)(observed, host);
+	if (change && ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(change.from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(change.to) || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([change.from], change.to))) {
 		return [
 			{
 				kind: 'program-changed',
@@ -12050,14 +12107,14 @@ const binaryFindings = (observed, host) => {
 		];
 	}
 	// Another tool's binary may be a script that reports no version.
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!host.adopted && host.binaries.etcd?.version === '', {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!host.adopted && host.binaries.etcd?.version === '', {
 		kind: 'program-broken',
 		problem: 'its etcd binary does not run any more',
 		next: 'run deploy with version, which installs it again',
 	});
 };
 const unusableTlsFindings = (host, hosts, now) => {
-	const peerCa = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U$)(host);
+	const peerCa = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .peerCaOn */ .U$)(host);
 	const distrusted = hosts.filter(({ files: { peerCertificate } }) => peerCertificate && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .isTrustedBy */ .Z8)(peerCertificate.text, peerCa));
 	// Another tool's member may have no CA file for peers.
 	const checksPeers = !host.adopted || peerCa !== '';
@@ -12070,14 +12127,9 @@ const unusableTlsFindings = (host, hosts, now) => {
 			},
 		];
 	}
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .isCutOff */ .o7)(host, hosts, now), {
-		kind: 'certificate-unusable',
-		problem: 'its certificate has expired, does not match its key, or is trusted by no member',
-		next: 'run deploy, which renews it without a restart',
-		advice: _plan_js__WEBPACK_IMPORTED_MODULE_6__/* .DEPLOY_FIRST */ .X2,
-	});
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .isCutOff */ .o7)(host, hosts, now), _checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .CERTIFICATE_UNUSABLE */ .Wl);
 };
-const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_12__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
+const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_11__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
 	kind: 'unit-not-enabled',
 	problem: `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
 	next: `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`,
@@ -12101,7 +12153,7 @@ const NOT_PERSISTENT_MESSAGES = {
 	],
 	unknown: () => ['a mount that findmnt does not show', 'install util-linux there'],
 };
-const notPersistentFindings = ({ fleeting }) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_13__/* .groupBy */ .$)(fleeting, ({ kind, place }) => `${kind} ${place}`).map((group) => {
+const notPersistentFindings = ({ fleeting }) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_12__/* .groupBy */ .$)(fleeting, ({ kind, place }) => `${kind} ${place}`).map((group) => {
 	const [where, next] = NOT_PERSISTENT_MESSAGES[group[0].kind](group[0].place);
 	const paths = [...new Set(group.map(({ path }) => path))].join(', ');
 	return { kind: 'lost-at-boot', problem: `needs ${paths} on ${where}`, next };
@@ -12114,9 +12166,9 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 	const isListedJump = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port);
 	// Detects a jump host listed under another name: the SSH connection then comes from the host itself.
 	// Loopback without a jump host is the agent of a cloud provider's tunnel, which reconnects by itself.
-	const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_14__/* .isLoopbackAddress */ .Ow)(route.from);
+	const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(route.from);
 	const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to;
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isListedJump || isFromItself, {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(isListedJump || isFromItself, {
 		kind: 'is-jump-host',
 		problem: 'is the jump host of this run, whose connections and locks would all end with its reboot',
 		next: 'reach the hosts through a machine that is not a member, or directly',
@@ -15386,4 +15438,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a8cef16afedf2a15d9cf870e94419989aade695b2f567c300d7695409b4d0f62') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f45017659883dc8d167847020814c68b06df77e58c77e8c110242e24e0bbd4bf') throw new Error('etcd-deploy was updated during this run; run it again');

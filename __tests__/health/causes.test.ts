@@ -190,3 +190,16 @@ it('diagnose does not say that keys fill a database that is far below its quota'
     },
   ])
 })
+
+it('diagnose gives a member without a leader the next step of the reason why it is down', () => {
+  const down: HealthFinding = {
+    kind: 'down',
+    severity: 'error',
+    members: ['c'],
+    cause: 'c is unhealthy',
+    next: 'replace its certificate',
+    rootCause: { kind: 'certificates' },
+  }
+  const { findings } = findCauses(examined({ one: { role: 'no leader' } }), [down])
+  expect(findings).toMatchObject([{ kind: 'no-leader', next: down.next }])
+})

@@ -109,10 +109,12 @@ const outageCauses = (
 
 /** Replaces the advice of a merged cause with that of its root causes, if each of its members has one. */
 const withRootCauseAdvice = (merged: Cause, healthFindings: readonly HealthFinding[]): Cause => {
+  // A member that is down and has no leader is listed only as `no-leader`.
+  const kinds = merged.kind === 'no-leader' ? [merged.kind, 'member-down'] : [merged.kind]
   const symptoms = merged.members.map((name) =>
     healthFindings.find(
       (finding) =>
-        diagnosisKind(finding) === merged.kind && finding.members.includes(name) && finding.rootCause,
+        kinds.includes(diagnosisKind(finding)) && finding.members.includes(name) && finding.rootCause,
     ),
   )
   return symptoms.length > 0 && symptoms.every((part) => part !== undefined)

@@ -5,6 +5,7 @@ import {
   VALID_CERTIFICATES,
   VALID_CLIENT_CERTIFICATE,
   CERTIFICATE_HAS_ADDRESS,
+  PEERS_ACCEPT_CERTIFICATES,
 } from './rules/certificates.js'
 import { REACHABLE_CLIENT_PORTS } from './rules/client-port.js'
 import { CLOCKS_IN_SYNC } from './rules/clocks.js'
@@ -40,6 +41,7 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   ROOM_ON_DISK,
   CERTIFICATE_HAS_ADDRESS,
   VALID_CERTIFICATES,
+  PEERS_ACCEPT_CERTIFICATES,
   SERVICE_RUNNING,
   ONE_LEADER,
   ONE_CLUSTER,

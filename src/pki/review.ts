@@ -119,7 +119,7 @@ const canonicalNames = ({ dns, ips }: SubjectAltNames): readonly string[] => {
   return [...byKind.dns, ...byKind.ips]
 }
 
-const reviewUsages = (found: CertificateFacts, wanted: readonly ExtendedUsage[]): readonly string[] =>
+export const reviewUsages = (found: CertificateFacts, wanted: readonly ExtendedUsage[]): readonly string[] =>
   wanted.filter((usage) => !allowsUsage(found, usage)).map((usage) => `lacks the extended key usage ${usage}`)
 
 export interface SigningContext {

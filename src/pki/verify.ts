@@ -67,6 +67,20 @@ export const verifyChain = ({
     : [untrustedIssuerProblem(leaf.issuer)]
 }
 
+/**
+ * Returns a reason for which every peer rejects a certificate at all these times; undefined if one may accept
+ * it. `peerCaPems` has the CA file of each member.
+ */
+export const whyAllPeersReject = (
+  certificate: Pick<ChainToVerify, 'certificatePem' | 'usages'>,
+  peerCaPems: readonly string[],
+  clocks: readonly Date[],
+): ChainProblem | undefined => {
+  const checks = peerCaPems.flatMap((caPem) => clocks.map((at) => ({ ...certificate, caPem, at })))
+  const isRejected = checks.every((check) => verifyChain(check).length > 0)
+  return isRejected && checks[0] ? verifyChain(checks[0])[0] : undefined
+}
+
 export interface UnsignedCertificate {
   /** The certificates in `ca-cert`. */
   readonly bundle: readonly CertificateFacts[]

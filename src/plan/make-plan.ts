@@ -87,7 +87,7 @@ const PASSES: readonly Pass[] = [
   withRecoveryOptions,
   blockNewUnsafeFlags,
   // These explain or replace the findings above. A restore is last, because it also explains stuck members.
-  withStuckMembers,
+  (plan, request, observed, { options }) => withStuckMembers(plan, request, observed, options.now),
   (plan, _, observed) => withUnfinishedRestore(plan, observed),
   // Warnings and notes, in the order in which they are printed. They must be on the first step before it is
   // copied into `steps`.

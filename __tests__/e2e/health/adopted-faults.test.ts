@@ -23,10 +23,14 @@ const writeOnHost = ({ lab }: RunningCluster, host: number, path: string, text: 
   writeFile(`${lab.dir}/hosts/${host}/root${path}`, text)
 
 /** etcd reads the files at each handshake, and its open peer connections stay up. */
-const installPeerCertificates = async (cluster: RunningCluster, days: number): Promise<void> => {
+const installPeerCertificates = async (
+  cluster: RunningCluster,
+  days: number,
+  usages?: string,
+): Promise<void> => {
   for (const host of cluster.hosts) {
     const { address, name } = cluster.lab.hosts[host - 1]!
-    const { certificate, key } = await pairExpiringIn(cluster.lab, `${address},DNS:${name}`, days)
+    const { certificate, key } = await pairExpiringIn(cluster.lab, `${address},DNS:${name}`, days, usages)
     await writeOnHost(cluster, host, `${TLS}/peer.pem`, certificate)
     await writeOnHost(cluster, host, `${TLS}/peer-key.pem`, key)
   }
@@ -102,6 +106,11 @@ testFaults(
         says: /expired at/,
         fix: () => installPeerCertificates(target, 100),
       }
+    },
+
+    peersWithoutClientAuth: async (target) => {
+      await installPeerCertificates(target, 100, 'serverAuth')
+      return { hosts: target.hosts, says: /usage clientAuth.*deploy/, fix: () => target.operate('deploy') }
     },
   },
   {},

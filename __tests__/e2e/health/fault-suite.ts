@@ -218,7 +218,9 @@ const DIAGNOSIS_KINDS: Readonly<Record<string, string>> = {
 const missingInDiagnosis = (result: Checked['result'], findings: readonly Reported[]): readonly string[] => {
   const causes = causesIn(diagnosisOf(result))
   // The diagnosis lists a member without a leader only once, as no-leader.
-  const leaderless = findings.filter(({ kind }) => kind === 'leader').map(({ member }) => member)
+  const leaderless = findings
+    .filter(({ kind }) => ['leader', 'no-leader'].includes(kind))
+    .map(({ member }) => member)
   return findings
     .filter(({ kind, member }) => kind !== 'down' || !leaderless.includes(member))
     .filter(({ kind }) => !causes.includes(DIAGNOSIS_KINDS[kind] ?? kind))

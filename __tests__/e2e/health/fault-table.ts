@@ -204,6 +204,24 @@ export const NETWORK_FAULTS = {
     ...everywhere({ errors: ['tls', 'certificates'] }),
     withoutRoot: { unchecked: ['certificates'] },
   },
+  oneWithoutClientAuth: {
+    title: 'One certificate lacks `clientAuth`',
+    ...everywhere({ unchecked: ['peer-link'] }),
+    root: { warnings: ['certificates'] },
+  },
+  allWithoutClientAuth: {
+    title: 'All certificates lack `clientAuth`',
+    ...everywhere({ unchecked: ['peer-link'] }),
+    root: { errors: ['certificates'] },
+    // The error of etcdctl depends on when the member closes the connection.
+    sideEffects: ['down', 'tls'],
+  },
+  restartedWithoutClientAuth: {
+    title: 'All members have restarted with certificates that lack `clientAuth`',
+    ...everywhere({ errors: ['down'] }),
+    root: { errors: ['certificates'] },
+    sideEffects: ['down', 'tls', 'stopped', 'leader', 'no-leader', 'peer-link'],
+  },
 } satisfies Record<string, Fault>
 
 export const MISTAKES = {
@@ -297,6 +315,13 @@ export const ADOPTED_FAULTS = {
     sideEffects: ['settings'],
     clientsLose: ['rejoin'],
   },
+  peersWithoutClientAuth: {
+    title: 'Only the peer certificates lack `clientAuth`',
+    ...everywhere({ unchecked: ['peer-link'] }),
+    root: { warnings: ['certificates'] },
+    sideEffects: ['settings'],
+    clientsLose: ['rejoin'],
+  },
 } satisfies Record<string, Fault>
 
 export const ALL_FAULTS: readonly Fault[] = [
@@ -323,6 +348,11 @@ export const PROBLEMS: Readonly<Record<string, readonly Fault[]>> = {
   ],
   'A certificate at the client port that expires soon': [NETWORK_FAULTS.certificateDue],
   'Expired peer certificates': [ADOPTED_FAULTS.peerCertificatesExpired],
+  'A certificate that peers reject, while their connections stay open': [
+    NETWORK_FAULTS.oneWithoutClientAuth,
+    ADOPTED_FAULTS.peersWithoutClientAuth,
+  ],
+  'Peers and the etcdctl on the hosts reject all certificates': [NETWORK_FAULTS.allWithoutClientAuth],
   'Peers that stay connected, but could not connect again': [
     NETWORK_FAULTS.newPeerConnectionsDropped,
     ADOPTED_FAULTS.unresolvedPeers,

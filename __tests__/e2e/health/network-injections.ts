@@ -24,14 +24,20 @@ const installCertificates = async (
   { lab, addresses, operate }: Target,
   hosts: readonly number[],
   days: number,
+  usages?: string,
 ): Promise<Injected> => {
   for (const host of hosts) {
-    const { certificate, key } = await pairExpiringIn(lab, addresses[host - 1]!, days)
+    const { certificate, key } = await pairExpiringIn(lab, addresses[host - 1]!, days, usages)
     for (const [file, pem] of Object.entries({ 'etcd.pem': certificate, 'etcd-key.pem': key }))
       await writeFile(`${lab.dir}/hosts/${host}/root/etc/kubernetes/ssl/${file}`, pem)
   }
   return { hosts, says: /deploy/, fix: () => operate('deploy') }
 }
+
+const installServerCertificates = async (target: Target, hosts: readonly number[]): Promise<Injected> => ({
+  ...(await installCertificates(target, hosts, 100, 'serverAuth')),
+  says: /lacks the extended key usage clientAuth.*do not restart.*deploy/,
+})
 
 /** Not every kernel has netem. Datagrams that circulate keep 230 ms of traffic in the queue, without loss. */
 const congestLink = async ({ lab, follower, onFollower }: Target): Promise<Injected> => {
@@ -123,4 +129,17 @@ export const NETWORK_INJECTIONS: Injections<keyof typeof NETWORK_FAULTS> = {
   }),
 
   certificatesExpired: (target) => installCertificates(target, target.hosts, 0),
+
+  oneWithoutClientAuth: (target) => installServerCertificates(target, [target.follower]),
+
+  allWithoutClientAuth: (target) => installServerCertificates(target, target.hosts),
+
+  restartedWithoutClientAuth: async (target) => {
+    const injected = await installServerCertificates(target, target.hosts)
+    for (const host of [target.follower, target.otherFollower, target.leader])
+      await target.lab.on(host, 'systemctl stop etcd')
+    await target.onAll('systemctl start --no-block etcd')
+    await sleep(PARTITION_MS)
+    return injected
+  },
 }

@@ -49,8 +49,13 @@ export const sharedCertificate = (lab: Pick<Lab, 'ca'>, addresses: readonly stri
 export const expiredPair = (lab: Pick<Lab, 'ca'>, address: string): Promise<Pair> =>
   pairExpiringIn(lab, address, 0)
 
-export const pairExpiringIn = (lab: Pick<Lab, 'ca'>, address: string, days: number): Promise<Pair> => {
-  const usage = `keyUsage=digitalSignature,keyEncipherment\nextendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=IP:${address},IP:127.0.0.1\n`
+export const pairExpiringIn = (
+  lab: Pick<Lab, 'ca'>,
+  address: string,
+  days: number,
+  usages = 'serverAuth,clientAuth',
+): Promise<Pair> => {
+  const usage = `keyUsage=digitalSignature,keyEncipherment\nextendedKeyUsage=${usages}\nsubjectAltName=IP:${address},IP:127.0.0.1\n`
   return signedByLab(lab, '/C=CN/ST=HangZhou/L=XS/O=k8s/OU=System/CN=etcd', usage, days)
 }
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { memberAt } from '../../pki/members.js'
+import { makeCa } from '../../pki/openssl.js'
 import { stagesOf } from '../acts.js'
 import * as w from '../fixtures.js'
 import { type Build, lost, masked, planOf, remainsOf, stopped, waits, withoutQuorum } from './fixtures.js'
@@ -67,7 +68,9 @@ describe('a cluster whose members are stopped', () => {
       clientUrls: [clientUrl],
       isLearner: false,
     }))
-    const { files } = stopped(w.members[0]!)
+    const names = `subjectAltName=${members.map(({ address }) => `IP:${address}`).join()}`
+    const { certPem } = makeCa({ issuer: w.testCa, extensions: ['basicConstraints=CA:FALSE', names] })
+    const { files } = w.files({ certificate: w.publicFile(certPem) })(stopped(w.members[0]!))
     const observed = w.observedState(
       members.map((member) => ({ ...stopped(member), files })),
       {

@@ -57,6 +57,13 @@ export const servesPlainPeers = (settings: Flags): boolean =>
 export const listensOnlyPlain = (settings: Flags, port: 'client' | 'peer'): boolean =>
   urlsInEffect(settings, `listen-${port}-urls`).every((url) => /^(http|unix):/.test(url))
 
+/**
+ * Returns the usages that peers require of `--peer-cert-file`. A member also dials its peers with that file,
+ * unless it has another one for that (client/pkg/transport/listener.go, baseConfig).
+ */
+export const peerCertificateUsages = (settings: Flags): readonly ('serverAuth' | 'clientAuth')[] =>
+  lastFlag(settings, 'peer-client-cert-file') ? ['serverAuth'] : ['serverAuth', 'clientAuth']
+
 /** Checks whether a member serves a port with a certificate that it has made itself. */
 export const servesWithAutoTls = (settings: Flags): boolean =>
   (usesAutoTls(settings, 'auto-tls') && !listensOnlyPlain(settings, 'client')) ||

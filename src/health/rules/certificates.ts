@@ -1,15 +1,22 @@
+import { lastFlag } from '../../cluster/desired.js'
 import { bareHost, canonicalAddress, isIpAddress, isPlainUrl, urlHostname } from '../../cluster/member.js'
+import { admitsName, ALLOWED_CN, commonNameIn } from '../../etcd/settings/peer-names.js'
+import { listensOnlyPlain, peerCertificateUsages } from '../../etcd/settings/tls.js'
 import { certificatesIn } from '../../pki/certificate.js'
 import { daysUntil } from '../../pki/expiry.js'
 import { DAY_MS } from '../../pki/issue.js'
+import { whyAllPeersReject } from '../../pki/verify.js'
 import { count } from '../../text.js'
 import { certificateDaysLeft, expiryProblem } from '../certificate-expiry.js'
+import { memberCause } from '../finding.js'
 import { OUTAGE } from '../ranking.js'
-import { clusterRule, type HealthRule, memberRule } from '../rule.js'
+import { type CheckedMember, clusterRule, type HealthRule, memberRule } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
 
 /** A one-day certificate is reissued for each job. The extra half day allows for backdating by the CA. */
 const SHORT_LIVED_MS = 1.5 * DAY_MS
+
+const DEPLOY_ISSUES_ONE = 'run the deploy operation with ca-cert and ca-key, which issues a new one'
 
 export const VALID_CERTIFICATES: HealthRule = memberRule({
   kind: 'certificates',
@@ -86,8 +93,62 @@ export const CERTIFICATE_HAS_ADDRESS: HealthRule = memberRule({
         severity: 'error',
         members: [name],
         cause: `the certificate of ${name} is not valid for its address ${address}`,
-        next: 'run the deploy operation with ca-cert and ca-key, which issues a new one',
+        next: DEPLOY_ISSUES_ONE,
         explains: OUTAGE,
       }
     }),
+})
+
+/** Returns the files and settings of a running member's peer port; undefined unless it verifies its peers. */
+const peerTlsOf = ({ certificates, settings }: CheckedMember) => {
+  if (!certificates?.ok || !settings || listensOnlyPlain(settings, 'peer')) return undefined
+  const pems = certificates.value
+  const isShared = ['cert-file', 'trusted-ca-file'].every(
+    (flag) => lastFlag(settings, flag) && lastFlag(settings, flag) === lastFlag(settings, `peer-${flag}`),
+  )
+  const { certificate = '', ca = '' } = pems.peer ?? (isShared ? pems : {})
+  const [leaf] = certificatesIn(certificate)
+  if (leaf === undefined || ca === '') return undefined
+  return {
+    certificatePem: certificate,
+    usages: peerCertificateUsages(settings),
+    commonName: commonNameIn(leaf.subject),
+    ca,
+    allowedNames: lastFlag(settings, ALLOWED_CN) ?? '',
+    isInContainer: pems.isInContainer,
+  }
+}
+
+const NAME_NOT_ALLOWED = { kind: 'names', rule: `has a common name that --${ALLOWED_CN} does not allow` }
+
+/** Open peer connections outlive a bad certificate, so the cluster may serve until a member restarts. */
+export const PEERS_ACCEPT_CERTIFICATES: HealthRule = memberRule({
+  kind: 'certificates',
+  title: 'No peer certificate has an issuer, usage or common name that all peers reject',
+  subject: 'the peer certificates',
+  signal: (member, { members }) => {
+    const tls = members.length > 1 ? peerTlsOf(member) : undefined
+    return tls && knownSignal(tls)
+  },
+  evaluate: (members, { renewal, members: all }) => {
+    // A running member that verifies no certificates accepts all of them.
+    if (renewal === undefined || members.length < all.filter(({ settings }) => settings).length) return []
+    const caPems = members.map(({ signal }) => signal.ca)
+    return members.flatMap(({ name, health, signal }) => {
+      const isNameAllowed = members.some((peer) => admitsName(peer.signal.allowedNames, signal.commonName))
+      const problem = isNameAllowed ? whyAllPeersReject(signal, caPems, [renewal.now]) : NAME_NOT_ALLOWED
+      // `VALID_CERTIFICATES` reports an expiry, and the hosts' clocks decide when a validity begins.
+      if (problem === undefined || problem.kind === 'time') return []
+      const fix = signal.isInContainer
+        ? 'replace it with the tool that set up the containers'
+        : `${DEPLOY_ISSUES_ONE}${problem.kind === 'usage' ? '' : '; in an adopted cluster, replace the file yourself'}`
+      return {
+        members: [name],
+        ...memberCause(name, 'has a certificate that its peers reject on new connections'),
+        evidence: `it ${problem.rule}`,
+        next: `do not restart the member; ${fix}`,
+        ...(health.down ? { severity: 'error', explains: OUTAGE } : { severity: 'warning' }),
+      }
+    })
+  },
 })

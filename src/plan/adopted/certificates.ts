@@ -1,18 +1,19 @@
 /**
  * Plans the certificate renewals of an adopted member (one that another tool installed). A certificate is
- * renewed in place if it is due and the run can sign it, or if an input requests a change. CA files never
- * change. A "pair" is a key and its certificate.
+ * renewed in place if it is due or lacks a usage that peers require, and the run can sign it, or if an
+ * input requests a change. CA files never change. A "pair" is a key and its certificate.
  */
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { FileAtPath } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type CertificateFacts, certificatesIn, isSameCa, readCertificate } from '../../pki/certificate.js'
 import { formatName } from '../../pki/der.js'
-import type { CertificateRequest } from '../../pki/issue.js'
+import { type CertificateRequest, MEMBER_USAGES } from '../../pki/issue.js'
 import { requestLike, whyNotReissuable } from '../../pki/reissue.js'
-import { differencesFromRequest, reviewValidity } from '../../pki/review.js'
+import { differencesFromRequest, reviewUsages, reviewValidity } from '../../pki/review.js'
 import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
 import { reviewReissuedCas } from '../certificates/outdated-ca.js'
+import { requiredPeerUsages } from '../checks/links.js'
 import { type HostFinding, when } from '../findings.js'
 import { orMigrateAdvice } from '../state/adopted.js'
 
@@ -196,14 +197,21 @@ const decidePairRenewal = (
   const { issuerPem = '', renewBeforeMs } = desired.certificates
   const requested = requestedChanges(desired, pair, others)
   const due = reviewValidity(pair.leaf, issuerIn(pair.leaf.pem, issuerPem), now, renewBeforeMs)
-  const reasons = [...due, ...requested].map((clause) => `${pair.certificate.path} ${clause}`)
+  const servesPeers = pair.certificate.text === host.files.peerCertificate?.text
+  const missing = servesPeers ? reviewUsages(pair.leaf, requiredPeerUsages(host, others)) : []
+  const reasons = [...due, ...missing, ...requested].map((clause) => `${pair.certificate.path} ${clause}`)
   const obstacle =
     reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, requested.length > 0)
   const renews = reasons.length > 0 && obstacle === undefined
   const warnings = keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others))
   const noRenewal = { pairs: [], renew: [], findings: [], warnings }
-  if (renews)
-    return { ...noRenewal, pairs: [{ ...pair, request: renewalRequestFor(desired, pair) }], renew: reasons }
+  if (renews) {
+    const request = {
+      ...renewalRequestFor(desired, pair),
+      ...(missing.length > 0 && { usages: MEMBER_USAGES }),
+    }
+    return { ...noRenewal, pairs: [{ ...pair, request }], renew: reasons }
+  }
   if (obstacle === undefined) return noRenewal
   const problem = `${reasons.join('; ')}, and is not renewed, because ${obstacle.why}`
   return requested.length === 0 || obstacle.needsOtherRun

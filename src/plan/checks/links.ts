@@ -2,19 +2,21 @@
 
 import { peerAddressOf } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
+import { bareHost, isIpAddress, type Member, urlHostname } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { LinksFixedByRestart } from '../../cluster/status/peer-links.js'
 import { formatVariable, proxyFor, processVariables, type Variable } from '../../etcd/settings/environment.js'
-import { listensForPeersOf, runningSettings } from '../../etcd/settings/settings.js'
-import { listensOnlyPlain } from '../../etcd/settings/tls.js'
-import { readCertificate } from '../../pki/certificate.js'
-import { splitSansByKind } from '../../pki/der.js'
+import { listensForPeersOf, runningSettings, serviceSettings } from '../../etcd/settings/settings.js'
+import { listensOnlyPlain, peerCertificateUsages } from '../../etcd/settings/tls.js'
+import { type CertificateFacts, readCertificate } from '../../pki/certificate.js'
+import { type ExtendedUsage, splitSansByKind } from '../../pki/der.js'
+import { MEMBER_USAGES } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
+import { whyAllPeersReject } from '../../pki/verify.js'
 import { isNameRejected } from '../certificates/common-name.js'
-import { type ManualFinding, when } from '../findings.js'
-import { aboutMembers, type Finding } from '../plan.js'
+import { type HostFinding, type ManualFinding, when } from '../findings.js'
+import { aboutMembers, DEPLOY_FIRST, type Finding } from '../plan.js'
 import { nextStartFlags } from '../state/added-tls.js'
 import { isAdopted } from '../state/adopted.js'
 import { hostOf, peerCaOn } from '../state/hosts.js'
@@ -44,12 +46,55 @@ export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now
   if (peerCert === undefined || key === undefined) return true
   if (isUnused('peer')) return false
   if (isNameRejected(host, hosts) || clocks.every((clock) => peerCert.notBefore > clock)) return true
-  // The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start.
-  const areCasKnown = hosts.every(
-    ({ files, process, adopted }) =>
-      files.ca !== undefined && adopted?.peerCaPem !== '' && process?.caChangedSince !== true,
+  const certificatePem = certificate?.text ?? ''
+  // If it is also from another CA, the member's own CA file may be wrong, and a new one would not help.
+  const isTrusted = (other: HostObserved): boolean => isTrustedBy(certificatePem, peerCaOn(other))
+  if (coversNoOwnAddress(host, peerCert) && hosts.every((other) => !other.files.ca || isTrusted(other)))
+    return true
+  // The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start. It
+  // is then assumed to trust the certificate, which leaves the problems that no CA can make up for.
+  const caPems = hosts.map((other) =>
+    other.files.ca === undefined || other.adopted?.peerCaPem === '' || other.process?.caChangedSince
+      ? peerCert.pem
+      : peerCaOn(other),
   )
-  return areCasKnown && !hosts.some((other) => isTrustedBy(certificate?.text ?? '', peerCaOn(other)))
+  const usages = requiredPeerUsages(host, hosts)
+  return whyAllPeersReject({ certificatePem, usages }, caPems, clocks) !== undefined
+}
+
+/** What to report for a member that `isCutOff`. */
+export const CERTIFICATE_UNUSABLE = {
+  kind: 'certificate-unusable',
+  problem: 'its certificate has expired, does not match its key, or is accepted by no member',
+  next: 'run deploy, which renews it without a restart',
+  advice: DEPLOY_FIRST,
+} as const satisfies HostFinding
+
+/** Returns the usages that a member's peer certificate needs; none if it may have no peers that verify it. */
+export const requiredPeerUsages = (
+  host: HostObserved,
+  hosts: readonly HostObserved[],
+): readonly ExtendedUsage[] => {
+  if (!isAdopted(host)) return MEMBER_USAGES
+  const peers = hosts.filter(({ member, hasMemberData }) => member !== host.member && hasMemberData)
+  const isVerified = peers.length > 0 && peers.every((peer) => peerCaOn(peer) !== '')
+  const flags = nextStartFlags(host)
+  return isVerified && !listensOnlyPlain(flags, 'peer') ? peerCertificateUsages(flags) : []
+}
+
+/** False for an adopted member, whose peers may dial a name that is only in the member list. */
+const coversNoOwnAddress = (host: HostObserved, { x509 }: CertificateFacts): boolean => {
+  // A forecast certificate has the text of its issuer.
+  if (isAdopted(host) || 'names' in (host.files.peerCertificate ?? {})) return false
+  const urls = serviceSettings(host)?.urls(
+    'initial-advertise-peer-urls',
+    'listen-peer-urls',
+    'advertise-client-urls',
+  )
+  const names = (urls ?? []).map((url) => bareHost(urlHostname(url)))
+  return (
+    names.length > 0 && !names.some((name) => (isIpAddress(name) ? x509.checkIP(name) : x509.checkHost(name)))
+  )
 }
 
 /** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */

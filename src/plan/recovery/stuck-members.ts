@@ -5,6 +5,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { findingAsMessage, blocked } from '../blocked.js'
 import { deletedDataFindings } from '../checks/database.js'
 import { remedyForFrozen, describeFrozen, frozenHosts } from '../checks/frozen.js'
+import { CERTIFICATE_UNUSABLE, isCutOff } from '../checks/links.js'
 import { withSubject } from '../findings.js'
 import { aboutMembers, type Finding, type Plan, subjectName } from '../plan.js'
 import { membersIn } from '../stage.js'
@@ -17,9 +18,12 @@ const DOWN_KINDS = ['member-down', 'no-quorum', 'restart-while-member-down', 're
  * changes is refused if its health check is certain to fail. Other deploys only get warnings: they may repair
  * another member, and a member that seems hung may answer again within `health-timeout`.
  */
-export const withStuckMembers = (plan: Plan, desired: Desired, observed: Observed): Plan => {
+export const withStuckMembers = (plan: Plan, desired: Desired, observed: Observed, now: Date): Plan => {
   if (plan.kind === 'blocked')
-    return { ...plan, findings: plan.findings.map((finding) => withFrozenCause(finding, desired, observed)) }
+    return {
+      ...plan,
+      findings: plan.findings.map((finding) => withFrozenCause(finding, desired, observed, now)),
+    }
   if (desired.operation !== 'deploy' && desired.operation !== 'backup') return plan
   const handled = membersIn(plan.stages, 'roll', 'certificates', 'take-out', 'remove', 'disband')
   const isUnhandled = ({ member }: HostObserved): boolean => !handled.includes(member)
@@ -43,9 +47,14 @@ const frozenMemberFinding = (desired: Desired, observed: Observed, host: HostObs
   down: true,
 })
 
-const withFrozenCause = (finding: Finding, desired: Desired, observed: Observed): Finding => {
+const withFrozenCause = (finding: Finding, desired: Desired, observed: Observed, now: Date): Finding => {
   const host = frozenHosts(observed).find(({ member }) => member === subjectName(finding.about))
   if (host === undefined || !DOWN_KINDS.includes(finding.kind)) return finding
+  // A member that rejects the etcdctl on its host only seems hung, and could not rejoin after a restart.
+  if (!host.process?.suspended && isCutOff(host, observed.hosts, now)) {
+    const { problem, next, advice } = CERTIFICATE_UNUSABLE
+    return { ...finding, problem: `${finding.problem}; ${problem}`, next, advice }
+  }
   const problem = host.process?.suspended ? `${finding.problem}; ${describeFrozen(host)}` : finding.problem
   return { ...finding, problem, ...remedyForFrozen(desired, observed, host) }
 }

@@ -13,10 +13,9 @@ import { isEnabledAtBoot } from '../../health/service-state.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { checkHost, privatePathsCheck } from '../checks/checks.js'
 import { refusedEditFindings } from '../checks/edits.js'
-import { isCutOff } from '../checks/links.js'
+import { CERTIFICATE_UNUSABLE, isCutOff } from '../checks/links.js'
 import type { WorkOnHost } from '../checks/space.js'
 import { type HostFinding, when } from '../findings.js'
-import { DEPLOY_FIRST } from '../plan.js'
 import { bootFactsOf, pendingRelease } from '../stages/restart-turns.js'
 import { hostOf, peerCaOn } from '../state/hosts.js'
 
@@ -136,12 +135,7 @@ const unusableTlsFindings = (
       },
     ]
   }
-  return when(isCutOff(host, hosts, now), {
-    kind: 'certificate-unusable',
-    problem: 'its certificate has expired, does not match its key, or is trusted by no member',
-    next: 'run deploy, which renews it without a restart',
-    advice: DEPLOY_FIRST,
-  })
+  return when(isCutOff(host, hosts, now), CERTIFICATE_UNUSABLE)
 }
 
 /** A masked unit has its own finding. */
