@@ -108,7 +108,7 @@ export interface ApplyContext extends StageContext {
   /** A clause for failures that describes the state before this step has changed anything. */
   readonly unchangedState: StateFacts
   readonly materials: Materials
-  /** Runs an engine on the hosts, with the write probe and the listeners. Throws RolloutFailure. */
+  /** Runs an engine over SSH with the write probe (run/context/context.ts). Throws RolloutFailure. */
   readonly runEngine: RunEngine
   /** Encrypts the runner's copy of a snapshot for the recipients in `snapshot-encrypt-to`. */
   readonly encrypt: Encrypt

@@ -6,8 +6,8 @@ type ScriptName = keyof typeof stored.scripts
 const parts: Readonly<Record<string, ShellFile>> = stored.parts
 
 /**
- * The scripts of sh/, by file name. Every run loads sh.json, so it stores each included file only once, and a
- * script is assembled when it is first used.
+ * The scripts of sh/ by file name: `sh.swap` is sh/roll/swap.sh. script/generate collects them in sh.json.
+ * Every run loads that file, so it stores each include only once, and a script is assembled on first use.
  */
 export const sh = {} as Readonly<Record<ScriptName, string>>
 

@@ -324,6 +324,7 @@ const planAllowedChange = (assessment: Assessment): ReadyPlan => {
   const upgrade = versionChangeOf(desired, restarting, changes, release?.ok === true && release.minor)
   const { rollout } = assessment.limit
   const snapshotOn = snapshotBeforeRestarts(assessment.snapshotOn)
+  // Each stage picks its own work. stages/change.ts turns the restarts in `changes` into the stage `roll`.
   const stages = planStages({
     ...NO_WORK,
     desired,
