@@ -2134,4 +2134,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f45017659883dc8d167847020814c68b06df77e58c77e8c110242e24e0bbd4bf') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'fd46b3023ddcd39f27a72bfea4527bbd13ec83b07038611f4c3f457812cb869f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1214,6 +1214,7 @@ const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
 /* harmony export */   Y: function() { return /* binding */ adoptedRenewal; },
 /* harmony export */   Z: function() { return /* binding */ withRenewedInPlace; }
 /* harmony export */ });
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
 /* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
@@ -1225,6 +1226,7 @@ const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56266);
+
 
 
 
@@ -1330,12 +1332,15 @@ const keyWarnings = (desired, host, pair, isSharedAfter) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
 	];
 };
+const isOwnPeerCertificate = ({ members }, { certificate, leaf }, host) => certificate.text === host.files.peerCertificate?.text &&
+	members.some((member) => member.name === host.member && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .coversAddress */ .x1)(leaf, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_11__/* .peerAddressOf */ .uN)(member)));
 const decidePairRenewal = (desired, pair, { host, others, now }) => {
 	const { issuerPem = '', renewBeforeMs } = desired.certificates;
 	const requested = requestedChanges(desired, pair, others);
 	const due = (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .reviewValidity */ .Jz)(pair.leaf, (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .issuerIn */ .NM)(pair.leaf.pem, issuerPem), now, renewBeforeMs);
-	const servesPeers = pair.certificate.text === host.files.peerCertificate?.text;
-	const missing = servesPeers ? (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .reviewUsages */ .$$)(pair.leaf, (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .requiredPeerUsages */ .Mt)(host, others)) : [];
+	const missing = isOwnPeerCertificate(desired, pair, host)
+		? (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .reviewUsages */ .$$)(pair.leaf, (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .requiredPeerUsages */ .Mt)(host, others))
+		: [];
 	const reasons = [...due, ...missing, ...requested].map((clause) => `${pair.certificate.path} ${clause}`);
 	const obstacle = reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, requested.length > 0);
 	const renews = reasons.length > 0 && obstacle === undefined;
@@ -2830,6 +2835,7 @@ const planAllowedChange = (assessment) => {
 	const upgrade = (0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, release?.ok === true && release.minor);
 	const { rollout } = assessment.limit;
 	const snapshotOn = (0,change/* snapshotBeforeRestarts */.cu)(assessment.snapshotOn);
+	// Each stage picks its own work. stages/change.ts turns the restarts in `changes` into the stage `roll`.
 	const stages = (0,planners/* planStages */.VC)({
 		...planned_work/* NO_WORK */.I,
 		desired,
@@ -4373,7 +4379,8 @@ const describeRaftPosition = (cluster) => {
 /* harmony export */   cc: function() { return /* binding */ proxyWarnings; },
 /* harmony export */   di: function() { return /* binding */ rejectedSourceCause; },
 /* harmony export */   o7: function() { return /* binding */ isCutOff; },
-/* harmony export */   qs: function() { return /* binding */ proxyReasons; }
+/* harmony export */   qs: function() { return /* binding */ proxyReasons; },
+/* harmony export */   x1: function() { return /* binding */ coversAddress; }
 /* harmony export */ });
 /* unused harmony export unreachedPeers */
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(52718);
@@ -4457,13 +4464,14 @@ const requiredPeerUsages = (host, hosts) => {
 	const flags = (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(host);
 	return isVerified && !(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .listensOnlyPlain */ .tD)(flags, 'peer') ? (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .peerCertificateUsages */ .Iz)(flags) : [];
 };
-const coversNoOwnAddress = (host, { x509 }) => {
+const coversAddress = ({ x509 }, address) => ((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isIpAddress */ .oX)(address) ? x509.checkIP(address) : x509.checkHost(address)) !== undefined;
+const coversNoOwnAddress = (host, certificate) => {
 	// A forecast certificate has the text of its issuer.
 	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host) || 'names' in (host.files.peerCertificate ?? {}))
 		return false;
 	const urls = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceSettings */ .xw)(host)?.urls('initial-advertise-peer-urls', 'listen-peer-urls', 'advertise-client-urls');
 	const names = (urls ?? []).map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .urlHostname */ .ry)(url)));
-	return (names.length > 0 && !names.some((name) => ((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isIpAddress */ .oX)(name) ? x509.checkIP(name) : x509.checkHost(name))));
+	return names.length > 0 && !names.some((name) => coversAddress(certificate, name));
 };
 const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }) => {
 	const { ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(files.peerCertificate?.text ?? '')?.sans ?? {};
@@ -15438,4 +15446,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f45017659883dc8d167847020814c68b06df77e58c77e8c110242e24e0bbd4bf') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'fd46b3023ddcd39f27a72bfea4527bbd13ec83b07038611f4c3f457812cb869f') throw new Error('etcd-deploy was updated during this run; run it again');

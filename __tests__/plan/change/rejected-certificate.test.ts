@@ -74,12 +74,16 @@ it('a missing usage isolates a member whichever CA its peers have loaded', () =>
 })
 
 describe('an adopted member whose certificate has only serverAuth', () => {
-  const decide = (made: Made, roles: readonly ('server' | 'peer')[] = ['server', 'peer']) => {
+  const decide = (
+    made: Made,
+    roles: readonly ('server' | 'peer')[] = ['server', 'peer'],
+    text = SERVER_ONLY,
+  ) => {
     const [asked, observed] = situation({}, { clients: 'https', peers: 'https', ...made })
     const hosts = observed.hosts.map((host) => {
       const files = { ...host.files }
       for (const name of roles.map((role) => `${role}Certificate` as const))
-        files[name] = { ...files[name]!, text: SERVER_ONLY }
+        files[name] = { ...files[name]!, text }
       return { ...host, files }
     })
     const desired = { ...asked, certificates: { ...asked.certificates, issuerPem: w.testCa.certPem } }
@@ -102,6 +106,9 @@ describe('an adopted member whose certificate has only serverAuth', () => {
       usages: ['peer: serverAuth,clientAuth'],
       renew,
     }))
+
+  it("gets no clientAuth for another server's certificate", () =>
+    expect(decide({}, undefined, leaf('serverAuth', 'DNS:api.example.com')).usages).toEqual([]))
 
   it.each<[string, Made, ['server']?]>([
     ['it has a separate peer certificate', {}, ['server']],

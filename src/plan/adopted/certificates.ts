@@ -3,6 +3,7 @@
  * renewed in place if it is due or lacks a usage that peers require, and the run can sign it, or if an
  * input requests a change. CA files never change. A "pair" is a key and its certificate.
  */
+import { peerAddressOf } from '../../cluster/addresses.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { FileAtPath } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -13,7 +14,7 @@ import { requestLike, whyNotReissuable } from '../../pki/reissue.js'
 import { differencesFromRequest, reviewUsages, reviewValidity } from '../../pki/review.js'
 import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
 import { reviewReissuedCas } from '../certificates/outdated-ca.js'
-import { requiredPeerUsages } from '../checks/links.js'
+import { coversAddress, requiredPeerUsages } from '../checks/links.js'
 import { type HostFinding, when } from '../findings.js'
 import { orMigrateAdvice } from '../state/adopted.js'
 
@@ -185,6 +186,15 @@ const keyWarnings = (
   ]
 }
 
+/** Any host could present another server's public certificate, to get a key and clientAuth for its names. */
+const isOwnPeerCertificate = (
+  { members }: Desired,
+  { certificate, leaf }: FoundKeyPair,
+  host: HostObserved,
+): boolean =>
+  certificate.text === host.files.peerCertificate?.text &&
+  members.some((member) => member.name === host.member && coversAddress(leaf, peerAddressOf(member)))
+
 /**
  * Decides whether a key and its certificate are renewed, and adds `keyWarnings`. An impossible renewal blocks
  * the plan if an input asks for it; one that is only due, or needs another CA, gives a warning.
@@ -197,8 +207,9 @@ const decidePairRenewal = (
   const { issuerPem = '', renewBeforeMs } = desired.certificates
   const requested = requestedChanges(desired, pair, others)
   const due = reviewValidity(pair.leaf, issuerIn(pair.leaf.pem, issuerPem), now, renewBeforeMs)
-  const servesPeers = pair.certificate.text === host.files.peerCertificate?.text
-  const missing = servesPeers ? reviewUsages(pair.leaf, requiredPeerUsages(host, others)) : []
+  const missing = isOwnPeerCertificate(desired, pair, host)
+    ? reviewUsages(pair.leaf, requiredPeerUsages(host, others))
+    : []
   const reasons = [...due, ...missing, ...requested].map((clause) => `${pair.certificate.path} ${clause}`)
   const obstacle =
     reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, requested.length > 0)

@@ -82,8 +82,11 @@ export const requiredPeerUsages = (
   return isVerified && !listensOnlyPlain(flags, 'peer') ? peerCertificateUsages(flags) : []
 }
 
+export const coversAddress = ({ x509 }: CertificateFacts, address: string): boolean =>
+  (isIpAddress(address) ? x509.checkIP(address) : x509.checkHost(address)) !== undefined
+
 /** False for an adopted member, whose peers may dial a name that is only in the member list. */
-const coversNoOwnAddress = (host: HostObserved, { x509 }: CertificateFacts): boolean => {
+const coversNoOwnAddress = (host: HostObserved, certificate: CertificateFacts): boolean => {
   // A forecast certificate has the text of its issuer.
   if (isAdopted(host) || 'names' in (host.files.peerCertificate ?? {})) return false
   const urls = serviceSettings(host)?.urls(
@@ -92,9 +95,7 @@ const coversNoOwnAddress = (host: HostObserved, { x509 }: CertificateFacts): boo
     'advertise-client-urls',
   )
   const names = (urls ?? []).map((url) => bareHost(urlHostname(url)))
-  return (
-    names.length > 0 && !names.some((name) => (isIpAddress(name) ? x509.checkIP(name) : x509.checkHost(name)))
-  )
+  return names.length > 0 && !names.some((name) => coversAddress(certificate, name))
 }
 
 /** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */
