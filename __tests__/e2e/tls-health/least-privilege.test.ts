@@ -172,9 +172,9 @@ describe('health over SSH without root', () => {
     for (const kind of ['data', 'cluster', 'members', 'writes'])
       expect(uncheckedIn(result)).not.toContain(kind)
     expect(result.warnings.filter((text) => text.includes('checked from the other hosts'))).toHaveLength(2)
-    expect(reportOf(result).verdict?.findings).toMatchObject(
-      [2, 3].map((host) => ({ kind: 'unchecked', members: [at.name(host)] })),
-    )
+    // Earlier tests stop members and raise an alarm, which the first host's journal rightly shows.
+    const findings = reportOf(result).verdict?.findings?.filter(({ kind }) => kind !== 'recent-outage')
+    expect(findings).toMatchObject([2, 3].map((host) => ({ kind: 'unchecked', members: [at.name(host)] })))
   })
 
   test('every other operation still needs root', async () => {
