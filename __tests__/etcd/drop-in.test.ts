@@ -1,56 +1,27 @@
 import { describe, expect, it } from 'vitest'
-import { type DropInSpec, planDropIn, startAfterDropIn } from '../../src/etcd/drop-in/drop-in.js'
+import { startAfterDropIn } from '../../src/etcd/drop-in/drop-in.js'
 import { SNAPSHOT_COUNT } from '../../src/etcd/releases/upgrade-flags.js'
 import { resolveSettings } from '../../src/etcd/settings/settings.js'
-import { foreignSettings, type ForeignStart } from '../../src/etcd/unit/foreign-start.js'
+import type { ForeignStart } from '../../src/etcd/unit/foreign-start.js'
 import { expectWording } from '../plan/findings.js'
-
-const dropInDir = '/etc/systemd/system/etcd.service.d'
-type Texts = Record<string, string | undefined>
-type SpecOverrides = Partial<DropInSpec>
-
-const unit = (line: string, path = '/lib/etcd.service') => ({ path, text: `[Service]\nExecStart=${line}\n` })
-const started = (line: string, variables: Texts = {}, running?: string): ForeignStart => ({
-  units: [unit(line)],
-  variables: Object.entries(variables).map(([name, value]) => ({ name, value, source: '/etc/etcd.env' })),
-  argv: running?.split(' '),
-})
-const configured = (text: string): ForeignStart => ({
-  ...started('/bin/etcd --config-file /etc/etcd.yml'),
-  configs: [{ path: '/etc/etcd.yml', text }],
-})
-const args = (flags: Record<string, string>): SpecOverrides => ({
-  args: Object.entries(flags).map(([name, value]) => ({ name, value })),
-})
-const upgrade = (runs: string, version: string): SpecOverrides => ({ runs, version, program: '/opt/etcd' })
-const [TO_36, TO_37] = [upgrade('3.5.30', '3.6.14'), upgrade('3.6.14', '3.7.1')]
-const COUNT = args({ 'snapshot-count': '7' })
-
-const plan = (start: ForeignStart, requested: SpecOverrides = {}) =>
-  planDropIn(start, {
-    folder: dropInDir,
-    runs: '3.5.30',
-    version: '3.5.30',
-    orElse: ', or set layout to own',
-    ...requested,
-  })
-const applied = (start: ForeignStart, requested: SpecOverrides): ForeignStart => {
-  const { files, findings } = plan(start, requested)
-  expect(findings).toEqual([])
-  return startAfterDropIn(start, dropInDir, files!)
-}
-const settings = (start: ForeignStart): Texts =>
-  Object.fromEntries(foreignSettings(start).all.map(({ name, value }) => [name, value]))
-const expectEmpty = (start: ForeignStart, requested: SpecOverrides = {}): void => {
-  const { files, findings, changes } = plan(start, requested)
-  expect({ files, findings, changes }).toEqual({ findings: [], changes: [] })
-}
-/** Replaces the adopted member's original files, and keeps our drop-in and config copy. */
-const below = (start: ForeignStart, { units, configs = [] }: ForeignStart): ForeignStart => ({
-  ...start,
-  units: [...units, ...start.units.slice(1)],
-  configs: [...configs, ...(start.configs?.slice(1) ?? [])],
-})
+import {
+  dropInDir,
+  type Texts,
+  type SpecOverrides,
+  unit,
+  started,
+  configured,
+  args,
+  upgrade,
+  TO_36,
+  TO_37,
+  COUNT,
+  plan,
+  applied,
+  settings,
+  expectEmpty,
+  below,
+} from './drop-in.fixture.js'
 
 describe.each([
   ['flags', started('/bin/etcd --name a --snapshot-count 5')],

@@ -63,3 +63,11 @@ export const down: Change = (host) => ({
   service: { ...host.service, activeState: 'failed', subState: 'failed', mainPid: 0 },
   process: undefined,
 })
+
+/** Members on these versions. The one at `index` also has `change`, and does not answer if it is stopped. */
+export const runningWith = (versions: readonly string[], index: number, change: Change): Observed => {
+  const observed = running(...versions)
+  const hosts = observed.hosts.map((host, at) => (at === index ? { ...host, ...change(host) } : host))
+  const answers = statuses(0, versions).filter((_, at) => hosts[at]!.process !== undefined)
+  return { ...observed, hosts, cluster: { ...cluster, statuses: answers } }
+}

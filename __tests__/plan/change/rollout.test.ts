@@ -19,7 +19,17 @@ import {
 } from '../steps/model.js'
 import { APP, asking as askingForUsers, NOBODY, ON } from '../users/fixtures.js'
 import * as w from '../fixtures.js'
-import { type Change, changed, cluster, down, running, runs, statuses, unit } from './fixtures.js'
+import {
+  type Change,
+  changed,
+  cluster,
+  down,
+  running,
+  runningWith,
+  runs,
+  statuses,
+  unit,
+} from './fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const [OLD, NEW] = ['3.5.33', '3.6.14']
@@ -42,14 +52,6 @@ const kindsIn = (plan: Plan): readonly string[] => allStages(readyOf(plan)).map(
 const digestOf = (observed: Observed, asked: Desired): string => {
   const { plan, target } = planRun(asked, observed, NOW)
   return planDigest(readyOf(plan), target, { request: asked, hosts: observed.hosts })
-}
-
-/** Members on these versions. The one at `index` also has `change`, and does not answer if it is stopped. */
-const runningWith = (versions: readonly string[], index: number, change: Change): Observed => {
-  const observed = running(...versions)
-  const hosts = observed.hosts.map((host, at) => (at === index ? { ...host, ...change(host) } : host))
-  const answers = statuses(0, versions).filter((_, at) => hosts[at]!.process !== undefined)
-  return { ...observed, hosts, cluster: { ...cluster, statuses: answers } }
 }
 
 describe('a deploy in stages with stop-after', () => {

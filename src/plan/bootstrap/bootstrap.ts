@@ -128,7 +128,7 @@ const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): 
 export interface BootstrapOptions {
   readonly now: Date
   readonly kind: 'fresh' | 'unfinished'
-  /** The inputs with the generated token instead of `TOKEN_PLACEHOLDER`. Only units, which are not shown, use it. */
+  /** The inputs with the real token for `TOKEN_PLACEHOLDER`. Only units, which are not shown, use it. */
   readonly withRealToken: Desired
 }
 
