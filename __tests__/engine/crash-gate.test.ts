@@ -60,6 +60,20 @@ describe('a member that crashes after its upgrade and is running again', () => {
     )
   })
 
+  it.each([
+    ['stops a minor upgrade before', '3.6.14', ['etcd-2']],
+    ['stops a patch upgrade only after', '3.5.30', ['etcd-2', 'etcd-3']],
+  ])('%s the repair of a member that is down', async (_, version, rolled) => {
+    const { cluster, crash, after, go } = rolling(version)
+    const crashAndStopNext = (): void => {
+      crash()
+      cluster.takeDown(cluster.hosts[2]!, 'other', true)
+    }
+    const { facts, result } = await failureOf(go(after('after etcd-2', crashAndStopNext)))
+    expect(facts.kinds).toEqual(['crashed-since-change'])
+    expect(result.rolled).toEqual(rolled)
+  })
+
   it('is noticed without metrics too', async () => {
     const { crash, after, go, driver } = rolling('3.5.30')
     const observe: ClusterDriver['observe'] = async (queryHosts) => {

@@ -56,6 +56,23 @@ it('a healthy member is confirmed well before its timer fires if another member 
   expect(armedUntil - cluster.now).toBeGreaterThan(RESERVE_MS / 2)
 })
 
+it('a member whose host does not answer is left to its timer while another member is down', async () => {
+  const { cluster, driver, calls, armedUntil, stateWith } = await startChange()
+  cluster.takeDown(cluster.hosts[2]!, 'other', true)
+  const observe = async () => {
+    const view = await driver.observe()
+    const unreachable = { status: undefined, ready: false, activeState: '', subState: '', mainPid: 0 }
+    return {
+      ...view,
+      members: view.members.map((one) => (one.name === MEMBER ? { ...one, ...unreachable } : one)),
+    }
+  }
+  const pending = { member: MEMBER, version: '3.5.16', armedUntil }
+  const failure = await rollBackAndExplain(stateWith({ observe }), pending, { what: 'it failed' })
+  expect(calls().filter((call) => /^(?:revert|disarm)/.test(call))).toEqual([])
+  expect(failure.message).toContain('its host does not answer; its host rolls it back automatically')
+})
+
 it('a rollback writes the old peer URL back to the member list', async () => {
   const { run, task } = setUp(['good', 'good', 'good'])
   const moves = { id: 'b1', from: 'https://old:2380', to: 'https://new:2380' }

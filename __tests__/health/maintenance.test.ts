@@ -25,6 +25,7 @@ it.each([
   ['a member is down during a deploy', { operation: 'deploy' }, DOWN, true],
   ['a member is down during a run of an earlier version', {}, DOWN, true],
   ['a member is down during a backup', { operation: 'backup' }, DOWN, false],
+  ['a member is down while keys are restored', { operation: 'restore-keys' }, DOWN, false],
   ['an alarm is raised during a deploy', { operation: 'deploy' }, FULL, false],
   ['no run holds the lock', undefined, good, false],
 ])(

@@ -50,6 +50,16 @@ it('the CLI prints every output with --json', async () => {
   expect(outputs['healthy']).toBe('false')
 })
 
+it("the CLI hides a secret in a command's error in the report of --json", async () => {
+  const secret = 'correcthorsebattery'
+  const { stdout, stderr } = await statusWithDefaultKey(
+    ['--json', `--ssh-proxy-command=echo denied for ${secret} >&2; false %h`],
+    { ETCD_DEPLOY_SUDO_PASSWORD: secret },
+  )
+  expect(stdout).toContain('denied for ***')
+  expect(stdout + stderr).not.toContain(secret)
+})
+
 it('the CLI prompts at the terminal even if both output streams are piped', async () => {
   const program = `const { askYesOrNo, processPrompt } = require('./src/terminal/question.ts')
     askYesOrNo(processPrompt(), 'Go on?').then((answer) => console.log('answer', answer))`

@@ -8,6 +8,7 @@ import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
 import { finding } from '../findings.js'
 import * as w from '../fixtures.js'
+import { buildFixture } from '../states/fixtures.js'
 import { type Change, changed, cluster, down, planOf, runs, service, statuses } from './fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
@@ -117,6 +118,15 @@ describe('the renewal of a certificate that peers still accept', () => {
     expect(findingsOf(beside)).toMatchObject([
       { kind: 'renewal-while-member-down', member: three, down: true },
     ])
+  })
+
+  it('is refused while two of five members are down, even if both need a renewal too', () => {
+    const { desired, observed } = buildFixture(Array<'healthy'>(5).fill('healthy'))
+    const seen = { ...observed.cluster!, statuses: observed.cluster!.statuses!.slice(0, 3) }
+    const plan = planOf({ ...observed, cluster: seen }, { ...moreNames, members: desired.members })
+    expect(findingsOf(plan)).toMatchObject(
+      desired.members.slice(3).map(({ name }) => ({ kind: 'renewal-while-member-down', member: name })),
+    )
   })
 
   it('follows the restart of a member that is down', () => {

@@ -210,6 +210,17 @@ describe('expect-cluster-id', () => {
     },
   )
 
+  it("is checked before finishing another cluster's interrupted work while no member answers", () => {
+    const foreign = w.but(stopped, {
+      moving: true,
+      unconfirmed: true,
+      dataOf: { ...dataOf, clusterId: 'def' },
+    })
+    expect(decide(asking('deploy', clusterId), withoutQuorum(stopped, stopped, foreign))).toMatchObject({
+      findings: [{ kind: 'unexpected-cluster', about: aboutMembers(w.names[2]!) }],
+    })
+  })
+
   it('is not reported as mismatched while a restore is changing the ID', () => {
     const unfinishedRestore = record('committed')
     const observed = serving(() => ({ restoring: true, unfinishedRestore }))
