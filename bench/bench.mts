@@ -9,7 +9,7 @@ import { labUp } from '../lab/lab.js'
 import { BUNDLE } from '../lab/runner.js'
 import { digestOfBundle } from './bundles.js'
 import { type Checkpoint, openCheckpoint } from './checkpoint.js'
-import { comparisons, hasRegressed } from './comparisons.js'
+import { confirmedRegressions } from './comparisons.js'
 import { measureDiagnose } from './diagnose.js'
 import { spread } from './figures.js'
 import { checkComparison, measureGrowth, measureStatusOfAll } from './fleet.js'
@@ -61,7 +61,7 @@ const main = async (): Promise<void> => {
   }
 }
 
-/** Measures and prints the operations. A regression against the baseline bundle fails the run. */
+/** Measures and prints the operations. A confirmed regression against the baseline bundle fails the run. */
 const compareOperations = async (
   options: BenchOptions,
   { name: against, dist: otherDist }: OtherBundle,
@@ -78,6 +78,13 @@ const compareOperations = async (
   process.env['E2E_TOOL_CACHE'] = toolCache
   const setting = { lab, load, versions: VERSIONS, otherDist }
   const figures = await measureOperations(options, setting, checkpoint)
+  const slower = await confirmedRegressions(figures, (parts) => {
+    console.error(`measuring again, to confirm a regression: ${parts.join('; ')}`)
+    // The checkpoint returns the other parts from the first run.
+    return measureOperations(options, setting, (part, measure) =>
+      checkpoint(parts.includes(part) ? `${part}, second run` : part, measure),
+    )
+  })
   await rm(toolCache, { recursive: true, force: true })
 
   const result: Result = {
@@ -88,8 +95,7 @@ const compareOperations = async (
     ...figures,
   }
   print(result)
-  const slower = comparisons(result).filter(hasRegressed)
-  for (const { title } of slower) console.error(`slower than ${against} by more than its spread: ${title}`)
+  for (const title of slower) console.error(`more than 10% slower than ${against} in two runs: ${title}`)
   const losses = lossesIn(result.upgrades)
   for (const loss of losses) console.error(`over its limit of 0 during an upgrade: ${loss}`)
   if (slower.length + losses.length > 0) process.exitCode = 1

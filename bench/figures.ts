@@ -41,9 +41,11 @@ export const verdict = (
   return found.every((ratio) => ratio < 1) ? 'faster' : 'inconclusive'
 }
 
-/** Checks whether every round was slower, and the median ratio exceeds 1 by more than the ratios' spread. */
+const MAX_RATIO = 1.1
+
+/** Checks whether the median of enough rounds is more than 10% slower. */
 export const isRegression = (found: readonly number[]): boolean =>
-  verdict(found) === 'slower' && median(found) - 1 > Math.max(...found) - Math.min(...found)
+  found.length >= MIN_ROUNDS && median(found) > MAX_RATIO
 
 export interface Point {
   readonly x: number

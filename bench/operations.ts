@@ -4,6 +4,7 @@ import { type Bundles, bundlesOf } from './bundles.js'
 import { measureCases } from './cases.js'
 import { measureChanges } from './changes.js'
 import type { Checkpoint } from './checkpoint.js'
+import { PARTS } from './comparisons.js'
 import { delayed, straight } from './ssh-routes.js'
 import { floorOf } from './floor.js'
 import { measureKeys } from './keys.js'
@@ -53,16 +54,16 @@ export const measureOperations = async (
   const measured: Measured[] = []
   for (const members of options.cases.length > 0 ? options.members : []) {
     const direct = { ...common, members, doors: straight(lab, members), floor: floorOf(lab, members) }
-    const found = await part(`${members} members`, (bundles) => measureCases({ ...direct, bundles }, say))
+    const found = await part(PARTS.members(members), (bundles) => measureCases({ ...direct, bundles }, say))
     measured.push(...found)
   }
-  const changes = await part('membership changes', (bundles) => measureChanges({ ...common, bundles }, say))
+  const changes = await part(PARTS.changes, (bundles) => measureChanges({ ...common, bundles }, say))
   const restores = options.restore && {
     restore: await part('restore', (bundles) => measureRestore({ ...common, bundles }, say)),
     keys: await part('restore of keys', (bundles) => measureKeys({ ...common, bundles }, say)),
   }
   for (const rttMs of options.rtts) {
-    const found = await part(`round trip ${rttMs} ms`, async (bundles) => {
+    const found = await part(PARTS.delay(rttMs), async (bundles) => {
       const doors = await delayed(lab, 3, rttMs)
       return measureCases({ ...common, bundles, members: 3, doors }, say).finally(() => doors.close())
     })
@@ -70,7 +71,7 @@ export const measureOperations = async (
   }
   const upgrades: Upgrade[] = []
   for (const databaseMb of options.clientsMb) {
-    const name = `upgrade with clients, ${databaseMb} MB`
+    const name = PARTS.clients(databaseMb)
     upgrades.push(
       ...(await part(name, (bundles) => measureUpgrades({ ...common, bundles, databaseMb }, say))),
     )

@@ -35,7 +35,9 @@ test.each<[readonly number[], ReturnType<typeof verdict>]>([
 
 test.each<[readonly number[], boolean]>([
   [[1.2, 1.25, 1.3, 1.22, 1.35], true],
+  [[0.9, 1.2, 1.11, 1.6, 1.02], true],
   [[1.01, 1.2, 1.1, 1.3, 1.02], false],
+  [[1.04, 1.04, 1.05, 1.04, 1.03], false],
   [[0.5, 0.5, 0.5, 0.5, 0.5], false],
   [[2, 2], false],
 ])('whether the duration ratios %j count as a regression is %s', (found, expected) => {

@@ -1,5 +1,5 @@
-import { describe, expect, it } from 'vitest'
-import { comparisons, hasRegressed } from '../../bench/comparisons.js'
+import { describe, expect, it, vi } from 'vitest'
+import { confirmedRegressions } from '../../bench/comparisons.js'
 import type { Measured, Result } from '../../bench/result.js'
 import { tablesOf } from '../../bench/tables.js'
 import { withBenchmarks, withHeadline, withPerformance } from '../../script/generators/performance-page.js'
@@ -77,15 +77,30 @@ describe('the benchmark tables', () => {
   })
 })
 
-it('the benchmark lists the cases that have become slower', () => {
+describe('the regression gate of the benchmark', () => {
   const [fast, slow] = [
     [100, 101, 102, 103, 104],
     [130, 128, 135, 131, 133],
   ]
-  const measured = [one({ ours: slow, against: fast }), one({ case: 'roll', ours: fast, against: slow })]
-  const changes = [{ ...result.changes![0]!, ours: slow, against: fast }]
-  const slower = comparisons({ ...result, measured, changes }).filter(hasRegressed)
-  expect(slower.map(({ title }) => title)).toEqual(['run with nothing to change, 3 members', 'add a member'])
+  const runWith = (nothing: number[], roll: number[], add: number[]): Result => ({
+    ...result,
+    measured: [
+      one({ ours: nothing, against: fast }),
+      one({ case: 'roll', rttMs: 100, ours: roll, against: fast }),
+    ],
+    changes: [{ ...result.changes![0]!, ours: add, against: fast }],
+  })
+
+  it('measures the slower parts again, and lists only the cases that are slower in both runs', async () => {
+    const again = vi.fn(() => Promise.resolve(runWith(slow, slow, fast)))
+    expect(await confirmedRegressions(runWith(slow, fast, slow), again)).toEqual([
+      'run with nothing to change, 3 members',
+    ])
+    expect(again.mock.calls).toEqual([[['3 members', 'membership changes']]])
+  })
+
+  it('measures nothing again if no case is slower', async () =>
+    expect(await confirmedRegressions(runWith(fast, fast, fast), () => expect.unreachable())).toEqual([]))
 })
 
 it('the README headline requires a benchmark with three members', () => {
