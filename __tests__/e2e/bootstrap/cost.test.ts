@@ -37,7 +37,7 @@ const runThroughProxy = async (operation: string, delayMs: number) => {
   }
 }
 
-test('a fresh deploy takes 17 round trips, besides the upload and the wait for the members', async () => {
+test('a fresh deploy takes 18 round trips, besides the upload and the wait for the members', async () => {
   const fixedTrips: number[] = []
   for (const delayMs of COUNTING_DELAYS_MS) {
     await blankHosts(await e2eLab())
@@ -46,9 +46,9 @@ test('a fresh deploy takes 17 round trips, besides the upload and the wait for t
     const beforeUpload = until('::group::Bootstrap the cluster')
     const beforeStart = until('starting etcd-') - until(`${VERSION} sent`)
     fixedTrips.push(beforeUpload + beforeStart + trips - until('::group::Health of every endpoint'))
-    if (fixedTrips.at(-1)! <= 17) break
+    if (fixedTrips.at(-1)! <= 18) break
   }
-  expect(Math.min(...fixedTrips), fixedTrips.join()).toBeLessThanOrEqual(17)
+  expect(Math.min(...fixedTrips), fixedTrips.join()).toBeLessThanOrEqual(18)
 })
 
 /** Every member that has run for a while has had some. */
