@@ -71,3 +71,8 @@ export const runningWith = (versions: readonly string[], index: number, change: 
   const answers = statuses(0, versions).filter((_, at) => hosts[at]!.process !== undefined)
   return { ...observed, hosts, cluster: { ...cluster, statuses: answers } }
 }
+
+export const withArgs = (name: string, value: string): Desired => ({
+  ...w.desired,
+  etcd: { ...w.desired.etcd, args: [{ name, value }] },
+})

@@ -29,6 +29,7 @@ import {
   runs,
   statuses,
   unit,
+  withArgs,
 } from './fixtures.js'
 
 const [one, two, three] = w.names as [string, string, string]
@@ -40,10 +41,6 @@ const asking = (stopAfter: Limit, version = NEW, base = w.desired): Desired => (
   ...base,
   release: { ...base.release, version },
   ...(stopAfter !== undefined && { stopAfter }),
-})
-const withArgs = (name: string, value: string): Desired => ({
-  ...w.desired,
-  etcd: { ...w.desired.etcd, args: [{ name, value }] },
 })
 const planOf = (observed: Observed, desired: Desired): Plan => makePlan(desired, observed, NOW)
 const restarted = (plan: Plan): readonly string[] => membersIn(allStages(readyOf(plan)), 'roll')
