@@ -21,7 +21,10 @@ export const RULES: Readonly<Record<string, readonly Edit[]>> = {
   /** A member that has lost its WAL does not start as a new member. */
   'bootstrap-guard': [returning('walGuardLines', '[]')],
   /** A restore raises the revision above all that clients have seen. */
-  'revision-bump': [returning('revisionBump', "'1'"), [/BigInt\(revision\) <= BigInt\(old\)/g, 'false']],
+  'revision-bump': [
+    returning('revisionBump', "'1'"),
+    [/BigInt\(revision\) <= BigInt\(oldRevision\)/g, 'false'],
+  ],
   /** Members of etcd 3.6 save raft snapshots after a change of members. */
   'raft-snapshots': [returning('hasStaleRaftBug', 'false')],
   /** Units that stop with etcd are started again. */

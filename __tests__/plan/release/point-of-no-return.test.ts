@@ -210,8 +210,8 @@ it('the first rollback tolerates the lost member, and expects the other one on t
   expect(rollingRestartTask({ desired: target, observed, plan: readyOf(plan) })).toMatchObject({
     leftOut: [observed.cluster.members[2]!.id],
     members: [
-      { version: '3.5.33', roll: true },
-      { version: '3.6.14', roll: false },
+      { version: '3.5.33', needsChange: true },
+      { version: '3.6.14', needsChange: false },
     ],
   })
 })
