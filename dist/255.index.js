@@ -1894,10 +1894,12 @@ const rankSuccessors = (engine, member, view) => {
 		successor: { name, id: status.memberId },
 		rank: leaving.includes(name) ? 2 : done.includes(name) ? 0 : 1,
 		isOnTrial: engine.task.upgradesFrom === undefined && status.version !== oldest,
+		isHeldBack: engine.task.members.some((other) => other.name === name && other.heldBack),
 		applied: BigInt(status.raftAppliedIndex),
 	}))
 		.sort((a, b) => a.rank - b.rank ||
 		Number(a.isOnTrial) - Number(b.isOnTrial) ||
+		Number(a.isHeldBack) - Number(b.isHeldBack) ||
 		(a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1))
 		.map(({ successor }) => successor);
 };
@@ -2487,6 +2489,7 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 			version: versionAfter({ desired, observed, plan }, member),
 			quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
 			needsChange: restarting.includes(member.name),
+			...(isHeldBack(plan, member.name) && { heldBack: true }),
 			unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
 			...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
 			...outdatedListField(observed, member.name),
@@ -13369,4 +13372,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fd46b3023ddcd39f27a72bfea4527bbd13ec83b07038611f4c3f457812cb869f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '518dfe62182cbb2f106711ac2764a3f82985c1d188051257e53896b836d6cee3') throw new Error('etcd-deploy was updated during this run; run it again');

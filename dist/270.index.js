@@ -31767,7 +31767,7 @@ const planOverview = (plan, gates) => [
 const effectsOnClients = (plan) => (0,_plan_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .mergeSentences */ .r2)([
 	...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'roll', 'relocate', 'restart', 'reboot'), 'each restart closes the connections to that member'),
 	...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'roll', 'relocate', 'restart', 'reboot', 'defragment', 'remove') &&
-		(0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).some(({ quorum }) => quorum !== undefined && quorum.voters > 1), 'a leadership transfer can make writes in progress fail or time out, so clients must retry'),
+		(0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).some(({ quorum }) => quorum !== undefined && quorum.voters > 1), 'etcd drops writes during a leadership transfer: they fail, or hang until they time out (7 s by default), so clients must retry'),
 	...[plan, ...(0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)].flatMap(({ clientEffects = [] }) => clientEffects),
 ]);
 const stepsToShow = (plan) => (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).map(({ notes = [], ...step }, index, steps) => {
@@ -42609,4 +42609,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fd46b3023ddcd39f27a72bfea4527bbd13ec83b07038611f4c3f457812cb869f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '518dfe62182cbb2f106711ac2764a3f82985c1d188051257e53896b836d6cee3') throw new Error('etcd-deploy was updated during this run; run it again');

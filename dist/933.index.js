@@ -997,4 +997,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fd46b3023ddcd39f27a72bfea4527bbd13ec83b07038611f4c3f457812cb869f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '518dfe62182cbb2f106711ac2764a3f82985c1d188051257e53896b836d6cee3') throw new Error('etcd-deploy was updated during this run; run it again');

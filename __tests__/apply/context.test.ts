@@ -32,6 +32,12 @@ describe('the task that a plan hands to the rolling restart', () => {
       expect(members.filter(({ wasDown }) => wasDown).map(({ name }) => name)).toEqual([third])
   })
 
+  it('marks the members that a later stage restarts', () => {
+    const plan = { stages, rollout: { updated: [first], remaining: [second] } }
+    const { members } = rollingRestartTask({ desired: w.desired, observed, plan })
+    expect(members.filter(({ heldBack }) => heldBack).map(({ name }) => name)).toEqual([second])
+  })
+
   it('marks every member except learners as a voter', () => {
     const [listed, ...others] = w.cluster.members
     const cluster = { ...w.cluster, members: [{ ...listed!, isLearner: true }, ...others] }

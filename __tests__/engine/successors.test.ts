@@ -39,7 +39,54 @@ describe('the member that receives leadership while members run different versio
     expect(await successor(['3.6.15', '3.5.33'], ['etcd-2'], { act: 'restart' })).toBe('etcd-2')
   })
 
+  it('runs the oldest version while settings are staged, even if a later stage restarts it', async () => {
+    const members = setUp(['good', 'good', 'good']).task.members.map((member) =>
+      member.name === 'etcd-3' ? { ...member, needsChange: false, heldBack: true } : member,
+    )
+    expect(await successor(['3.6.15', '3.5.33'], ['etcd-2'], { members })).toBe('etcd-3')
+  })
+
   it('does not depend on the versions during an upgrade', async () => {
     expect(await successor(['3.6.15', '3.5.33'], BOTH, { upgradesFrom: '3.5.33' })).toBe('etcd-2')
   })
+})
+
+describe('a staged rollout', () => {
+  /** Restarts one member in each stage, and counts the transfers. The last member has applied the most. */
+  const transfersInStages = async (size: number, leader: number): Promise<number> => {
+    const { cluster, run, task, calls } = setUp(Array<'good'>(size).fill('good'))
+    cluster.moveLeader(cluster.hosts[leader]!)
+    cluster.advance(2_000)
+    for (const [stage, { name }] of task.members.entries()) {
+      const members = task.members.map((member, index) => ({
+        ...member,
+        needsChange: index === stage,
+        heldBack: index > stage,
+      }))
+      const work = createState({ ...task, members }, POLICY, run.driver, run.signal, DEFAULT_RULES, {})
+      const view = await run.driver.observe()
+      const busy = view.members.map((member, index) => ({
+        ...member,
+        status: { ...member.status!, raftAppliedIndex: String(1000 + index) },
+      }))
+      await transferLeadership(work, name, { ...view, members: busy })
+    }
+    return calls().filter((call) => call.startsWith('moveLeader')).length
+  }
+
+  it.each([
+    [3, 1],
+    [3, 2],
+    [5, 1],
+    [5, 3],
+  ])('of %i members transfers leadership once if the member with index %i leads', async (size, leader) => {
+    expect(await transfersInStages(size, leader)).toBe(1)
+  })
+
+  it.each([3, 5])(
+    'of %i members transfers leadership twice if the first stage has the leader',
+    async (size) => {
+      expect(await transfersInStages(size, 0)).toBe(2)
+    },
+  )
 })

@@ -44,7 +44,7 @@ describe('the overview of a plan', () => {
       **What clients will notice:**
 
       - each restart closes the connections to that member
-      - a leadership transfer can make writes in progress fail or time out, so clients must retry
+      - etcd drops writes during a leadership transfer: they fail, or hang until they time out (7 s by default), so clients must retry
       - from etcd 3.6.0 on, errors of the JSON gateway have a message field but no error field, which Patroni before 4.1.1 needs to recognize them
       - from etcd 3.6.0 on, scripts must use etcdutl for snapshot status, snapshot restore and defrag --data-dir; etcdctl snapshot status checks nothing and exits with 0
 

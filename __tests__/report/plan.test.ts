@@ -29,7 +29,7 @@ describe('a plan with changes', () => {
       '  Restarts: m1',
       '  Quorum: 3 voters, 1 down at a time, quorum 2 held',
       '  clients will notice: each restart closes the connections to that member',
-      '  clients will notice: a leadership transfer can make writes in progress fail or time out, so clients must retry',
+      '  clients will notice: etcd drops writes during a leadership transfer: they fail, or hang until they time out (7 s by default), so clients must retry',
       '  ~ renew certificate of m2: expires in 3 days',
       '  ~ restart m1 (unit): its unit differs: Restart: no -> always',
       '  housekeeping: stage files on m1; check all 3 members',

@@ -73,6 +73,7 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
       version: versionAfter({ desired, observed, plan }, member),
       quotaBytes: databaseQuota(desired, member.name),
       needsChange: restarting.includes(member.name),
+      ...(isHeldBack(plan, member.name) && { heldBack: true }),
       unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
       ...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
       ...outdatedListField(observed, member.name),

@@ -268,6 +268,8 @@ export interface RolloutTask {
     readonly version: string
     /** True if it needs the change. Other members only take part in the gates. */
     readonly needsChange: boolean
+    /** True if `stop-after` leaves its change to a later run. */
+    readonly heldBack?: boolean
     /**
      * True if an earlier run's rollback timer was running when the task was built. The timer may fire before
      * the rollout begins, and the host then undoes what this task relies on.

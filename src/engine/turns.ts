@@ -46,9 +46,12 @@ const ATTEMPTS = 3
  * view. Doing this before the member stops keeps clients connected, and reveals a failed transfer while
  * nothing is down. Throws RolloutFailure without touching the member.
  *
- * Any transfer, including the one that a stopping leader makes itself, can drop a write that a follower was
- * forwarding (about one in ten under load), and the client only notices by its timeout. The leader is
- * therefore changed last, so that leadership moves only once.
+ * Any transfer, including the one that a stopping leader makes itself, can drop writes. The leader rejects
+ * proposals while it transfers (etcd-io/raft raft.go, stepLeader), and does not tell a follower that has
+ * forwarded one (node.go, run, ignores the error of Step). The follower lets its client wait for ReqTimeout,
+ * 7 s by default (etcd server/etcdserver/v3_server.go, processInternalRaftRequestOnce). etcd cannot drain
+ * requests first (server.go, the TODO in MoveLeader), so the only defense is to transfer as rarely as
+ * possible: the leader is changed last, and its successor is a member that needs no further change.
  */
 export const transferLeadership = async (
   engine: EngineState,
@@ -104,9 +107,12 @@ export const moveLeadershipIfOutdated = async (engine: EngineState, view: Cluste
 
 /**
  * Returns the serving voters that could take over leadership from `member`, best first. Finished members come
- * first, then waiting ones, then leaving ones. Within a group, the highest applied index wins. Outside an
- * upgrade, the oldest version takes precedence over the index, because a paused upgrade is still testing the
- * newer version. Voters with an outdated raft membership are left out.
+ * first, then waiting ones, then leaving ones. Within a group, the order is:
+ * 1. Outside an upgrade, the oldest version, because a paused upgrade is still testing the newer version.
+ * 2. Members that no later stage restarts, because that would take another transfer.
+ * 3. The highest applied index.
+ *
+ * Voters with an outdated raft membership are left out.
  */
 const rankSuccessors = (engine: EngineState, member: string, view: ClusterView): Successor[] => {
   const done = doneMembers(engine)
@@ -120,12 +126,14 @@ const rankSuccessors = (engine: EngineState, member: string, view: ClusterView):
       successor: { name, id: status!.memberId },
       rank: leaving.includes(name) ? 2 : done.includes(name) ? 0 : 1,
       isOnTrial: engine.task.upgradesFrom === undefined && status!.version !== oldest,
+      isHeldBack: engine.task.members.some((other) => other.name === name && other.heldBack),
       applied: BigInt(status!.raftAppliedIndex),
     }))
     .sort(
       (a, b) =>
         a.rank - b.rank ||
         Number(a.isOnTrial) - Number(b.isOnTrial) ||
+        Number(a.isHeldBack) - Number(b.isHeldBack) ||
         (a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1),
     )
     .map(({ successor }) => successor)

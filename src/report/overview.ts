@@ -41,7 +41,7 @@ export const effectsOnClients = (plan: ShownReadyPlan): readonly string[] =>
     ...when(
       hasStage(plan, 'roll', 'relocate', 'restart', 'reboot', 'defragment', 'remove') &&
         stepsIn(plan).some(({ quorum }) => quorum !== undefined && quorum.voters > 1),
-      'a leadership transfer can make writes in progress fail or time out, so clients must retry',
+      'etcd drops writes during a leadership transfer: they fail, or hang until they time out (7 s by default), so clients must retry',
     ),
     ...[plan, ...stepsIn(plan)].flatMap(({ clientEffects = [] }) => clientEffects),
   ])

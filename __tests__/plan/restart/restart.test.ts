@@ -133,7 +133,7 @@ it('the plan of a reboot lists the other services that stop', () => {
       Reboots: etcd-10.0.0.2
       Quorum: 3 voters, 1 down at a time, quorum 2 held; each host has 15 min to come back (reboot-timeout)
       clients will notice: each restart closes the connections to that member
-      clients will notice: a leadership transfer can make writes in progress fail or time out, so clients must retry
+      clients will notice: etcd drops writes during a leadership transfer: they fail, or hang until they time out (7 s by default), so clients must retry
       clients will notice: etcd-10.0.0.2: these services stop with the host, and must run again before the next one: cron.service
       ~ reboot etcd-10.0.0.2: it has a new kernel
       housekeeping: check all 3 members; delete the progress marker on etcd-10.0.0.2, etcd-10.0.0.3
