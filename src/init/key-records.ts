@@ -24,6 +24,9 @@ export const KEY_FILE_NAMES = {
   'user-passwords': 'user-passwords',
 } as const
 
+/** The key files that ssh tries if no `IdentityFile` is set, except those of unsupported key types. */
+export const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa']
+
 /** The inputs whose paths are recorded if they were passed to `init` as files. */
 export const RECORDED_INPUTS = [
   'ssh-private-key',

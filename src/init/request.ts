@@ -32,6 +32,7 @@ import type { InitRequest, InputTexts, SshLogin } from './types.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import { firstUnused, isTaken } from './files.js'
 import { parseHostsAnswer } from './hosts-answer.js'
+import { DEFAULT_KEY_FILES } from './key-records.js'
 import {
   checkNewName,
   clusterNamesIn,
@@ -324,10 +325,7 @@ const askKeyFile = async (
 ): Promise<string | undefined> => {
   const hasAgent = Boolean(environment.env['SSH_AUTH_SOCK'])
   const isPath = (answer: string): boolean => answer !== NO_KEY && !(hasAgent && answer === AGENT)
-  const firstExisting = [
-    ...identityFiles,
-    ...['ed25519', 'ecdsa', 'rsa'].map((type) => `~/.ssh/id_${type}`),
-  ].find((path) => existsSync(absolutePath(path, environment)))
+  const firstExisting = [...identityFiles, ...DEFAULT_KEY_FILES].find((path) => existsSync(absolutePath(path, environment)))
   const answer = await askQuestion(environment.dialog, {
     text: 'File of the private key that you log in with, or none',
     suggested: hasAgent ? AGENT : (firstExisting ?? ''),

@@ -1,9 +1,9 @@
+import { DEFAULT_KEY_FILES } from '../init/key-records.js'
 import type { Source } from '../inputs/source.js'
 import { cleanSshCertificate } from '../inputs/ssh.js'
 import { expandTilde } from '../inputs/tilde.js'
 import type { FoundKeys } from './find-keys.js'
 import { makeIdentityFinder, type KeyFinderOptions } from './identities.js'
-import { DEFAULT_KEY_FILES } from './ssh-config.js'
 
 /** Finds OpenSSH's default key files for a run that has no cluster file, no key input and no agent. */
 export const findDefaultKeys = async (

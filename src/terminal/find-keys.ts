@@ -5,7 +5,7 @@
 import { basename, dirname, join } from 'node:path'
 import { bareHost, type SshTarget, urlHostname } from '../cluster/member.js'
 import { isHealthCheck, isOperationName, operationAndMode, OPERATIONS } from '../cluster/operations.js'
-import { KEY_FILE_NAMES, type KeyRecord, keyRecordsDirectory } from '../init/key-records.js'
+import { DEFAULT_KEY_FILES, KEY_FILE_NAMES, type KeyRecord, keyRecordsDirectory } from '../init/key-records.js'
 import { parseList } from '../inputs/list.js'
 import { parseHostLine } from '../inputs/parse-host.js'
 import { parseEndpoint } from '../inputs/parse.js'
@@ -28,7 +28,7 @@ import {
   savedPathsOf,
   readSaved,
 } from './saved-keys.js'
-import { DEFAULT_KEY_FILES, SSH_CONFIG, withTilde } from './ssh-config.js'
+import { SSH_CONFIG, withTilde } from './ssh-config.js'
 import { findRoute, hostKeyLines, type Route, type Hop } from './ssh-route.js'
 
 export interface FoundKeys {

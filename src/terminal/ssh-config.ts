@@ -6,6 +6,7 @@ import { hostname, userInfo } from 'node:os'
 import { shell } from '../advised-command.js'
 import type { SshTarget } from '../cluster/member.js'
 import { Failure } from '../failure.js'
+import { DEFAULT_KEY_FILES } from '../init/key-records.js'
 import type { PartialTarget } from '../inputs/parse-host.js'
 import { expandTilde } from '../inputs/tilde.js'
 import { visibleLine } from '../text.js'
@@ -33,9 +34,6 @@ export interface SshSettings {
   /** The options that are set and affect a login in ssh, but that etcd-deploy does not support. */
   readonly ignored: readonly string[]
 }
-
-/** The key files that ssh tries if no `IdentityFile` is set, except those of unsupported key types. */
-export const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa']
 
 /** The unsupported options, each with the values that are safe to ignore. */
 const UNSUPPORTED_OPTIONS: Readonly<Record<string, readonly string[]>> = {
