@@ -107,6 +107,44 @@ describe('an SSH login from the CLI', () => {
     expect(failure.message).toContain('the server did not accept the key')
   })
 
+  it.each(['', '@~/empty'])('offers no key file if --ssh-private-key is empty (%j)', async (value) => {
+    const { logIn, server } = await serverFor(right, {
+      empty: '',
+      '.ssh/id_ed25519': right,
+      '.config/etcd-deploy/127.0.0.1/etcd-deploy': right,
+    })
+    const failure = await failureOf(logIn({ flags: { 'ssh-private-key': value } }))
+    expect(failure.message).toContain('there is neither a private key nor an agent')
+    expect(server.attempts).toEqual(['none'])
+  })
+
+  it('still uses SSH_AUTH_SOCK if --ssh-private-key is empty, as without a cluster file', async () => {
+    const { find, agentWith, server } = await serverFor(right, { '.ssh/id_ed25519': wrong })
+    const env = await agentWith(right)
+    const { keyring, logLine } = await find({ env, flags: { 'ssh-private-key': '' } })
+    await (await open(server, { auth: { keyring, agentSocket: env.SSH_AUTH_SOCK } })).close()
+    expect(logLine).toBe('')
+  })
+
+  // File modes do not stop root, so these files are unreadable because they are binary.
+  it.each([
+    ['.ssh/id_rsa-cert.pub', {}],
+    ['.ssh/id_rsa.pub', {}],
+    ['.config/etcd-deploy/127.0.0.1/etcd-deploy-cert.pub', {}],
+    ['certificate', { '.ssh/config': 'CertificateFile ~/certificate' }],
+  ])('skips the unreadable file %s, as ssh does', async (path, more) => {
+    const key = oldPem(PASSPHRASE)
+    const { logIn } = await serverFor(key, { '.ssh/id_rsa': key, [path]: 'no\0text', ...more })
+    expect((await logIn({ answers: [PASSPHRASE] })).logLine).toBe('Using SSH keys from ~/.ssh/id_rsa.')
+  })
+
+  it('reports an unreadable certificate if the login fails', async () => {
+    const { logIn } = await serverFor(right, { '.ssh/id_rsa': wrong, '.ssh/id_rsa-cert.pub/file': '' })
+    expect((await failureOf(logIn())).facts.why).toContain(
+      'the server rejected the keys from ~/.ssh/id_rsa; ~/.ssh/id_rsa-cert.pub cannot be read (EISDIR);',
+    )
+  })
+
   it('lists the locations that it searched if there is no key', async () => {
     const { logIn } = await serverFor(right, { '.ssh/id_rsa': 'rubbish' })
     expect((await failureOf(logIn())).facts.why).toMatchInlineSnapshot(

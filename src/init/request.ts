@@ -28,7 +28,7 @@ import {
 } from '../inputs/table.js'
 import { expandTilde } from '../inputs/tilde.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
-import type { InitRequest, InputTexts, SshLogin } from './types.js'
+import type { InitRequest, InputTexts, KeyChoice, SshLogin } from './types.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import { firstUnused, isTaken } from './files.js'
 import { parseHostsAnswer } from './hosts-answer.js'
@@ -57,7 +57,7 @@ export interface InitEnvironment {
   /** Finds the route, the host keys and the SSH keys. `texts` has the inputs that this overrides. */
   readonly findLogin?: (
     read: ReadInput,
-    keyFile: string | undefined,
+    key: KeyChoice,
     finder: Pick<InitEnvironment, 'env' | 'keepSecret'> & Pick<Dialog, 'prompt'>,
   ) => Promise<SshLogin & { readonly texts: InputTexts; readonly warnings: readonly string[] }>
 }
@@ -117,10 +117,10 @@ export const readInitRequest = async (
       if (!parsed.ok) throw parseFailure('ssh-user', parsed.errors)
     },
   })
-  const keyFile =
+  const key: KeyChoice =
     flagInputs['ssh-private-key'] || !dialog.prompt
-      ? undefined
-      : await askKeyFile(environment, memberHops.at(-1)?.identityFiles)
+      ? { isGiven: 'ssh-private-key' in flagInputs }
+      : { isGiven: false, file: await askKeyFile(environment, memberHops.at(-1)?.identityFiles) }
   const withAnswers = { ...flagInputs, hosts, 'ssh-user': user }
   // `ssh-user` takes precedence over ~/.ssh/config, so the default must not replace each host's own user.
   const keepsUsers =
@@ -132,7 +132,7 @@ export const readInitRequest = async (
     ...withAnswers,
     ...(keepsUsers && { 'ssh-user': '' }),
   })
-  const login = await environment.findLogin?.(read, keyFile, { ...environment, prompt: dialog.prompt })
+  const login = await environment.findLogin?.(read, key, { ...environment, prompt: dialog.prompt })
   for (const warning of login?.warnings ?? []) dialog.print(`Warning: ${warning}`)
   // A runner has no ~/.ssh/config, so the route must be written to the cluster file.
   const routeInputs = (['hosts', 'ssh-jump', 'ssh-proxy-command'] as const).filter(
@@ -154,7 +154,7 @@ export const readInitRequest = async (
   return {
     given,
     login,
-    inputFiles: { ...Object.fromEntries(flagFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
+    inputFiles: { ...Object.fromEntries(flagFiles), ...(key.file && { 'ssh-private-key': key.file }) },
     ...location,
     home: expandTilde('~', env),
     branches: remotes.branches,

@@ -12,6 +12,14 @@ export interface SshHop {
   readonly identityFiles: readonly string[]
 }
 
+/** How the user chose the SSH key for `init`. */
+export interface KeyChoice {
+  /** True if `ssh-private-key` decides, even if it is empty. */
+  readonly isGiven: boolean
+  /** The file that the user entered at the prompt. */
+  readonly file?: string | undefined
+}
+
 export interface SshLogin {
   /** The jump hosts in order, then the members' hosts. */
   readonly hops: readonly SshHop[]

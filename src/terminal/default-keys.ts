@@ -22,7 +22,8 @@ export const findDefaultKeys = async (
       defaultFiles: DEFAULT_KEY_FILES.map((path) => expandTilde(path, env)),
       agentSocket: undefined,
       identitiesOnly: false,
-      certificates: [cleanSshCertificate(read('ssh-certificate'))],
+      certificate: cleanSshCertificate(read('ssh-certificate')),
+      certificateFiles: [],
     },
   )
   if (locations.length === 0) return noKeys

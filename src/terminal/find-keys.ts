@@ -6,6 +6,7 @@ import { basename, dirname, join } from 'node:path'
 import { bareHost, type SshTarget, urlHostname } from '../cluster/member.js'
 import { isHealthCheck, isOperationName, operationAndMode, OPERATIONS } from '../cluster/operations.js'
 import { DEFAULT_KEY_FILES, KEY_FILE_NAMES, type KeyRecord, keyRecordsDirectory } from '../init/key-records.js'
+import type { KeyChoice } from '../init/types.js'
 import { parseList } from '../inputs/list.js'
 import { parseHostLine } from '../inputs/parse-host.js'
 import { parseEndpoint } from '../inputs/parse.js'
@@ -73,7 +74,8 @@ export const findKeys = async (
   source: Source,
   context: Omit<KeyFinderOptions, 'passphrase'>,
 ): Promise<FoundKeys> => {
-  const isSet = (name: InputName): boolean => source.given.includes(name) || name in source.origins
+  const isSet = (name: InputName): boolean =>
+    source.given.includes(name) || source.empty.includes(name) || name in source.origins
   const readInput: ReadInput = (name) => (isSet(name) ? source.read(name) : '')
   const addresses = [
     ...parseList(readInput('hosts'), parseHostLine).values.map(({ address }) => address),
@@ -106,15 +108,15 @@ export const findKeys = async (
   }
 }
 
-/** Finds the login for `init`, as later commands will once `init` has recorded `keyFile`. Throws Failure. */
+/** Finds the login for `init`, as later commands will once `init` has recorded `key.file`. Throws Failure. */
 export const findLoginForInit = async (
   read: ReadInput,
-  keyFile: string | undefined,
+  key: KeyChoice,
   finder: Omit<KeyFinderOptions, 'passphrase'>,
 ) => {
-  const files = keyFile === undefined ? {} : { 'ssh-private-key': keyFile }
+  const files = key.file === undefined ? {} : { 'ssh-private-key': key.file }
   const records = [{ hosts: [], folder: keyRecordsDirectory(finder.env), files }]
-  const isSet = (name: InputName): boolean => read(name) !== ''
+  const isSet = (name: InputName): boolean => (name === 'ssh-private-key' ? key.isGiven : read(name) !== '')
   const search = newSearch({ ...finder, readInput: read, isSet, records, address: '', warnings: [] })
   return { ...(await findLogins(search)), texts: search.values, warnings: search.warnings }
 }
@@ -226,19 +228,17 @@ const logRoute = ({ logLineParts }: KeySearch, { hops, overrides }: Route): void
 
 /**
  * Finds the keys for each hop. A hop without keys is still tried, because it may need none. If
- * `ssh-private-key` is set, it is the only key for the hosts and jump hosts in the inputs.
+ * `ssh-private-key` is set, no key is searched for the hosts and jump hosts in the inputs. That includes an
+ * empty value, which is usually an unset variable and must not select another key.
  */
 const findSshKeys = async (search: KeySearch, hops: readonly Hop[]): Promise<Keyring> => {
-  const { readInput, records, env } = search
+  const { readInput, isSet, records, env } = search
   await askPassphraseOfKeyInput(search)
   const find = makeIdentityFinder({ ...search, passphrase: readInput('ssh-passphrase') })
   const savedPaths = savedPathsOf(records, 'ssh-private-key').filter(isPlainFile)
-  const certificates = [
-    cleanSshCertificate(readInput('ssh-certificate')),
-    ...readSaved(records, 'ssh-certificate').map(({ text }) => text),
-  ]
+  const savedCertificates = savedPathsOf(records, 'ssh-certificate').filter(isPlainFile)
   const hopsToSearch = hops.filter(
-    ({ isJumpFromConfig }) => isJumpFromConfig || readInput('ssh-private-key') === '',
+    ({ isJumpFromConfig }) => isJumpFromConfig || !isSet('ssh-private-key'),
   )
   const recordedPaths = (target: SshTarget) =>
     records.flatMap((record) => record.identityFiles?.[formatTarget(target)] ?? [])
@@ -257,7 +257,8 @@ const findSshKeys = async (search: KeySearch, hops: readonly Hop[]): Promise<Key
           ],
           agentSocket,
           identitiesOnly,
-          certificates: [...certificates, ...certificateFiles.map((path) => readFileIfExists(path) ?? '')],
+          certificate: cleanSshCertificate(readInput('ssh-certificate')),
+          certificateFiles: [...savedCertificates, ...certificateFiles],
         }),
     ),
   )

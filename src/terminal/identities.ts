@@ -28,6 +28,17 @@ export const readFileIfExists = (path: string): string | undefined => {
   }
 }
 
+/** Like ssh, skips a public key or a certificate that cannot be read, because the login may not need it. */
+const readPublicFile = (path: string, env: NodeJS.ProcessEnv): { text: string; problem?: string } => {
+  try {
+    return { text: readFileIfExists(path) ?? '' }
+  } catch (error) {
+    return { text: '', problem: `${withTilde(path, env)} ${cannotBeRead(error)}` }
+  }
+}
+
+const cannotBeRead = (error: unknown): string => `cannot be read (${(error as Failure).facts.why})`
+
 const PASSPHRASE_TRIES = 3
 
 /** Prompts for a key's passphrase. Returns undefined after an empty answer or three wrong answers. */
@@ -114,8 +125,10 @@ export interface KeyLocations {
   readonly agentSocket: string | undefined
   /** `IdentitiesOnly`: the agent is used only for the keys of these files. */
   readonly identitiesOnly: boolean
-  /** Certificate texts, in addition to the `-cert.pub` files next to the keys. */
-  readonly certificates: readonly string[]
+  /** The input `ssh-certificate`. */
+  readonly certificate: string
+  /** In addition to the `-cert.pub` files next to the keys. */
+  readonly certificateFiles: readonly string[]
 }
 
 /** The keys that were found for one login. */
@@ -157,16 +170,20 @@ export const makeIdentityFinder = (
       agent.identities.length > 0 || [...configuredFiles, ...defaultFiles].some(({ publicKey }) => publicKey)
     for (const file of hasPublicKey ? configuredFiles : [...configuredFiles, ...defaultFiles])
       if (!file.publicKey) await file.unlock?.()
-    const certificates = [
-      ...locations.certificates,
-      ...[...configuredFiles, ...defaultFiles].map(({ path }) => readFileIfExists(`${path}-cert.pub`) ?? ''),
-    ].flatMap((text) => readSshCertificate(text) ?? [])
+    const besideKeys = [...configuredFiles, ...defaultFiles].map(({ path }) => `${path}-cert.pub`)
+    const certificateFiles = [...new Set([...locations.certificateFiles, ...besideKeys])].map((path) =>
+      readPublicFile(path, options.env),
+    )
+    const certificates = [locations.certificate, ...certificateFiles.map(({ text }) => text)].flatMap(
+      (text) => readSshCertificate(text) ?? [],
+    )
     const arrange = () =>
       arrangeKeys({
         configuredFiles,
         defaultFiles,
         agent,
         certificates,
+        certificateProblems: certificateFiles.flatMap(({ problem }) => problem ?? []),
         identitiesOnly: locations.identitiesOnly,
       })
     return { ...arrange(), current: () => arrange().forHost }
@@ -183,10 +200,10 @@ const readKeyFile = (
   let text: string | undefined
   try {
     text = readFileIfExists(path)
-    file.publicKey = parsePublicKey(text) ?? parsePublicKey(readFileIfExists(`${path}.pub`))
   } catch (error) {
-    return { ...file, problem: `cannot be read (${(error as Failure).facts.why})` }
+    return { ...file, problem: cannotBeRead(error) }
   }
+  file.publicKey = parsePublicKey(text) ?? parsePublicKey(readPublicFile(`${path}.pub`, env).text)
   if (text === undefined) return file
   const firstCheck = checkPrivateKey(text)
   const isEncrypted = !firstCheck.ok && firstCheck.kind === 'needs-passphrase'
@@ -214,6 +231,8 @@ interface AvailableKeys {
   readonly defaultFiles: readonly KeyFile[]
   readonly agent: AgentKeys
   readonly certificates: readonly SshCertificate[]
+  /** A clause for each certificate file that cannot be read. */
+  readonly certificateProblems: readonly string[]
   readonly identitiesOnly: boolean
 }
 
@@ -226,6 +245,7 @@ const arrangeKeys = ({
   defaultFiles,
   agent,
   certificates,
+  certificateProblems,
   identitiesOnly,
 }: AvailableKeys) => {
   const agentKeysFor = ({ publicKey }: KeyFile) =>
@@ -268,6 +288,7 @@ const arrangeKeys = ({
   const missingFiles = keylessFiles.filter(({ problem }) => problem === undefined).map(({ name }) => name)
   const problems = [
     ...keylessFiles.flatMap(({ name, problem }) => (problem === undefined ? [] : `${name} ${problem}`)),
+    ...certificateProblems,
     ...certificates.flatMap((certificate) =>
       isValid(certificate) ? [] : `a certificate ${whySshCertificateUnusable(certificate, new Date())}`,
     ),
