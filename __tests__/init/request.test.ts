@@ -1,7 +1,10 @@
+import { execFileSync, spawn } from 'node:child_process'
 import {
+  closeSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
+  openSync,
   readFileSync,
   realpathSync,
   rmSync,
@@ -84,6 +87,40 @@ describe('reading the flags and answers for init', () => {
     const flags = ['--hosts=192.0.2.1', '--cluster=main', '--ssh-user=root']
     for (const dialog of [answering(), answering(['none', ...Array<string>(9).fill('')])])
       expect((await request(flags, dialog)).given['ssh-private-key']).toBeUndefined()
+  })
+
+  it('offers a default key without a terminal, unless --ssh-private-key is empty', async () => {
+    mkdirSync(join(home, '.ssh'), { recursive: true })
+    writeFileSync(join(home, '.ssh/id_ecdsa'), openSshKey('ecdsa'))
+    onTestFinished(() => rmSync(join(home, '.ssh/id_ecdsa')))
+    const offered = async (...flags: string[]) => {
+      const { login } = await request(['--hosts=192.0.2.1', ...flags])
+      return login?.keyring?.(login.hops[0]!.target)?.identities ?? []
+    }
+    expect(await offered()).toHaveLength(1)
+    expect(await offered('--ssh-private-key=')).toEqual([])
+  })
+
+  it('keeps no path that a later command cannot read the input from', async () => {
+    const [pipe, descriptor] = [join(home, 'pipe'), openSync(join(home, 'key'), 'r')]
+    onTestFinished(() => closeSync(descriptor))
+    execFileSync('mkfifo', [pipe])
+    const writer = spawn('sh', ['-c', 'echo secret >"$0"', pipe])
+    onTestFinished(() => void writer.kill())
+    const { given, inputFiles } = await request([
+      '--hosts=192.0.2.1',
+      `--ssh-private-key=@/dev/fd/${descriptor}`,
+      `--sudo-password=@${pipe}`,
+    ])
+    expect(given).toMatchObject({ 'sudo-password': 'secret', 'ssh-private-key': expect.any(String) })
+    expect(inputFiles).toEqual({})
+  })
+
+  it('warns that --github-token is written nowhere', async () => {
+    writeFileSync(join(home, 'token'), 'ghs_token')
+    const dialog = answering()
+    await request([...FLAGS, '--github-token=@~/token'], dialog)
+    expect(dialog.shown).toContain('Warning: github-token is for one run, so init writes it nowhere')
   })
 
   it('asks for --hosts if there is no terminal', async () => {

@@ -110,7 +110,8 @@ it('the next steps after init store only secrets, and the CA key in only one env
 })
 
 it('the terminal steps after init end with the commands to run', () => {
-  expect(terminalSteps(request, findings(), 1)).toMatch(
+  const withKeyFile = { ...request, inputFiles: { 'ssh-private-key': '/me/id' } }
+  expect(terminalSteps(withKeyFile, findings(), 1)).toMatch(
     /^.*\n {2}etcd-deploy deploy\n {2}etcd-deploy status$/,
   )
   const elsewhere = { ...request, configPath: '/repo/all.yml', given: { 'ssh-proxy-command': 'nc %h %p' } }
@@ -145,6 +146,41 @@ it('the next steps after init also install the new key on the jump host', () => 
   const steps = nextSteps(request, findings({ 'ssh-jump': 'ops@192.0.2.1:2222' }), [])
   expect(steps).toContain('-o Port=2222 ops@192.0.2.1\n')
   expect(steps).toContain('-o ProxyJump=ops@192.0.2.1:2222 root@192.168.1.3\n')
+})
+
+it.each([
+  ['ssh-private-key', 'SSH_PRIVATE_KEY'],
+  ['ssh-certificate', 'SSH_CERTIFICATE'],
+  ['sudo-password', 'SUDO_PASSWORD'],
+  ['ca-key', 'CA_KEY'],
+  ['client-key', 'CLIENT_KEY'],
+  ['etcd-password', 'ETCD_PASSWORD'],
+  ['user-passwords', 'USER_PASSWORDS'],
+])('the terminal steps after init say how to pass %s, unless its file was recorded', (name, variable) => {
+  const notes = (inputFiles: InputTexts) =>
+    terminalSteps({ ...request, given: { [name]: 'secret' }, inputFiles }, findings(), 1)
+      .split('\n')
+      .slice(3)
+  expect(notes({})).toEqual([`${name} was not stored. Set ETCD_DEPLOY_${variable}, or add --${name} @FILE.`])
+  expect(notes({ [name]: '/me/file' })).toEqual([])
+})
+
+it('the terminal steps after init say that a passphrase was not stored, even if it came from a file', () => {
+  const asked = {
+    ...request,
+    given: { 'ssh-passphrase': 'secret' },
+    inputFiles: { 'ssh-passphrase': '/me/a' },
+  }
+  expect(terminalSteps(asked, findings(), 1)).toContain('ssh-passphrase was not stored.')
+})
+
+it('the next steps after init store user-passwords in both environments', () => {
+  const asked = { ...request, inputFiles: { 'user-passwords': '/me/words' } }
+  const steps = nextSteps(asked, { ...findings(), inputs: { 'user-passwords': 'app=secret' } }, [])
+  expect(steps.match(/USER_PASSWORDS .*/g)).toEqual([
+    'USER_PASSWORDS --env etcd <~/words',
+    'USER_PASSWORDS --env etcd-read <~/words',
+  ])
 })
 
 it("the terminal steps after init say how to pass a mirror's login, which was not stored", () => {

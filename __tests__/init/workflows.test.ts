@@ -46,6 +46,19 @@ describe('the workflows that init writes', () => {
       ).toEqual([])
   })
 
+  it('pass user-passwords to the plan and deploy jobs only', async () => {
+    const jobs = jobsOf(await newRepository().init(['eu'], { 'user-passwords': 'app=secret' }))
+    const inputs = jobs.map((job) => ourSteps(job)[0]?.with)
+    const secret = '${{ secrets.USER_PASSWORDS }}'
+    expect(inputs.map((each) => [each?.['operation'], each?.['user-passwords']])).toEqual([
+      ['plan', secret],
+      ['deploy', secret],
+      ['plan', secret],
+      ['health', undefined],
+      ['backup', undefined],
+    ])
+  })
+
   it('contain only the name of the cluster, and share no name or concurrency group with another cluster', async () => {
     const { init } = newRepository()
     const first = await init(['aaa'])

@@ -94,6 +94,12 @@ describe('the CA and SSH keys that init stored for the CLI', () => {
     expect(keyring).toBeUndefined()
   })
 
+  it('include the file that was passed to init as --user-passwords', async () => {
+    const { find } = afterInit({ words: 'app=secret\n' }, { 'user-passwords': 'words' })
+    const { source } = await find({ hosts, users: { app: { login: 'password' } } }, DEPLOY)
+    expect(source.read('user-passwords')).toBe('app=secret')
+  })
+
   it('are found if an editor saved the index file with a byte order mark and CRLF', async () => {
     const note = `\ufeff{\r\n"hosts": ["192.0.2.3"],\r\n"folder": "~/moved"\r\n}\r\n`
     const { find } = homeWith({ ...keyFilesIn('moved'), '.config/etcd-deploy/x.json': note })

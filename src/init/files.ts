@@ -37,6 +37,15 @@ export const isTaken = (path: string): boolean => {
   }
 }
 
+/** False for a pipe, and for a path that depends on the process, such as that of `@<(command)`. */
+export const isPlainFile = (path: string): boolean => {
+  try {
+    return !/^\/(?:dev\/(?:fd\/|stdin$)|proc\/)/.test(path) && statSync(path).isFile()
+  } catch {
+    return false
+  }
+}
+
 /** Returns the first of `NAME`, `NAME-2`, `NAME-3`, ... that is not in use: by default, as a path. */
 export const firstUnused = (name: string, isUsed = isTaken): string => {
   for (let number = 1; ; number++) {

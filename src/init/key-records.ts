@@ -36,7 +36,14 @@ export const RECORDED_INPUTS = [
   'client-cert',
   'client-key',
   'etcd-password',
+  'user-passwords',
 ] as const satisfies readonly InputName[]
+
+/** The credentials that later commands need, but that the cluster file does not get. */
+export const CLI_CREDENTIALS: readonly InputName[] = [
+  ...RECORDED_INPUTS.filter((name) => name !== 'client-cert'),
+  'ssh-passphrase',
+]
 
 export type RecordedInput = (typeof RECORDED_INPUTS)[number]
 

@@ -17,7 +17,6 @@ import {
   GENERIC_WORDING,
   defaultOf,
   type ParseError,
-  MASKED_INPUTS,
   INPUT_NAMES,
   inputFailure,
   type InputName,
@@ -30,9 +29,9 @@ import { expandTilde } from '../inputs/tilde.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
 import type { InitRequest, InputTexts, KeyChoice, SshLogin } from './types.js'
 import { askQuestion, type Dialog } from './dialog.js'
-import { firstUnused, isTaken } from './files.js'
+import { firstUnused, isPlainFile, isTaken } from './files.js'
 import { parseHostsAnswer } from './hosts-answer.js'
-import { DEFAULT_KEY_FILES } from './key-records.js'
+import { CLI_CREDENTIALS, DEFAULT_KEY_FILES } from './key-records.js'
 import {
   checkNewName,
   clusterNamesIn,
@@ -147,6 +146,7 @@ export const readInitRequest = async (
       ? [[name, resolve(cwd, expandTilde(value.slice(1), env))] as const]
       : [],
   )
+  const inputFiles = [...flagFiles, ...(key.file ? [['ssh-private-key', key.file] as const] : [])]
   const otherClusters = existingClusters(location.configPath)
   const wave = await askWave(commandLine, otherClusters, dialog)
   const remotes = await readRemotes(location.root, dialog.print)
@@ -154,7 +154,7 @@ export const readInitRequest = async (
   return {
     given,
     login,
-    inputFiles: { ...Object.fromEntries(flagFiles), ...(key.file && { 'ssh-private-key': key.file }) },
+    inputFiles: Object.fromEntries(inputFiles.filter(([, path]) => isPlainFile(path))),
     ...location,
     home: expandTilde('~', env),
     branches: remotes.branches,
@@ -265,7 +265,7 @@ const readGivenInputs = (
     (name) => flags.has(name) || name in source.variables || isNonDefault(name),
   )
   const isForOneRun = (name: InputName): boolean =>
-    !isFileKey(name) && !MASKED_INPUTS.has(name) && !['operation', 'cluster', 'config'].includes(name)
+    !isFileKey(name) && !CLI_CREDENTIALS.includes(name) && !['operation', 'cluster', 'config'].includes(name)
   for (const name of names.filter(isForOneRun))
     dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`)
   return Object.fromEntries(names.map((name) => [name, source.read(name)]))
@@ -325,7 +325,9 @@ const askKeyFile = async (
 ): Promise<string | undefined> => {
   const hasAgent = Boolean(environment.env['SSH_AUTH_SOCK'])
   const isPath = (answer: string): boolean => answer !== NO_KEY && !(hasAgent && answer === AGENT)
-  const firstExisting = [...identityFiles, ...DEFAULT_KEY_FILES].find((path) => existsSync(absolutePath(path, environment)))
+  const firstExisting = [...identityFiles, ...DEFAULT_KEY_FILES].find((path) =>
+    existsSync(absolutePath(path, environment)),
+  )
   const answer = await askQuestion(environment.dialog, {
     text: 'File of the private key that you log in with, or none',
     suggested: hasAgent ? AGENT : (firstExisting ?? ''),

@@ -7,7 +7,7 @@ import { variableOf } from '../inputs/table.js'
 import { createSshKey, type NewKeyType } from '../ssh/new-key.js'
 import type { NewFile } from './files.js'
 import type { InitRequest } from './types.js'
-import { KEY_FILE_NAMES } from './key-records.js'
+import { CLI_CREDENTIALS, KEY_FILE_NAMES, RECORDED_INPUTS } from './key-records.js'
 import type { Survey } from './survey.js'
 import { hasMirrorLogin } from './workflows.js'
 
@@ -95,12 +95,11 @@ export const terminalSteps = (request: InitRequest, survey: SurveyResult, cluste
     ...commands.map((name) => `--${name}=${request.given[name]}`),
   ]
   const command = (operation: string): string => `  ${shell`etcd-deploy ${[operation, ...args]}`}`
+  const recorded = new Set<string>(RECORDED_INPUTS.filter((name) => request.inputFiles[name]))
   const notStored = [
-    ...(request.given['sudo-password'] && !request.inputFiles['sudo-password']
-      ? [
-          `The sudo password was not stored. Set ${variableOf('sudo-password')}, or add --sudo-password @FILE.`,
-        ]
-      : []),
+    ...CLI_CREDENTIALS.filter((name) => request.given[name] && !recorded.has(name)).map(
+      (name) => `${name} was not stored. Set ${variableOf(name)}, or add --${name} @FILE.`,
+    ),
     ...(hasMirrorLogin(request.given)
       ? [`The mirror's login was not stored. Set ${variableOf('download-base-url')} to the full URL.`]
       : []),

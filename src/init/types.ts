@@ -29,7 +29,7 @@ export interface SshLogin {
 /** The settings of `init`, from flags, variables and answers. Paths are absolute. */
 export interface InitRequest {
   readonly given: InputTexts
-  /** The files that inputs were read from. */
+  /** The files that inputs were read from, if later commands can read them again. */
   readonly inputFiles: InputTexts
   readonly login?: SshLogin | undefined
   readonly cluster: string

@@ -55,6 +55,7 @@ export const secretInputs = (inputs: InputTexts, job: 'changes' | 'read-only'): 
   ...(inputs['sudo-password'] ? (['sudo-password'] as const) : []),
   ...(inputs['client-key'] ? (['client-key'] as const) : []),
   ...(inputs['etcd-password'] ? (['etcd-password'] as const) : []),
+  ...(inputs['user-passwords'] ? (['user-passwords'] as const) : []),
   ...(hasMirrorLogin(inputs) ? (['download-base-url'] as const) : []),
 ]
 
@@ -95,7 +96,9 @@ const environmentLines = ({ environment, server }: WorkflowSettings, { id }: Job
 const renderJob = (settings: WorkflowSettings, clusterInputs: InputTexts, spec: JobSpec): string => {
   const { cluster, runsOn, uses } = settings
   const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec
-  const secrets = secretInputs(clusterInputs, id === 'deploy' ? 'changes' : 'read-only')
+  const secrets = secretInputs(clusterInputs, id === 'deploy' ? 'changes' : 'read-only').filter(
+    (name) => name !== 'user-passwords' || id === 'plan' || id === 'deploy',
+  )
   const inputs = {
     operation: id,
     cluster,

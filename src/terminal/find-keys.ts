@@ -5,7 +5,13 @@
 import { basename, dirname, join } from 'node:path'
 import { bareHost, type SshTarget, urlHostname } from '../cluster/member.js'
 import { isHealthCheck, isOperationName, operationAndMode, OPERATIONS } from '../cluster/operations.js'
-import { DEFAULT_KEY_FILES, KEY_FILE_NAMES, type KeyRecord, keyRecordsDirectory } from '../init/key-records.js'
+import { isPlainFile } from '../init/files.js'
+import {
+  DEFAULT_KEY_FILES,
+  KEY_FILE_NAMES,
+  type KeyRecord,
+  keyRecordsDirectory,
+} from '../init/key-records.js'
 import type { KeyChoice } from '../init/types.js'
 import { parseList } from '../inputs/list.js'
 import { parseHostLine } from '../inputs/parse-host.js'
@@ -22,7 +28,6 @@ import { checkPrivateKey } from '../ssh/private-key.js'
 import { askPassphraseOf, makeIdentityFinder, type KeyFinderOptions, readFileIfExists } from './identities.js'
 import {
   isKeyOf,
-  isPlainFile,
   type SavedFile,
   type SavedInput,
   findKeyRecords,
@@ -237,9 +242,7 @@ const findSshKeys = async (search: KeySearch, hops: readonly Hop[]): Promise<Key
   const find = makeIdentityFinder({ ...search, passphrase: readInput('ssh-passphrase') })
   const savedPaths = savedPathsOf(records, 'ssh-private-key').filter(isPlainFile)
   const savedCertificates = savedPathsOf(records, 'ssh-certificate').filter(isPlainFile)
-  const hopsToSearch = hops.filter(
-    ({ isJumpFromConfig }) => isJumpFromConfig || !isSet('ssh-private-key'),
-  )
+  const hopsToSearch = hops.filter(({ isJumpFromConfig }) => isJumpFromConfig || !isSet('ssh-private-key'))
   const recordedPaths = (target: SshTarget) =>
     records.flatMap((record) => record.identityFiles?.[formatTarget(target)] ?? [])
   const found = await Promise.all(

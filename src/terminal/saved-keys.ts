@@ -1,6 +1,7 @@
 /** Finds the key files that `init` saved on this machine, and selects those that belong to a cluster. */
 import { readdirSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { isPlainFile } from '../init/files.js'
 import { KEY_FILE_NAMES, type KeyRecord, keyRecordsDirectory, RECORDED_INPUTS } from '../init/key-records.js'
 import { cleanPem } from '../inputs/secret-text.js'
 import { expandTilde } from '../inputs/tilde.js'
@@ -31,18 +32,10 @@ export const savedPathsOf = (records: readonly KeyRecord[], input: SavedInput): 
 /** Reads the saved files of an input that exist. Throws Failure if a file cannot be read. */
 export const readSaved = (records: readonly KeyRecord[], input: SavedInput): readonly SavedFile[] =>
   savedPathsOf(records, input).flatMap((path) => {
-    // A record may contain the path of a pipe from `@<(command)`, which is valid in one process only.
+    // Up to 1.2.0, `init` also recorded the path of a pipe from `@<(command)`.
     const text = isPlainFile(path) ? readFileIfExists(path) : undefined
     return text === undefined ? [] : { path, text }
   })
-
-export const isPlainFile = (path: string): boolean => {
-  try {
-    return !path.startsWith('/dev/') && statSync(path).isFile()
-  } catch {
-    return false
-  }
-}
 
 /** Parses a key record, which the user may have edited. Returns undefined if it is malformed. */
 const parseKeyRecord = (text: string, env: NodeJS.ProcessEnv): KeyRecord | undefined => {
