@@ -88,16 +88,6 @@ describe('the approval check of expect-plan: pull-request', () => {
     ['a bot approved', onlyReviewer('approver[bot]'), 'approver[bot] is a bot'],
     ['the workflow approved', onlyReviewer(BOT), `${BOT} is the account that posts the plan`],
     [
-      'the reviewer pushed last',
-      (github) => (github.pushes = [{ after: HEAD, by: 'bob' }]),
-      'bob pushed the commit that they approved',
-    ],
-    [
-      'the reviewer pushed the planned commit, and the author then updated the branch',
-      withComment(releasedComment(EARLIER, DIGEST)),
-      'bob pushed the commit that they approved',
-    ],
-    [
       'the approval is for an earlier commit',
       (github) => (github.reviews[0]!.commit_id = EARLIER),
       'bob approved an earlier commit',
@@ -122,6 +112,19 @@ describe('the approval check of expect-plan: pull-request', () => {
   ])('approves nothing, and says why, if %s', async (_, change, expected) => {
     const result = await approvalAfter(change)
     expect('unmet' in result && (result.unmet.each ?? [result.unmet.why])).toEqual([expected])
+  })
+
+  it.each<readonly [string, (github: GitHub) => unknown]>([
+    ['the reviewer pushed last', (github) => (github.pushes = [{ after: HEAD, by: 'bob' }])],
+    [
+      'the reviewer pushed the planned commit, and the author then updated the branch',
+      withComment(releasedComment(EARLIER, DIGEST)),
+    ],
+  ])('approves nothing, and says who may update the branch, if %s', async (_, change) => {
+    expect(await approvalAfter(change)).toHaveProperty('unmet.each', [
+      'bob pushed the commit that they approved',
+      '"Update branch" counts as a push, so let the author update the branch, or have a third person approve',
+    ])
   })
 
   it.each(['pulls', 'comments', 'reviews', 'permission'])(

@@ -183,6 +183,12 @@ it('the next steps after init store user-passwords in both environments', () => 
   ])
 })
 
+it('the next steps on Gitea warn that a reviewer must not update the branch', () => {
+  expect(nextSteps({ ...request, server: 'gitea', ci: 'github-review' }, findings(), [])).toContain(
+    'Let the author update an outdated branch',
+  )
+})
+
 it("the terminal steps after init say how to pass a mirror's login, which was not stored", () => {
   const withLogin = { ...request, given: { 'download-base-url': 'https://me:hunter22@mirror.example.com' } }
   expect(terminalSteps(withLogin, findings(), 1)).toContain('Set ETCD_DEPLOY_DOWNLOAD_BASE_URL')

@@ -58,7 +58,7 @@ export const isCommentApproved = async (
 type ReviewResult =
   | { readonly reviewer: string; readonly isPusherKnown: boolean }
   | {
-      /** Why each reviewer's decision does not count. */
+      /** Why each reviewer's decision does not count, followed by any advice. */
       readonly objections: readonly string[]
       /** True if the server may still count one of these reviews, and so allow the merge. */
       readonly allowsMerge: boolean
@@ -84,8 +84,18 @@ export const findApprover = async (
     objections.push(`${login} ${objection}`)
     allowsMerge ||= isValidForServer
   }
-  return { objections, allowsMerge }
+  const hasOwnPush = objections.some((objection) => objection.endsWith(APPROVED_OWN_PUSH))
+  return { objections: hasOwnPush ? [...objections, UPDATE_ADVICE] : objections, allowsMerge }
 }
+
+const APPROVED_OWN_PUSH = 'pushed the commit that they approved'
+
+/**
+ * Gitea records "Update branch" like any other push (CreatePushPullComment in services/pull/comment.go), and
+ * `stale` only covers pushes after the review. Neither shows that the reviewer added no change of their own.
+ */
+const UPDATE_ADVICE =
+  '"Update branch" counts as a push, so let the author update the branch, or have a third person approve'
 
 interface ReviewContext {
   readonly pull: PullRequest
@@ -103,7 +113,7 @@ const objectionTo = (
   if (state !== 'APPROVED') return 'requested changes'
   if (user?.login === pull.user?.login) return 'is the author of the pull request'
   if (!coversCommit(review, pull.head.sha)) return 'approved an earlier commit'
-  if (pushers.includes(user?.login)) return 'pushed the commit that they approved'
+  if (pushers.includes(user?.login)) return APPROVED_OWN_PUSH
   if (user?.login === tokenLogin) return 'is the account that posts the plan'
   if (user?.type === 'Bot') return 'is a bot'
   return followsComment(review, comment) ? undefined : 'approved before the plan comment was last changed'

@@ -152,7 +152,24 @@ const protectionSteps = ({ ci, server, cluster }: InitRequest): readonly Step[] 
           '"Require branches to be up to date before merging"',
           `"Require status checks to pass", with the check: etcd ${cluster} plan`,
         ]
-  return [{ text: [`${protect}.`, 'Require one approval, and enable:', ...rules.map((rule) => `- ${rule}`)] }]
+  // Gitea has no rule for the most recent push.
+  const caveat =
+    server === 'gitea'
+      ? [
+          'Let the author update an outdated branch. If a reviewer updates it and then',
+          'approves, the server allows the merge, but the deploy is refused.',
+        ]
+      : []
+  return [
+    {
+      text: [
+        `${protect}.`,
+        'Require one approval, and enable:',
+        ...rules.map((rule) => `- ${rule}`),
+        ...caveat,
+      ],
+    },
+  ]
 }
 
 const howToDeploy = ({ ci, server, branches, workflowPath }: InitRequest): readonly string[] => {
