@@ -8,6 +8,7 @@ exports.modules = {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ck: function() { return /* binding */ isTaken; },
+/* harmony export */   Dn: function() { return /* binding */ isPlainFile; },
 /* harmony export */   Nr: function() { return /* binding */ firstUnused; },
 /* harmony export */   zn: function() { return /* binding */ writeNewFiles; }
 /* harmony export */ });
@@ -27,6 +28,14 @@ const isTaken = (path) => {
 	try {
 		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.lstatSync)(path);
 		return true;
+	}
+	catch {
+		return false;
+	}
+};
+const isPlainFile = (path) => {
+	try {
+		return !/^\/(?:dev\/(?:fd\/|stdin$)|proc\/)/.test(path) && (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).isFile();
 	}
 	catch {
 		return false;
@@ -272,6 +281,7 @@ const secretInputs = (inputs, job) => [
 	...(inputs['sudo-password'] ? ['sudo-password'] : []),
 	...(inputs['client-key'] ? ['client-key'] : []),
 	...(inputs['etcd-password'] ? ['etcd-password'] : []),
+	...(inputs['user-passwords'] ? ['user-passwords'] : []),
 	...(hasMirrorLogin(inputs) ? ['download-base-url'] : []),
 ];
 const toYaml = (value, collectionStyle = 'flow') => (0,yaml/* yaml */.o)().stringify(value, { lineWidth: 0, singleQuote: true, flowCollectionPadding: false, collectionStyle });
@@ -289,7 +299,7 @@ const environmentLines = ({ environment, server }, { id }) => {
 const renderJob = (settings, clusterInputs, spec) => {
 	const { cluster, runsOn, uses } = settings;
 	const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec;
-	const secrets = secretInputs(clusterInputs, id === 'deploy' ? 'changes' : 'read-only');
+	const secrets = secretInputs(clusterInputs, id === 'deploy' ? 'changes' : 'read-only').filter((name) => name !== 'user-passwords' || id === 'plan' || id === 'deploy');
 	const inputs = {
 		operation: id,
 		cluster,
@@ -839,6 +849,7 @@ const askWave = async ({ flags }, others, dialog) => {
 
 
 
+
 const parseInputs = (texts, env) => (0,read/* readInputs */.Ko)((name) => (texts[name] ?? table/* DEFAULTS */.zY.get(name) ?? '').trim(), env, new Date(), {
 	secrets: table/* GENERIC_WORDING */.h8,
 	// `init` finds its own SSH keys, so a passphrase or a certificate needs no `ssh-private-key`.
@@ -875,9 +886,9 @@ const readInitRequest = async (commandLine, environment) => {
 				throw parseFailure('ssh-user', parsed.errors);
 		},
 	});
-	const keyFile = flagInputs['ssh-private-key'] || !dialog.prompt
-		? undefined
-		: await askKeyFile(environment, memberHops.at(-1)?.identityFiles);
+	const key = flagInputs['ssh-private-key'] || !dialog.prompt
+		? { isGiven: 'ssh-private-key' in flagInputs }
+		: { isGiven: false, file: await askKeyFile(environment, memberHops.at(-1)?.identityFiles) };
 	const withAnswers = { ...flagInputs, hosts, 'ssh-user': user };
 	// `ssh-user` takes precedence over ~/.ssh/config, so the default must not replace each host's own user.
 	const keepsUsers = otherUsers.length > 0 && user === (0,table/* defaultOf */.HA)('ssh-user') && !{ ...inherited, ...flagInputs }['ssh-user'];
@@ -888,7 +899,7 @@ const readInitRequest = async (commandLine, environment) => {
 		...withAnswers,
 		...(keepsUsers && { 'ssh-user': '' }),
 	});
-	const login = await environment.findLogin?.(read, keyFile, { ...environment, prompt: dialog.prompt });
+	const login = await environment.findLogin?.(read, key, { ...environment, prompt: dialog.prompt });
 	for (const warning of login?.warnings ?? [])
 		dialog.print(`Warning: ${warning}`);
 	// A runner has no ~/.ssh/config, so the route must be written to the cluster file.
@@ -901,6 +912,7 @@ const readInitRequest = async (commandLine, environment) => {
 	const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
 		? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
 		: []);
+	const inputFiles = [...flagFiles, ...(key.file ? [['ssh-private-key', key.file]] : [])];
 	const otherClusters = existingClusters(location.configPath);
 	const wave = await askWave(commandLine, otherClusters, dialog);
 	const remotes = await readRemotes(location.root, dialog.print);
@@ -908,7 +920,7 @@ const readInitRequest = async (commandLine, environment) => {
 	return {
 		given,
 		login,
-		inputFiles: { ...Object.fromEntries(flagFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
+		inputFiles: Object.fromEntries(inputFiles.filter(([, path]) => (0,init_files/* isPlainFile */.Dn)(path))),
 		...location,
 		home: (0,tilde/* expandTilde */.X)('~', env),
 		branches: remotes.branches,
@@ -987,7 +999,7 @@ const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
 	for (const warning of source.warnings)
 		dialog.print(`Warning: ${warning}`);
 	const names = table/* INPUT_NAMES */.Qh.filter((name) => flags.has(name) || name in source.variables || isNonDefault(name));
-	const isForOneRun = (name) => !(0,clusters_file/* isFileKey */.eF)(name) && !table/* MASKED_INPUTS */.wx.has(name) && !['operation', 'cluster', 'config'].includes(name);
+	const isForOneRun = (name) => !(0,clusters_file/* isFileKey */.eF)(name) && !key_records/* CLI_CREDENTIALS */.En.includes(name) && !['operation', 'cluster', 'config'].includes(name);
 	for (const name of names.filter(isForOneRun))
 		dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`);
 	return Object.fromEntries(names.map((name) => [name, source.read(name)]));
@@ -1026,10 +1038,7 @@ const NO_KEY = 'none';
 const askKeyFile = async (environment, identityFiles = []) => {
 	const hasAgent = Boolean(environment.env['SSH_AUTH_SOCK']);
 	const isPath = (answer) => answer !== NO_KEY && !(hasAgent && answer === AGENT);
-	const firstExisting = [
-		...identityFiles,
-		...['ed25519', 'ecdsa', 'rsa'].map((type) => `~/.ssh/id_${type}`),
-	].find((path) => (0,external_node_fs_.existsSync)(absolutePath(path, environment)));
+	const firstExisting = [...identityFiles, ...key_records/* DEFAULT_KEY_FILES */.QS].find((path) => (0,external_node_fs_.existsSync)(absolutePath(path, environment)));
 	const answer = await (0,init_dialog/* askQuestion */.e$)(environment.dialog, {
 		text: 'File of the private key that you log in with, or none',
 		suggested: hasAgent ? AGENT : (firstExisting ?? ''),
@@ -1180,12 +1189,9 @@ const terminalSteps = (request, survey, clusters) => {
 		...commands.map((name) => `--${name}=${request.given[name]}`),
 	];
 	const command = (operation) => `  ${(0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...args]}`}`;
+	const recorded = new Set(key_records/* RECORDED_INPUTS */.hh.filter((name) => request.inputFiles[name]));
 	const notStored = [
-		...(request.given['sudo-password'] && !request.inputFiles['sudo-password']
-			? [
-				`The sudo password was not stored. Set ${(0,table/* variableOf */.Qn)('sudo-password')}, or add --sudo-password @FILE.`,
-			]
-			: []),
+		...key_records/* CLI_CREDENTIALS */.En.filter((name) => request.given[name] && !recorded.has(name)).map((name) => `${name} was not stored. Set ${(0,table/* variableOf */.Qn)(name)}, or add --${name} @FILE.`),
 		...(hasMirrorLogin(request.given)
 			? [`The mirror's login was not stored. Set ${(0,table/* variableOf */.Qn)('download-base-url')} to the full URL.`]
 			: []),
@@ -1319,7 +1325,23 @@ const protectionSteps = ({ ci, server, cluster }) => {
 			'"Require branches to be up to date before merging"',
 			`"Require status checks to pass", with the check: etcd ${cluster} plan`,
 		];
-	return [{ text: [`${protect}.`, 'Require one approval, and enable:', ...rules.map((rule) => `- ${rule}`)] }];
+	// Gitea has no rule for the most recent push.
+	const caveat = server === 'gitea'
+		? [
+			'Let the author update an outdated branch. If a reviewer updates it and then',
+			'approves, the server allows the merge, but the deploy is refused.',
+		]
+		: [];
+	return [
+		{
+			text: [
+				`${protect}.`,
+				'Require one approval, and enable:',
+				...rules.map((rule) => `- ${rule}`),
+				...caveat,
+			],
+		},
+	];
 };
 const howToDeploy = ({ ci, server, branches, workflowPath }) => {
 	if (ci === 'github-review')
@@ -1901,8 +1923,10 @@ const firstRunLines = ({ isNewCluster, plan }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   En: function() { return /* binding */ CLI_CREDENTIALS; },
 /* harmony export */   Ic: function() { return /* binding */ writeKeyRecord; },
 /* harmony export */   N0: function() { return /* binding */ keyRecordsDirectory; },
+/* harmony export */   QS: function() { return /* binding */ DEFAULT_KEY_FILES; },
 /* harmony export */   _Q: function() { return /* binding */ KEY_FILE_NAMES; },
 /* harmony export */   hh: function() { return /* binding */ RECORDED_INPUTS; }
 /* harmony export */ });
@@ -1932,6 +1956,7 @@ const KEY_FILE_NAMES = {
 	'etcd-password': 'etcd-password',
 	'user-passwords': 'user-passwords',
 };
+const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa'];
 const RECORDED_INPUTS = [
 	'ssh-private-key',
 	'ssh-certificate',
@@ -1940,6 +1965,11 @@ const RECORDED_INPUTS = [
 	'client-cert',
 	'client-key',
 	'etcd-password',
+	'user-passwords',
+];
+const CLI_CREDENTIALS = [
+	...RECORDED_INPUTS.filter((name) => name !== 'client-cert'),
+	'ssh-passphrase',
 ];
 const keyRecordsDirectory = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
 const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, print) => {
@@ -2134,4 +2164,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '518dfe62182cbb2f106711ac2764a3f82985c1d188051257e53896b836d6cee3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b167e50d1e6b50fdb592ba872fb13f236f27f9a43f981a42ec71e9d9d8bb36aa') throw new Error('etcd-deploy was updated during this run; run it again');

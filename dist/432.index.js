@@ -608,8 +608,11 @@ const findApprover = async (repository, pull, comment) => {
 		objections.push(`${login} ${objection}`);
 		allowsMerge ||= isValidForServer;
 	}
-	return { objections, allowsMerge };
+	const hasOwnPush = objections.some((objection) => objection.endsWith(APPROVED_OWN_PUSH));
+	return { objections: hasOwnPush ? [...objections, UPDATE_ADVICE] : objections, allowsMerge };
 };
+const APPROVED_OWN_PUSH = 'pushed the commit that they approved';
+const UPDATE_ADVICE = '"Update branch" counts as a push, so let the author update the branch, or have a third person approve';
 const objectionTo = (review, { pull, comment, pushers }, tokenLogin) => {
 	const { user, state } = review;
 	if (state === 'DISMISSED' || review.dismissed)
@@ -621,7 +624,7 @@ const objectionTo = (review, { pull, comment, pushers }, tokenLogin) => {
 	if (!coversCommit(review, pull.head.sha))
 		return 'approved an earlier commit';
 	if (pushers.includes(user?.login))
-		return 'pushed the commit that they approved';
+		return APPROVED_OWN_PUSH;
 	if (user?.login === tokenLogin)
 		return 'is the account that posts the plan';
 	if (user?.type === 'Bot')
@@ -655,4 +658,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '518dfe62182cbb2f106711ac2764a3f82985c1d188051257e53896b836d6cee3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b167e50d1e6b50fdb592ba872fb13f236f27f9a43f981a42ec71e9d9d8bb36aa') throw new Error('etcd-deploy was updated during this run; run it again');

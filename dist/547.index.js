@@ -22,6 +22,7 @@ const memoize = (compute) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ck: function() { return /* binding */ isTaken; },
+/* harmony export */   Dn: function() { return /* binding */ isPlainFile; },
 /* harmony export */   Nr: function() { return /* binding */ firstUnused; },
 /* harmony export */   zn: function() { return /* binding */ writeNewFiles; }
 /* harmony export */ });
@@ -41,6 +42,14 @@ const isTaken = (path) => {
 	try {
 		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.lstatSync)(path);
 		return true;
+	}
+	catch {
+		return false;
+	}
+};
+const isPlainFile = (path) => {
+	try {
+		return !/^\/(?:dev\/(?:fd\/|stdin$)|proc\/)/.test(path) && (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).isFile();
 	}
 	catch {
 		return false;
@@ -110,8 +119,10 @@ const writeNewFiles = (files, changed) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   En: function() { return /* binding */ CLI_CREDENTIALS; },
 /* harmony export */   Ic: function() { return /* binding */ writeKeyRecord; },
 /* harmony export */   N0: function() { return /* binding */ keyRecordsDirectory; },
+/* harmony export */   QS: function() { return /* binding */ DEFAULT_KEY_FILES; },
 /* harmony export */   _Q: function() { return /* binding */ KEY_FILE_NAMES; },
 /* harmony export */   hh: function() { return /* binding */ RECORDED_INPUTS; }
 /* harmony export */ });
@@ -141,6 +152,7 @@ const KEY_FILE_NAMES = {
 	'etcd-password': 'etcd-password',
 	'user-passwords': 'user-passwords',
 };
+const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa'];
 const RECORDED_INPUTS = [
 	'ssh-private-key',
 	'ssh-certificate',
@@ -149,6 +161,11 @@ const RECORDED_INPUTS = [
 	'client-cert',
 	'client-key',
 	'etcd-password',
+	'user-passwords',
+];
+const CLI_CREDENTIALS = [
+	...RECORDED_INPUTS.filter((name) => name !== 'client-cert'),
+	'ssh-passphrase',
 ];
 const keyRecordsDirectory = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
 const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, print) => {
@@ -897,6 +914,8 @@ var external_node_path_ = __webpack_require__(76760);
 var member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
+// EXTERNAL MODULE: ./src/init/files.ts
+var files = __webpack_require__(73649);
 // EXTERNAL MODULE: ./src/init/key-records.ts
 var key_records = __webpack_require__(37802);
 // EXTERNAL MODULE: ./src/inputs/list.ts
@@ -939,6 +958,7 @@ var src_text = __webpack_require__(48992);
 
 
 
+
 const savedPathsOf = (records, input) => [
 	...new Set(records
 		.flatMap(({ folder, files }) => [
@@ -948,18 +968,10 @@ const savedPathsOf = (records, input) => [
 		.flat()),
 ];
 const readSaved = (records, input) => savedPathsOf(records, input).flatMap((path) => {
-	// A record may contain the path of a pipe from `@<(command)`, which is valid in one process only.
-	const text = isPlainFile(path) ? (0,identities/* readFileIfExists */.QD)(path) : undefined;
+	// Up to 1.2.0, `init` also recorded the path of a pipe from `@<(command)`.
+	const text = (0,files/* isPlainFile */.Dn)(path) ? (0,identities/* readFileIfExists */.QD)(path) : undefined;
 	return text === undefined ? [] : { path, text };
 });
-const isPlainFile = (path) => {
-	try {
-		return !path.startsWith('/dev/') && (0,external_node_fs_.statSync)(path).isFile();
-	}
-	catch {
-		return false;
-	}
-};
 const parseKeyRecord = (text, env) => {
 	const { hosts, folder, files, user, identityFiles } = (0,src_text/* jsonFields */.yX)(text.trim());
 	if (!Array.isArray(hosts) || typeof folder !== 'string')
@@ -983,7 +995,7 @@ const readKeyRecords = (env) => {
 	const names = (0,external_node_fs_.statSync)(root, { throwIfNoEntry: false })?.isDirectory() ? (0,external_node_fs_.readdirSync)(root) : [];
 	const recordFiles = names
 		.map((name) => (0,external_node_path_.join)(root, name))
-		.filter((path) => path.endsWith('.json') && isPlainFile(path))
+		.filter((path) => path.endsWith('.json') && (0,files/* isPlainFile */.Dn)(path))
 		.toSorted((a, b) => (0,external_node_fs_.statSync)(b).mtimeMs - (0,external_node_fs_.statSync)(a).mtimeMs)
 		.map((path) => ({ path, record: parseKeyRecord((0,identities/* readFileIfExists */.QD)(path) ?? '', env) }));
 	const records = recordFiles.flatMap(({ record }) => record ?? []);
@@ -1037,6 +1049,7 @@ var ssh_route = __webpack_require__(61118);
 
 
 
+
 const newSearch = (fields) => ({
 	...fields,
 	values: {},
@@ -1044,7 +1057,7 @@ const newSearch = (fields) => ({
 	logLineParts: [],
 });
 const findKeys = async (source, context) => {
-	const isSet = (name) => source.given.includes(name) || name in source.origins;
+	const isSet = (name) => source.given.includes(name) || source.empty.includes(name) || name in source.origins;
 	const readInput = (name) => (isSet(name) ? source.read(name) : '');
 	const addresses = [
 		...(0,list/* parseList */.E1)(readInput('hosts'), parse_host/* parseHostLine */.O2).values.map(({ address }) => address),
@@ -1076,10 +1089,10 @@ const findKeys = async (source, context) => {
 		missingCaKeyHint,
 	};
 };
-const findLoginForInit = async (read, keyFile, finder) => {
-	const files = keyFile === undefined ? {} : { 'ssh-private-key': keyFile };
+const findLoginForInit = async (read, key, finder) => {
+	const files = key.file === undefined ? {} : { 'ssh-private-key': key.file };
 	const records = [{ hosts: [], folder: (0,key_records/* keyRecordsDirectory */.N0)(finder.env), files }];
-	const isSet = (name) => read(name) !== '';
+	const isSet = (name) => (name === 'ssh-private-key' ? key.isGiven : read(name) !== '');
 	const search = newSearch({ ...finder, readInput: read, isSet, records, address: '', warnings: [] });
 	return { ...(await findLogins(search)), texts: search.values, warnings: search.warnings };
 };
@@ -1140,7 +1153,7 @@ const findCertificates = (search, source) => {
 		if (!isSet(input))
 			search.from[input] ??= `looked for in ${searchedPaths(input)}`;
 	const isKeyMissing = source.read('operation') === 'plan'
-		? lacksSigner && !savedPathsOf(records, 'ca-key').some(isPlainFile)
+		? lacksSigner && !savedPathsOf(records, 'ca-key').some(files/* isPlainFile */.Dn)
 		: wantsCaKey && values['ca-key'] === undefined;
 	return isKeyMissing ? `the key of ca-cert is not in ${searchedPaths('ca-key')}` : undefined;
 };
@@ -1181,27 +1194,25 @@ const logRoute = ({ logLineParts }, { hops, overrides }) => {
 		logLineParts.push(`ignoring in ${ssh_config/* SSH_CONFIG */.QR}: ${ignored.join(', ')}`);
 };
 const findSshKeys = async (search, hops) => {
-	const { readInput, records, env } = search;
+	const { readInput, isSet, records, env } = search;
 	await askPassphraseOfKeyInput(search);
 	const find = (0,identities/* makeIdentityFinder */.dC)({ ...search, passphrase: readInput('ssh-passphrase') });
-	const savedPaths = savedPathsOf(records, 'ssh-private-key').filter(isPlainFile);
-	const certificates = [
-		(0,ssh/* cleanSshCertificate */.ns)(readInput('ssh-certificate')),
-		...readSaved(records, 'ssh-certificate').map(({ text }) => text),
-	];
-	const hopsToSearch = hops.filter(({ isJumpFromConfig }) => isJumpFromConfig || readInput('ssh-private-key') === '');
+	const savedPaths = savedPathsOf(records, 'ssh-private-key').filter(files/* isPlainFile */.Dn);
+	const savedCertificates = savedPathsOf(records, 'ssh-certificate').filter(files/* isPlainFile */.Dn);
+	const hopsToSearch = hops.filter(({ isJumpFromConfig }) => isJumpFromConfig || !isSet('ssh-private-key'));
 	const recordedPaths = (target) => records.flatMap((record) => record.identityFiles?.[(0,known_hosts/* formatTarget */.P4)(target)] ?? []);
 	const found = await Promise.all(hopsToSearch.map(({ target, identityFiles, identitiesOnly, agentSocket, certificateFiles, isJumpFromConfig }) => find({
 		configuredFiles: [
 			...new Set(isJumpFromConfig ? identityFiles : [...savedPaths, ...identityFiles, ...recordedPaths(target)]),
 		],
 		defaultFiles: [
-			...(identityFiles.length > 0 ? [] : ssh_config/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env))),
+			...(identityFiles.length > 0 ? [] : key_records/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env))),
 			...(isJumpFromConfig ? savedPaths : []),
 		],
 		agentSocket,
 		identitiesOnly,
-		certificates: [...certificates, ...certificateFiles.map((path) => (0,identities/* readFileIfExists */.QD)(path) ?? '')],
+		certificate: (0,ssh/* cleanSshCertificate */.ns)(readInput('ssh-certificate')),
+		certificateFiles: [...savedCertificates, ...certificateFiles],
 	})));
 	const locations = [...new Set(found.flatMap((one) => one.locations))];
 	if (locations.length > 0)
@@ -1240,7 +1251,7 @@ const findHostKeys = (search, hops) => {
 			continue;
 		const savedPaths = savedPathsOf(records, 'ssh-known-hosts');
 		for (const path of [...savedPaths, ...hop.knownHostsFiles]) {
-			const text = isPlainFile(path) ? ((0,identities/* readFileIfExists */.QD)(path) ?? '') : '';
+			const text = (0,files/* isPlainFile */.Dn)(path) ? ((0,identities/* readFileIfExists */.QD)(path) ?? '') : '';
 			const matching = (0,ssh_route/* hostKeyLines */.t)(hop, text, savedPaths.includes(path));
 			if (text !== '' || !path.startsWith('/etc/'))
 				searchedFiles.add((0,ssh_config/* withTilde */.tQ)(path, env));
@@ -1274,14 +1285,14 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
+// EXTERNAL MODULE: ./src/init/key-records.ts
+var key_records = __webpack_require__(37802);
 // EXTERNAL MODULE: ./src/inputs/ssh.ts
 var ssh = __webpack_require__(18043);
 // EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
 // EXTERNAL MODULE: ./src/terminal/identities.ts
 var identities = __webpack_require__(37924);
-// EXTERNAL MODULE: ./src/terminal/ssh-config.ts
-var ssh_config = __webpack_require__(14345);
 ;// CONCATENATED MODULE: ./src/terminal/default-keys.ts
 
 
@@ -1297,10 +1308,11 @@ const findDefaultKeys = async (source, context) => {
 		return noKeys;
 	const { locations, current } = await (0,identities/* makeIdentityFinder */.dC)({ ...context, passphrase: read('ssh-passphrase') })({
 		configuredFiles: [],
-		defaultFiles: ssh_config/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env)),
+		defaultFiles: key_records/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env)),
 		agentSocket: undefined,
 		identitiesOnly: false,
-		certificates: [(0,ssh/* cleanSshCertificate */.ns)(read('ssh-certificate'))],
+		certificate: (0,ssh/* cleanSshCertificate */.ns)(read('ssh-certificate')),
+		certificateFiles: [],
 	});
 	if (locations.length === 0)
 		return noKeys;
@@ -1390,6 +1402,15 @@ const readFileIfExists = (path) => {
 		throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: `cannot read ${path}`, why: code });
 	}
 };
+const readPublicFile = (path, env) => {
+	try {
+		return { text: readFileIfExists(path) ?? '' };
+	}
+	catch (error) {
+		return { text: '', problem: `${(0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_7__/* .withTilde */ .tQ)(path, env)} ${cannotBeRead(error)}` };
+	}
+};
+const cannotBeRead = (error) => `cannot be read (${error.facts.why})`;
 const PASSPHRASE_TRIES = 3;
 const askPassphraseOf = async (prompt, name, text) => {
 	for (let tries = 0; tries < PASSPHRASE_TRIES; tries++) {
@@ -1459,15 +1480,15 @@ const makeIdentityFinder = (options) => {
 		for (const file of hasPublicKey ? configuredFiles : [...configuredFiles, ...defaultFiles])
 			if (!file.publicKey)
 				await file.unlock?.();
-		const certificates = [
-			...locations.certificates,
-			...[...configuredFiles, ...defaultFiles].map(({ path }) => readFileIfExists(`${path}-cert.pub`) ?? ''),
-		].flatMap((text) => (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .readSshCertificate */ .e)(text) ?? []);
+		const besideKeys = [...configuredFiles, ...defaultFiles].map(({ path }) => `${path}-cert.pub`);
+		const certificateFiles = [...new Set([...locations.certificateFiles, ...besideKeys])].map((path) => readPublicFile(path, options.env));
+		const certificates = [locations.certificate, ...certificateFiles.map(({ text }) => text)].flatMap((text) => (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .readSshCertificate */ .e)(text) ?? []);
 		const arrange = () => arrangeKeys({
 			configuredFiles,
 			defaultFiles,
 			agent,
 			certificates,
+			certificateProblems: certificateFiles.flatMap(({ problem }) => problem ?? []),
 			identitiesOnly: locations.identitiesOnly,
 		});
 		return { ...arrange(), current: () => arrange().forHost };
@@ -1478,11 +1499,11 @@ const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, queuePrompt)
 	let text;
 	try {
 		text = readFileIfExists(path);
-		file.publicKey = parsePublicKey(text) ?? parsePublicKey(readFileIfExists(`${path}.pub`));
 	}
 	catch (error) {
-		return { ...file, problem: `cannot be read (${error.facts.why})` };
+		return { ...file, problem: cannotBeRead(error) };
 	}
+	file.publicKey = parsePublicKey(text) ?? parsePublicKey(readPublicFile(`${path}.pub`, env).text);
 	if (text === undefined)
 		return file;
 	const firstCheck = (0,_ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__/* .checkPrivateKey */ .f)(text);
@@ -1508,7 +1529,7 @@ const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, queuePrompt)
 	}));
 	return file;
 };
-const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, identitiesOnly, }) => {
+const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, certificateProblems, identitiesOnly, }) => {
 	const agentKeysFor = ({ publicKey }) => agent.identities.filter((inAgent) => publicKey?.equals(inAgent.publicKey));
 	const identitiesOf = (file) => {
 		const { publicKey, key, unlock } = file;
@@ -1546,6 +1567,7 @@ const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, ident
 	const missingFiles = keylessFiles.filter(({ problem }) => problem === undefined).map(({ name }) => name);
 	const problems = [
 		...keylessFiles.flatMap(({ name, problem }) => (problem === undefined ? [] : `${name} ${problem}`)),
+		...certificateProblems,
 		...certificates.flatMap((certificate) => isValid(certificate) ? [] : `a certificate ${(0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .whySshCertificateUnusable */ .dt)(certificate, new Date())}`),
 		...(agent.problem === undefined ? [] : [agent.problem]),
 	];
@@ -1573,7 +1595,6 @@ const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, ident
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   JH: function() { return /* binding */ sshSettingsFor; },
 /* harmony export */   QR: function() { return /* binding */ SSH_CONFIG; },
-/* harmony export */   QS: function() { return /* binding */ DEFAULT_KEY_FILES; },
 /* harmony export */   tQ: function() { return /* binding */ withTilde; }
 /* harmony export */ });
 /* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
@@ -1586,8 +1607,10 @@ const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, ident
 /* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_3__);
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81367);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1633);
-/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39039);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+/* harmony import */ var _init_key_records_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(37802);
+/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(39039);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
+
 
 
 
@@ -1597,7 +1620,6 @@ const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, ident
 
 
 const SSH_CONFIG = '~/.ssh/config';
-const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa'];
 const UNSUPPORTED_OPTIONS = {
 	BindAddress: [],
 	BindInterface: [],
@@ -1613,7 +1635,7 @@ const queryOpenSsh = ([program, ...queryArgs], env) => new Promise((resolve, rej
 		if (error?.code === 'ENOENT')
 			return resolve(undefined);
 		if (error) {
-			const why = error.killed ? `ssh -G took more than ${TIMEOUT_MS / 1000} s` : (0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .visibleLine */ .P8)(stderr);
+			const why = error.killed ? `ssh -G took more than ${TIMEOUT_MS / 1000} s` : (0,_text_js__WEBPACK_IMPORTED_MODULE_8__/* .visibleLine */ .P8)(stderr);
 			const next = `correct it, until "${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_4__/* .shell */ .vf) `ssh -G ${queryArgs.slice(-1)}`}" works`;
 			return reject(new _failure_js__WEBPACK_IMPORTED_MODULE_5__/* .Failure */ .HR({ what: `ssh cannot read ${SSH_CONFIG}`, why, next }));
 		}
@@ -1642,7 +1664,7 @@ const setsUser = async (config, queryArgs, env) => {
 };
 const sshSettingsFor = async ({ user, host, port, isBehindJump }, env, defaultUser) => {
 	const account = localAccount();
-	const [home, config] = [(0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)('~', env), (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)(SSH_CONFIG, env)];
+	const [home, config] = [(0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_7__/* .expandTilde */ .X)('~', env), (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_7__/* .expandTilde */ .X)(SSH_CONFIG, env)];
 	const hasConfig = (0,node_fs__WEBPACK_IMPORTED_MODULE_2__.existsSync)(config);
 	const queryArgs = [
 		'-G',
@@ -1676,13 +1698,13 @@ const sshSettingsFor = async ({ user, host, port, isBehindJump }, env, defaultUs
 		k: hostKeyAlias ?? host,
 		n: host,
 	};
-	const expandPath = (written) => (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)(written, env).replace(/%(.)|\$\{(\w{1,99})\}/g, (whole, token, variable) => (token === undefined ? env[variable] : tokens[token]) ?? whole);
+	const expandPath = (written) => (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_7__/* .expandTilde */ .X)(written, env).replace(/%(.)|\$\{(\w{1,99})\}/g, (whole, token, variable) => (token === undefined ? env[variable] : tokens[token]) ?? whole);
 	// ssh prints these paths on one line, with `~` expanded to the account's home. A path may contain spaces.
 	const knownHostsFiles = (options ? ['UserKnownHostsFile', 'GlobalKnownHostsFile'] : [])
 		.flatMap((name) => firstValue(name)?.split(/ (?=[/~])/) ?? [])
 		.map((path) => expandPath(path.replace(`${account?.homedir}/.ssh/`, '~/.ssh/')));
 	const identityFiles = allValues('IdentityFile').filter((path) => path !== 'none');
-	const areDefaults = [...DEFAULT_KEY_FILES, '~/.ssh/id_ed25519_sk'].every((path) => identityFiles.includes(path));
+	const areDefaults = [..._init_key_records_js__WEBPACK_IMPORTED_MODULE_6__/* .DEFAULT_KEY_FILES */ .QS, '~/.ssh/id_ed25519_sk'].every((path) => identityFiles.includes(path));
 	return {
 		alias: host,
 		target,
@@ -1721,10 +1743,10 @@ const agentSocketOf = (option = 'SSH_AUTH_SOCK', env) => {
 	if (option === 'none')
 		return undefined;
 	const variable = option === 'SSH_AUTH_SOCK' ? option : option.startsWith('$') ? option.slice(1) : undefined;
-	return variable === undefined ? (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)(option, env) : env[variable] || undefined;
+	return variable === undefined ? (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_7__/* .expandTilde */ .X)(option, env) : env[variable] || undefined;
 };
 const withTilde = (path, env) => {
-	const home = (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)('~', env);
+	const home = (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_7__/* .expandTilde */ .X)('~', env);
 	return path.startsWith(`${home}/`) ? `~${path.slice(home.length)}` : path;
 };
 
@@ -1874,4 +1896,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '518dfe62182cbb2f106711ac2764a3f82985c1d188051257e53896b836d6cee3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b167e50d1e6b50fdb592ba872fb13f236f27f9a43f981a42ec71e9d9d8bb36aa') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3694,8 +3694,11 @@ const findApprover = async (repository, pull, comment) => {
 		objections.push(`${login} ${objection}`);
 		allowsMerge ||= isValidForServer;
 	}
-	return { objections, allowsMerge };
+	const hasOwnPush = objections.some((objection) => objection.endsWith(APPROVED_OWN_PUSH));
+	return { objections: hasOwnPush ? [...objections, UPDATE_ADVICE] : objections, allowsMerge };
 };
+const APPROVED_OWN_PUSH = 'pushed the commit that they approved';
+const UPDATE_ADVICE = '"Update branch" counts as a push, so let the author update the branch, or have a third person approve';
 const objectionTo = (review, { pull, comment, pushers }, tokenLogin) => {
 	const { user, state } = review;
 	if (state === 'DISMISSED' || review.dismissed)
@@ -3707,7 +3710,7 @@ const objectionTo = (review, { pull, comment, pushers }, tokenLogin) => {
 	if (!coversCommit(review, pull.head.sha))
 		return 'approved an earlier commit';
 	if (pushers.includes(user?.login))
-		return 'pushed the commit that they approved';
+		return APPROVED_OWN_PUSH;
 	if (user?.login === tokenLogin)
 		return 'is the account that posts the plan';
 	if (user?.type === 'Bot')
