@@ -35,8 +35,8 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
   readonly why?: string | undefined
   /** The current state: "nothing was changed on any host". */
   readonly state?: string | undefined
-  /** The index in `state` of its claim that no host was changed, if any. See `NOTHING_CHANGED`. */
-  readonly noChangeAt?: number | undefined
+  /** The clauses that `state` joins, so that one of them can be corrected. Absent if it is plain text. */
+  readonly stateClauses?: readonly StateClause[] | undefined
   /** The advice: "start sshd there, or open port 22 to the runner". */
   readonly next?: string | undefined
   /** The items, if several things failed. Each gets its own line. */
@@ -62,10 +62,25 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
   readonly cause?: unknown
 }
 
-export type StateFacts = Pick<FailureFacts, 'noChangeAt'> & { readonly state: string }
+export interface StateClause {
+  readonly text: string
+  readonly claimsNoChange?: true
+}
+
+export type StateFacts = Pick<FailureFacts, 'stateClauses'> & { readonly state: string }
+
+export const stateFromClauses = (stateClauses: readonly StateClause[]): StateFacts => ({
+  state: stateClauses.map(({ text }) => text).join(', '),
+  stateClauses,
+})
+
+const clausesOfState = ({ state, stateClauses }: FailureFacts | StateFacts): readonly StateClause[] =>
+  stateClauses ?? (state ? [{ text: state }] : [])
 
 /** The state after a failed check. If the run has made changes before, `withChangesOfRun` corrects it. */
-export const NOTHING_CHANGED: StateFacts = { state: 'nothing was changed on any host', noChangeAt: 0 }
+export const NOTHING_CHANGED: StateFacts = stateFromClauses([
+  { text: 'nothing was changed on any host', claimsNoChange: true },
+])
 
 export interface Cause {
   readonly text: string
@@ -135,7 +150,7 @@ export const replaceFacts = (facts: FailureFacts, more: Partial<FailureFacts> = 
   ...('next' in more && { nextRun: undefined, fixFirst: undefined }),
   ...('what' in more && { whatInParts: undefined }),
   ...('why' in more && { causes: undefined }),
-  ...('state' in more && { noChangeAt: undefined }),
+  ...('state' in more && { stateClauses: undefined }),
   ...more,
 })
 
@@ -156,11 +171,8 @@ export class Failure extends Error {
 
   /** Returns a copy with a state that only the caller knows, appended to any existing one. */
   withState(more: string | StateFacts): Failure {
-    const added: StateFacts = typeof more === 'string' ? { state: more } : more
-    const prefix = this.facts.state ? `${this.facts.state}, ` : ''
-    const addedAt = added.noChangeAt === undefined ? undefined : prefix.length + added.noChangeAt
-    const noChangeAt = this.facts.noChangeAt ?? addedAt
-    return new Failure({ ...this.facts, state: `${prefix}${added.state}`, noChangeAt })
+    const added = typeof more === 'string' ? [{ text: more }] : clausesOfState(more)
+    return this.withFacts(stateFromClauses([...clausesOfState(this.facts), ...added]))
   }
 }
 
@@ -222,7 +234,7 @@ export type ReportedFailure = Omit<
   | 'nextRun'
   | 'fixFirst'
   | 'whatInParts'
-  | 'noChangeAt'
+  | 'stateClauses'
 >
 
 export const failureFacts = (error: unknown): ReportedFailure => {

@@ -2,7 +2,7 @@
  * A failing check reports that nothing was changed, because it does not know what the run did before it. This
  * file corrects that claim from the record that also sets the output `changed`.
  */
-import { Failure, NOTHING_CHANGED } from '../../failure.js'
+import { Failure, stateFromClauses } from '../../failure.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
 import { foldHousekeeping, stageLines } from '../../report/plan-steps.js'
 import type { Progress } from '../run.js'
@@ -15,11 +15,12 @@ export const withChangesOfRun = (
   { begunStages = [], rolledBack = [] }: RunChanges,
 ): unknown => {
   if (!(error instanceof Failure) || begunStages.length === 0) return error
-  const { state = '', noChangeAt } = error.facts
-  if (noChangeAt === undefined) return error
-  const [before, after] = [state.slice(0, noChangeAt), state.slice(noChangeAt + NOTHING_CHANGED.state.length)]
-  const changes = describeChanges(begunStages, rolledBack).join('; ')
-  return error.withFacts({ state: `${before}${changes}; nothing else was changed${after}` })
+  const { stateClauses = [] } = error.facts
+  if (!stateClauses.some(({ claimsNoChange }) => claimsNoChange)) return error
+  const text = `${describeChanges(begunStages, rolledBack).join('; ')}; nothing else was changed`
+  return error.withFacts(
+    stateFromClauses(stateClauses.map((clause) => (clause.claimsNoChange ? { text } : clause))),
+  )
 }
 
 const describeChanges = (stages: readonly Stage[], rolledBack: readonly string[]): readonly string[] => {
