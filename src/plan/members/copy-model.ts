@@ -1,7 +1,7 @@
 /** Plans the files of a blank host by copying those of a running adopted member, the "model". */
 import type { AdoptedFile, Desired, EtcdFlag } from '../../cluster/desired.js'
 import type { PathFact } from '../../cluster/facts/paths.js'
-import { isIpAddress, type Member } from '../../cluster/member.js'
+import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { overridePaths, unitName } from '../../cluster/paths.js'
 import { editConfigText } from '../../etcd/settings/config-keys.js'
@@ -17,6 +17,7 @@ import { readCertificate } from '../../pki/certificate.js'
 import { whyNotReissuable } from '../../pki/reissue.js'
 import { daysLeft, isFromSameAuthority, isTrustedBy } from '../../pki/trust.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
+import { coversAddress } from '../checks/links.js'
 import { type HostFinding, when } from '../findings.js'
 import type { CopiedInstallation, NewFile, NewKeyPair } from '../member-setup.js'
 import { withoutAddedTls } from '../state/added-tls.js'
@@ -56,9 +57,9 @@ export const withPortableOwner = ({ path, mode, owner, group }: AdoptedFile): Ad
 
 /** An empty `caPem` skips the trust check. */
 export const isCertificateValidFor = (member: Member, pem: string, caPem: string, now: Date): boolean => {
-  const x509 = readCertificate(pem)?.x509
-  const match = isIpAddress(member.address) ? x509?.checkIP(member.address) : x509?.checkHost(member.address)
-  return match !== undefined && (daysLeft(pem, now) ?? -1) >= 0 && (caPem === '' || isTrustedBy(pem, caPem))
+  const certificate = readCertificate(pem)
+  if (certificate === undefined || !coversAddress(certificate, member.address)) return false
+  return (daysLeft(pem, now) ?? -1) >= 0 && (caPem === '' || isTrustedBy(pem, caPem))
 }
 
 /**
