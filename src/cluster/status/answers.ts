@@ -4,7 +4,7 @@ import type { NextStep } from '../../failure.js'
 /** The result of a query to etcd: its response, or the reason why there is none. */
 export type Answer<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly reason: string }
+  | { readonly ok: false; readonly reason: string; readonly isEtcdctlMissing?: true }
 
 /** A row of `endpoint health`. */
 export interface HealthEntry {

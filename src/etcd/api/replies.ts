@@ -258,8 +258,13 @@ const parseReply = (stdout: string, what: string) => {
   return reply
 }
 
+/** The exit status of a shell or `env` that cannot find a program. */
+const COMMAND_NOT_FOUND = 127
+
 /** Returns one endpoint's row of `endpoint health`, or why it has none. Exit status 1 still has a row. */
 export const healthAnswer = (result: EtcdctlResult, endpoint: string): Answer<HealthEntry> => {
+  if (result.code === COMMAND_NOT_FOUND)
+    return { ok: false, reason: etcdctlError(result), isEtcdctlMissing: true }
   // If etcdctl never reached etcd (a bad flag, a certificate that cannot be read), it writes no row.
   const answer = toAnswer(
     { ...result, code: result.stdout.trim() === '' ? result.code || 1 : 0 },

@@ -180,7 +180,7 @@ const checkEndpoint = async (
     if (other.health.value.healthy || target.name === '') return other
     const ownHealth = ownCheck?.health
     if (ownHealth?.ok) break
-    return { ...other, health: withFirewallHint(other.health.value, target, ownHealth?.reason) }
+    return { ...other, health: withFirewallHint(other.health.value, target, ownHealth) }
   }
   return firstFailure!
 }
@@ -212,15 +212,15 @@ const FIREWALL_HINT = 'a firewall may close its client port to the other hosts'
 const withFirewallHint = (
   entry: HealthEntry,
   { isHostUp }: ProbedEndpoint,
-  ownReason: string | undefined,
+  ownFailure: Extract<Answer<HealthEntry>, { ok: false }> | undefined,
 ): Answer<HealthEntry> => {
-  const ownCause = `its own host could not query it${ownReason === undefined ? '' : `: ${ownReason}`}`
+  const ownCause = `its own host could not query it${ownFailure ? `: ${ownFailure.reason}` : ''}`
   const withHint = (hint = '') => ({
     ...entry,
     cause: [entry.cause, ownCause, hint].filter(Boolean).join('; '),
   })
   // A host without etcdctl has probably lost etcd too.
-  if (ownReason?.includes('No such file or directory')) return { ok: true, value: withHint() }
+  if (ownFailure?.isEtcdctlMissing) return { ok: true, value: withHint() }
   if (isHostUp) return { ok: true, value: withHint(FIREWALL_HINT) }
   return { ok: true, value: { ...withHint(`${FIREWALL_HINT}, or the host is off`), isHostUnreachable: true } }
 }
