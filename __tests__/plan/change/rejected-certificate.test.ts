@@ -87,9 +87,10 @@ describe('an adopted member whose certificate has only serverAuth', () => {
       return { ...host, files }
     })
     const desired = { ...asked, certificates: { ...asked.certificates, issuerPem: w.testCa.certPem } }
-    const { pairs, renew } = adoptedRenewal(desired, hosts[0]!, hosts, w.now)
+    const { pairs, renew, warnings } = adoptedRenewal(desired, hosts[0]!, hosts, w.now)
     const usages = pairs.map(({ role, request }) => `${role}: ${request.usages?.join()}`)
-    return { isCutOff: isCutOff(hosts[0]!, hosts, w.now), usages, renew }
+    const aboutUsages = warnings.filter((warning) => warning.includes('usage'))
+    return { isCutOff: isCutOff(hosts[0]!, hosts, w.now), usages, renew, warnings: aboutUsages }
   }
   const renew = ['/tls/a.crt lacks the extended key usage clientAuth']
 
@@ -98,17 +99,25 @@ describe('an adopted member whose certificate has only serverAuth', () => {
       isCutOff: true,
       usages: ['server: serverAuth,clientAuth', 'peer: serverAuth,clientAuth'],
       renew,
+      warnings: [],
     }))
 
   it('gets only a new peer certificate if that is a separate file', () =>
-    expect(decide({ more: { 'cert-file': '/tls/b.crt', 'key-file': '/tls/b.key' } }, ['peer'])).toEqual({
-      isCutOff: true,
-      usages: ['peer: serverAuth,clientAuth'],
-      renew,
-    }))
+    expect(decide({ more: { 'cert-file': '/tls/b.crt', 'key-file': '/tls/b.key' } }, ['peer'])).toMatchObject(
+      {
+        isCutOff: true,
+        usages: ['peer: serverAuth,clientAuth'],
+        renew,
+      },
+    ))
 
-  it("gets no clientAuth for another server's certificate", () =>
-    expect(decide({}, undefined, leaf('serverAuth', 'DNS:api.example.com')).usages).toEqual([]))
+  it("gets a warning, and no clientAuth, for another server's certificate", () => {
+    const { usages, warnings } = decide({}, undefined, leaf('serverAuth', 'DNS:api.example.com'))
+    expect(usages).toEqual([])
+    expect(warnings).toEqual([
+      "/tls/a.crt lacks the extended key usage clientAuth, which is not added, because the certificate is not valid for the member's peer address; do not restart the member until you have replaced the file with the tool that issued it",
+    ])
+  })
 
   it.each<[string, Made, ['server']?]>([
     ['it has a separate peer certificate', {}, ['server']],
@@ -120,6 +129,6 @@ describe('an adopted member whose certificate has only serverAuth', () => {
     ['its peers use plain HTTP', { more: { 'listen-peer-urls': 'http://ADDRESS:2380' } }],
     ['it has no peers', { members: w.members.slice(0, 1) }],
   ])('keeps it if %s', (_, made, roles) =>
-    expect(decide(made, roles)).toEqual({ isCutOff: false, usages: [], renew: [] }),
+    expect(decide(made, roles)).toEqual({ isCutOff: false, usages: [], renew: [], warnings: [] }),
   )
 })

@@ -186,14 +186,26 @@ const keyWarnings = (
   ]
 }
 
-/** Any host could present another server's public certificate, to get a key and clientAuth for its names. */
-const isOwnPeerCertificate = (
+/** Returns the usages that a peer certificate lacks: as reasons to renew it, or else as warnings. */
+const reviewPeerUsages = (
   { members }: Desired,
   { certificate, leaf }: FoundKeyPair,
   host: HostObserved,
-): boolean =>
-  certificate.text === host.files.peerCertificate?.text &&
-  members.some((member) => member.name === host.member && coversAddress(leaf, peerAddressOf(member)))
+  others: readonly HostObserved[],
+): { readonly reasons: readonly string[]; readonly warnings: readonly string[] } => {
+  const isPeerCertificate = certificate.text === host.files.peerCertificate?.text
+  const missing = isPeerCertificate ? reviewUsages(leaf, requiredPeerUsages(host, others)) : []
+  // Any host could present another server's public certificate, to get a key and clientAuth for its names.
+  const isOwn = members.some(
+    (member) => member.name === host.member && coversAddress(leaf, peerAddressOf(member)),
+  )
+  if (isOwn) return { reasons: missing, warnings: [] }
+  const warnings = missing.map(
+    (clause) =>
+      `${certificate.path} ${clause}, which is not added, because the certificate is not valid for the member's peer address; do not restart the member until you have replaced the file with the tool that issued it`,
+  )
+  return { reasons: [], warnings }
+}
 
 /**
  * Decides whether a key and its certificate are renewed, and adds `keyWarnings`. An impossible renewal blocks
@@ -207,19 +219,22 @@ const decidePairRenewal = (
   const { issuerPem = '', renewBeforeMs } = desired.certificates
   const requested = requestedChanges(desired, pair, others)
   const due = reviewValidity(pair.leaf, issuerIn(pair.leaf.pem, issuerPem), now, renewBeforeMs)
-  const missing = isOwnPeerCertificate(desired, pair, host)
-    ? reviewUsages(pair.leaf, requiredPeerUsages(host, others))
-    : []
-  const reasons = [...due, ...missing, ...requested].map((clause) => `${pair.certificate.path} ${clause}`)
+  const usages = reviewPeerUsages(desired, pair, host, others)
+  const reasons = [...due, ...usages.reasons, ...requested].map(
+    (clause) => `${pair.certificate.path} ${clause}`,
+  )
   const obstacle =
     reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, requested.length > 0)
   const renews = reasons.length > 0 && obstacle === undefined
-  const warnings = keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others))
+  const warnings = [
+    ...usages.warnings,
+    ...keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others)),
+  ]
   const noRenewal = { pairs: [], renew: [], findings: [], warnings }
   if (renews) {
     const request = {
       ...renewalRequestFor(desired, pair),
-      ...(missing.length > 0 && { usages: MEMBER_USAGES }),
+      ...(usages.reasons.length > 0 && { usages: MEMBER_USAGES }),
     }
     return { ...noRenewal, pairs: [{ ...pair, request }], renew: reasons }
   }
