@@ -74,6 +74,7 @@ export const SERVICE_FAULTS = {
     ...downBecause('stopped'),
     sideEffects: ['restarts'],
   },
+  outsideUnit: { title: 'etcd was started by hand, outside its unit', ...onlyRoot('warnings', 'stopped') },
   disabled: { title: 'A unit would not start at boot', ...onlyRoot('warnings', 'boot') },
   clockSkew: { title: 'A clock is wrong', ...onlyRoot('warnings', 'clock') },
   fewDescriptors: {
@@ -187,6 +188,12 @@ export const NETWORK_FAULTS = {
     title: 'A member is cut off from its peers',
     ...everywhere({ errors: ['down'] }),
     sideEffects: ['leader', 'peer-link', ...FAILING_REQUESTS],
+  },
+  noRouteToLeader: {
+    title: 'A member has no route to the leader',
+    ...everywhere({ errors: ['down'] }),
+    root: { errors: ['down'], warnings: ['peer-link'] },
+    sideEffects: ['leader', 'peer-link', 'client-port', ...FAILING_REQUESTS],
   },
   slowLink: {
     title: 'The link to a member is congested',
@@ -362,6 +369,7 @@ export const PROBLEMS: Readonly<Record<string, readonly Fault[]>> = {
   'A wrong advertised client URL': [MISTAKES.wrongScheme, MISTAKES.loopbackUrl],
   'Deleted data files': [DISK_FAULTS.databaseDeleted, DISK_FAULTS.walDeleted],
   'Almost full disks': [DISK_FAULTS.noSpace, DISK_FAULTS.noInodes],
+  'An etcd that runs outside its unit': [SERVICE_FAULTS.outsideUnit],
   'Recent crashes': [SERVICE_FAULTS.crashes],
   'An outage in the [last hour](#what-a-check-remembers)': [
     SERVICE_FAULTS.pastQuorumLoss,

@@ -111,6 +111,17 @@ export const NETWORK_INJECTIONS: Injections<keyof typeof NETWORK_FAULTS> = {
     }
   },
 
+  noRouteToLeader: async ({ lab, hosts, addresses, leader, follower, name, onFollower }) => {
+    const route = (verb: string) => onFollower(`ip route ${verb} unreachable ${addresses[leader - 1]}`)
+    await route('add')
+    await sleep(PARTITION_MS)
+    return {
+      hosts: 'any',
+      says: new RegExp(`${name(follower)} cannot open new connections.*to ${name(leader)}.*routes`),
+      fix: () => route('del').then(() => waitForPeerConnections(lab, hosts)),
+    }
+  },
+
   slowLink: congestLink,
 
   leaderChanges: async (target) => {

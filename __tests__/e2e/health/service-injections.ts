@@ -72,6 +72,15 @@ export const SERVICE_INJECTIONS: Injections<keyof typeof SERVICE_FAULTS> = {
     }
   },
 
+  outsideUnit: async ({ onFollower }) => {
+    await onFollower(`cat /proc/$(systemctl show -P MainPID etcd)/cmdline >/run/etcd.argv; systemctl stop etcd
+      systemd-run --collect --unit=by-hand --uid=etcd -p Type=notify -p NotifyAccess=all xargs -0 -a /run/etcd.argv env`)
+    return {
+      says: /not run by etcd.service.*stop that process and run systemctl restart etcd/,
+      fix: () => onFollower('systemctl stop by-hand; rm /run/etcd.argv; systemctl restart etcd'),
+    }
+  },
+
   disabled: async ({ onFollower }) => {
     await onFollower('systemctl disable etcd')
     return { says: /systemctl enable etcd/, fix: () => onFollower('systemctl enable etcd') }
