@@ -3054,7 +3054,10 @@ const parseReply = (stdout, what) => {
 		throw unreadableReply(what, stdout);
 	return reply;
 };
+const COMMAND_NOT_FOUND = 127;
 const healthAnswer = (result, endpoint) => {
+	if (result.code === COMMAND_NOT_FOUND)
+		return { ok: false, reason: etcdctlError(result), isEtcdctlMissing: true };
 	// If etcdctl never reached etcd (a bad flag, a certificate that cannot be read), it writes no row.
 	const answer = toAnswer({ ...result, code: result.stdout.trim() === '' ? result.code || 1 : 0 }, parseEndpointHealth);
 	if (!answer.ok)
@@ -22133,7 +22136,7 @@ const checkEndpoint = async (probe, target, attempt) => {
 		const ownHealth = ownCheck?.health;
 		if (ownHealth?.ok)
 			break;
-		return { ...other, health: withFirewallHint(other.health.value, target, ownHealth?.reason) };
+		return { ...other, health: withFirewallHint(other.health.value, target, ownHealth) };
 	}
 	return firstFailure;
 };
@@ -22150,14 +22153,14 @@ const queryIfReached = async ({ health, route }, query) => {
 		: { ok: false, reason: cause === '' ? error : `${error} (${cause})` };
 };
 const FIREWALL_HINT = 'a firewall may close its client port to the other hosts';
-const withFirewallHint = (entry, { isHostUp }, ownReason) => {
-	const ownCause = `its own host could not query it${ownReason === undefined ? '' : `: ${ownReason}`}`;
+const withFirewallHint = (entry, { isHostUp }, ownFailure) => {
+	const ownCause = `its own host could not query it${ownFailure ? `: ${ownFailure.reason}` : ''}`;
 	const withHint = (hint = '') => ({
 		...entry,
 		cause: [entry.cause, ownCause, hint].filter(Boolean).join('; '),
 	});
 	// A host without etcdctl has probably lost etcd too.
-	if (ownReason?.includes('No such file or directory'))
+	if (ownFailure?.isEtcdctlMissing)
 		return { ok: true, value: withHint() };
 	if (isHostUp)
 		return { ok: true, value: withHint(FIREWALL_HINT) };
@@ -34215,12 +34218,11 @@ const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 const withChangesOfRun = (error, { begunStages = [], rolledBack = [] }) => {
 	if (!(error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR) || begunStages.length === 0)
 		return error;
-	const { state = '', noChangeAt } = error.facts;
-	if (noChangeAt === undefined)
+	const { stateClauses = [] } = error.facts;
+	if (!stateClauses.some(({ claimsNoChange }) => claimsNoChange))
 		return error;
-	const [before, after] = [state.slice(0, noChangeAt), state.slice(noChangeAt + _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .NOTHING_CHANGED */ .Dh.state.length)];
-	const changes = describeChanges(begunStages, rolledBack).join('; ');
-	return error.withFacts({ state: `${before}${changes}; nothing else was changed${after}` });
+	const text = `${describeChanges(begunStages, rolledBack).join('; ')}; nothing else was changed`;
+	return error.withFacts((0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .stateFromClauses */ .yw)(stateClauses.map((clause) => (clause.claimsNoChange ? { text } : clause))));
 };
 const describeChanges = (stages, rolledBack) => {
 	const resolved = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'revert-leftovers');
@@ -42609,4 +42611,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b167e50d1e6b50fdb592ba872fb13f236f27f9a43f981a42ec71e9d9d8bb36aa') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');

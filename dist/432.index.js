@@ -596,6 +596,7 @@ const findApprover = async (repository, pull, comment) => {
 	const plannedCommit = (0,plan_comment/* parsePlanMarker */.Bk)(comment.body ?? '')?.commit;
 	const objections = [];
 	let allowsMerge = false;
+	let hasOwnPush = false;
 	for (const [login, review] of await latestReviews(repository, pull.number)) {
 		// GitHub may have moved the review to a commit of someone who only updated the branch.
 		const commits = new Set([review.commit_id ?? pull.head.sha, plannedCommit ?? pull.head.sha]);
@@ -607,8 +608,8 @@ const findApprover = async (repository, pull, comment) => {
 			return { reviewer: login, isPusherKnown: !pushers.includes(undefined) };
 		objections.push(`${login} ${objection}`);
 		allowsMerge ||= isValidForServer;
+		hasOwnPush ||= objection === APPROVED_OWN_PUSH;
 	}
-	const hasOwnPush = objections.some((objection) => objection.endsWith(APPROVED_OWN_PUSH));
 	return { objections: hasOwnPush ? [...objections, UPDATE_ADVICE] : objections, allowsMerge };
 };
 const APPROVED_OWN_PUSH = 'pushed the commit that they approved';
@@ -658,4 +659,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b167e50d1e6b50fdb592ba872fb13f236f27f9a43f981a42ec71e9d9d8bb36aa') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1332,24 +1332,33 @@ const keyWarnings = (desired, host, pair, isSharedAfter) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
 	];
 };
-const isOwnPeerCertificate = ({ members }, { certificate, leaf }, host) => certificate.text === host.files.peerCertificate?.text &&
-	members.some((member) => member.name === host.member && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .coversAddress */ .x1)(leaf, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_11__/* .peerAddressOf */ .uN)(member)));
+const reviewPeerUsages = ({ members }, { certificate, leaf }, host, others) => {
+	const isPeerCertificate = certificate.text === host.files.peerCertificate?.text;
+	const missing = isPeerCertificate ? (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .reviewUsages */ .$$)(leaf, (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .requiredPeerUsages */ .Mt)(host, others)) : [];
+	// Any host could present another server's public certificate, to get a key and clientAuth for its names.
+	const isOwn = members.some((member) => member.name === host.member && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .coversAddress */ .x1)(leaf, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_11__/* .peerAddressOf */ .uN)(member)));
+	if (isOwn)
+		return { reasons: missing, warnings: [] };
+	const warnings = missing.map((clause) => `${certificate.path} ${clause}, which is not added, because the certificate is not valid for the member's peer address; do not restart the member until you have replaced the file with the tool that issued it`);
+	return { reasons: [], warnings };
+};
 const decidePairRenewal = (desired, pair, { host, others, now }) => {
 	const { issuerPem = '', renewBeforeMs } = desired.certificates;
 	const requested = requestedChanges(desired, pair, others);
 	const due = (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .reviewValidity */ .Jz)(pair.leaf, (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .issuerIn */ .NM)(pair.leaf.pem, issuerPem), now, renewBeforeMs);
-	const missing = isOwnPeerCertificate(desired, pair, host)
-		? (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .reviewUsages */ .$$)(pair.leaf, (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .requiredPeerUsages */ .Mt)(host, others))
-		: [];
-	const reasons = [...due, ...missing, ...requested].map((clause) => `${pair.certificate.path} ${clause}`);
+	const usages = reviewPeerUsages(desired, pair, host, others);
+	const reasons = [...due, ...usages.reasons, ...requested].map((clause) => `${pair.certificate.path} ${clause}`);
 	const obstacle = reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, requested.length > 0);
 	const renews = reasons.length > 0 && obstacle === undefined;
-	const warnings = keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others));
+	const warnings = [
+		...usages.warnings,
+		...keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others)),
+	];
 	const noRenewal = { pairs: [], renew: [], findings: [], warnings };
 	if (renews) {
 		const request = {
 			...renewalRequestFor(desired, pair),
-			...(missing.length > 0 && { usages: _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBER_USAGES */ .y }),
+			...(usages.reasons.length > 0 && { usages: _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBER_USAGES */ .y }),
 		};
 		return { ...noRenewal, pairs: [{ ...pair, request }], renew: reasons };
 	}
@@ -9026,7 +9035,6 @@ const membershipWarnings = (observed, change) => {
 /* harmony export */   b_: function() { return /* binding */ forecastOfNewHost; },
 /* harmony export */   de: function() { return /* binding */ pathFactAt; }
 /* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
@@ -9036,10 +9044,11 @@ const membershipWarnings = (observed, change) => {
 /* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48436);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69818);
 /* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(39175);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61114);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(61114);
 
 
 
@@ -9060,9 +9069,10 @@ const withPortableOwner = ({ path, mode, owner, group }) => {
 	return { path, mode, owner: nameOrRoot(owner), group: nameOrRoot(group) };
 };
 const isCertificateValidFor = (member, pem, caPem, now) => {
-	const x509 = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .readCertificate */ .w$)(pem)?.x509;
-	const match = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .isIpAddress */ .oX)(member.address) ? x509?.checkIP(member.address) : x509?.checkHost(member.address);
-	return match !== undefined && ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .daysLeft */ .H_)(pem, now) ?? -1) >= 0 && (caPem === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, caPem));
+	const certificate = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .readCertificate */ .w$)(pem);
+	if (certificate === undefined || !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .coversAddress */ .x1)(certificate, member.address))
+		return false;
+	return ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .daysLeft */ .H_)(pem, now) ?? -1) >= 0 && (caPem === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, caPem));
 };
 const tlsFilesByPort = ({ model: { host }, layout: { adopted: { files }, }, }) => ['server', 'peer']
 	.map((port) => ({
@@ -9079,7 +9089,7 @@ const uniqueBy = (all, keyOf) => [
 ];
 const hasCertificateAndKey = (host, { certificate, key }) => [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined);
 const certificatesToIssue = (request) => uniqueBy(tlsFilesByPort(request), ({ certificate }) => certificate.path).flatMap((port) => {
-	const certRequest = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .certificateRequestForNewMember */ .mC)(request.desired, request.model, request, port.role);
+	const certRequest = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .certificateRequestForNewMember */ .mC)(request.desired, request.model, request, port.role);
 	if (certRequest === undefined || hasCertificateAndKey(request.host, port))
 		return [];
 	// A new key is never world-readable. If the model's is, etcd may rely on that, so etcd owns the new key.
@@ -9092,11 +9102,11 @@ const certificatesToIssue = (request) => uniqueBy(tlsFilesByPort(request), ({ ce
 	};
 });
 const rewrittenStartFiles = ({ model: { host }, flags }) => {
-	const { configs, units } = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startFiles */ .Ew)(host);
-	const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartSettings */ .rN)(host);
+	const { configs, units } = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .startFiles */ .Ew)(host);
+	const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .nextStartSettings */ .rN)(host);
 	const addedFlags = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name));
 	const metricsUrls = flags.find(({ name }) => name === 'listen-metrics-urls')?.value;
-	const flagsFor = (path) => ((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path }) ? flags : (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .withoutAddedTls */ .iE)(host, flags));
+	const flagsFor = (path) => ((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path }) ? flags : (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withoutAddedTls */ .iE)(host, flags));
 	const file = (path, content) => ({
 		...withPortableOwner(pathFactAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
 		content,
@@ -9117,7 +9127,7 @@ const planFilesOfBlankHost = (request, directories) => {
 	const caFiles = uniqueBy(tlsFilesByPort(request), ({ ca }) => ca.path)
 		.filter(({ ca }) => ca.path !== '' && pathFactAt(host, ca.path) === undefined)
 		.map(({ ca, caPem }) => ({ ...withPortableOwner(ca), content: caPem }));
-	const environmentFiles = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .environmentPaths */ .Wp)(model.host)
+	const environmentFiles = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .environmentPaths */ .Wp)(model.host)
 		.flatMap((path) => pathFactAt(model.host, path) ?? [])
 		.map(withPortableOwner);
 	const files = rewrittenStartFiles(request);
@@ -9137,16 +9147,16 @@ const planFilesOfBlankHost = (request, directories) => {
 		pairs,
 		caFiles,
 		environmentFiles,
-		flags: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .withoutAddedTls */ .iE)(model.host, flags),
+		flags: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withoutAddedTls */ .iE)(model.host, flags),
 		...(pair && { etcdctlPair: { CERT: tls[`${pair}Certificate`].path, KEY: tls[`${pair}Key`].path } }),
 		files,
 	};
 };
 const whyNotCopyable = ({ model: { host }, flags }) => [
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startsEtcd */ .eR)(host), 'its unit starts a script'),
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
-	...(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .environmentPaths */ .Wp)(host).flatMap((path) => /[%*?[]/.test(path) ? `${path} names other files on each host` : []),
-	...(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startFiles */ .Ew)(host).configs.flatMap(({ path, text }) => (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(text, flags) ? [] : `${path} cannot be edited`),
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .startsEtcd */ .eR)(host), 'its unit starts a script'),
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
+	...(0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .environmentPaths */ .Wp)(host).flatMap((path) => /[%*?[]/.test(path) ? `${path} names other files on each host` : []),
+	...(0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .startFiles */ .Ew)(host).configs.flatMap(({ path, text }) => (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(text, flags) ? [] : `${path} cannot be edited`),
 	...flags.flatMap(({ name, value }) => ((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainValue */ .YJ)(value) ? [] : `--${name} has special characters`)),
 	...(host.paths ?? []).flatMap(({ path, isUnsafe }) => isUnsafe ? `${path} is behind a link that a user can change` : []),
 ];
@@ -9198,14 +9208,14 @@ const blankHostFindings = (request) => {
 		...whyNotCopyable(request).map((why) => ({
 			kind: 'model-not-copyable',
 			problem: `cannot be set up like ${model.member.name}, because ${why}`,
-			next: `add it with the tool that set up the others${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .canGetOurLayout */ .LN)(model.host) ? ', or first deploy with layout set to own' : ''}`,
+			next: `add it with the tool that set up the others${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .canGetOurLayout */ .LN)(model.host) ? ', or first deploy with layout set to own' : ''}`,
 		})),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(host.service.loadState === 'loaded', fileInTheWayFinding((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout), `does not advertise ${member.peerUrl}`)),
 		...(binary && binary.content.trim() !== version
 			? [fileInTheWayFinding(binary.path, `is not etcd ${version}`)]
 			: []),
 		...tlsFilesByPort(request).flatMap((port) => newMemberTlsFindings(request, port)),
-		...(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .prerequisitePaths */ .Pz)(model.host)
+		...(0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .prerequisitePaths */ .Pz)(model.host)
 			.filter((path) => pathFactAt(host, path) === undefined)
 			.map((path) => ({
 			kind: 'prerequisite-missing',
@@ -15446,4 +15456,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b167e50d1e6b50fdb592ba872fb13f236f27f9a43f981a42ec71e9d9d8bb36aa') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');

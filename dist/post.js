@@ -3190,7 +3190,14 @@ const maskMessage = (message, mask) => {
 
 ;// CONCATENATED MODULE: ./src/failure.ts
 
-const NOTHING_CHANGED = { state: 'nothing was changed on any host', noChangeAt: 0 };
+const stateFromClauses = (stateClauses) => ({
+	state: stateClauses.map(({ text }) => text).join(', '),
+	stateClauses,
+});
+const clausesOfState = ({ state, stateClauses }) => stateClauses ?? (state ? [{ text: state }] : []);
+const NOTHING_CHANGED = stateFromClauses([
+	{ text: 'nothing was changed on any host', claimsNoChange: true },
+]);
 const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again';
 const errorChain = (error) => error instanceof Error
 	? [error, ...(error instanceof AggregateError ? error.errors : [error.cause]).flatMap(errorChain)]
@@ -3218,7 +3225,7 @@ const replaceFacts = (facts, more = {}) => ({
 	...('next' in more && { nextRun: undefined, fixFirst: undefined }),
 	...('what' in more && { whatInParts: undefined }),
 	...('why' in more && { causes: undefined }),
-	...('state' in more && { noChangeAt: undefined }),
+	...('state' in more && { stateClauses: undefined }),
 	...more,
 });
 class failure_Failure extends Error {
@@ -3232,11 +3239,8 @@ class failure_Failure extends Error {
 		return new failure_Failure(replaceFacts(this.facts, more));
 	}
 	withState(more) {
-		const added = typeof more === 'string' ? { state: more } : more;
-		const prefix = this.facts.state ? `${this.facts.state}, ` : '';
-		const addedAt = added.noChangeAt === undefined ? undefined : prefix.length + added.noChangeAt;
-		const noChangeAt = this.facts.noChangeAt ?? addedAt;
-		return new failure_Failure({ ...this.facts, state: `${prefix}${added.state}`, noChangeAt });
+		const added = typeof more === 'string' ? [{ text: more }] : clausesOfState(more);
+		return this.withFacts(stateFromClauses([...clausesOfState(this.facts), ...added]));
 	}
 }
 class NoAnswer extends (/* unused pure expression or super */ null && (Error)) {
@@ -3682,6 +3686,7 @@ const findApprover = async (repository, pull, comment) => {
 	const plannedCommit = parsePlanMarker(comment.body ?? '')?.commit;
 	const objections = [];
 	let allowsMerge = false;
+	let hasOwnPush = false;
 	for (const [login, review] of await latestReviews(repository, pull.number)) {
 		// GitHub may have moved the review to a commit of someone who only updated the branch.
 		const commits = new Set([review.commit_id ?? pull.head.sha, plannedCommit ?? pull.head.sha]);
@@ -3693,8 +3698,8 @@ const findApprover = async (repository, pull, comment) => {
 			return { reviewer: login, isPusherKnown: !pushers.includes(undefined) };
 		objections.push(`${login} ${objection}`);
 		allowsMerge ||= isValidForServer;
+		hasOwnPush ||= objection === APPROVED_OWN_PUSH;
 	}
-	const hasOwnPush = objections.some((objection) => objection.endsWith(APPROVED_OWN_PUSH));
 	return { objections: hasOwnPush ? [...objections, UPDATE_ADVICE] : objections, allowsMerge };
 };
 const APPROVED_OWN_PUSH = 'pushed the commit that they approved';

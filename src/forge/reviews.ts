@@ -72,6 +72,7 @@ export const findApprover = async (
   const plannedCommit = parsePlanMarker(comment.body ?? '')?.commit
   const objections: string[] = []
   let allowsMerge = false
+  let hasOwnPush = false
   for (const [login, review] of await latestReviews(repository, pull.number)) {
     // GitHub may have moved the review to a commit of someone who only updated the branch.
     const commits = new Set([review.commit_id ?? pull.head.sha, plannedCommit ?? pull.head.sha])
@@ -83,8 +84,8 @@ export const findApprover = async (
     if (objection === undefined) return { reviewer: login, isPusherKnown: !pushers.includes(undefined) }
     objections.push(`${login} ${objection}`)
     allowsMerge ||= isValidForServer
+    hasOwnPush ||= objection === APPROVED_OWN_PUSH
   }
-  const hasOwnPush = objections.some((objection) => objection.endsWith(APPROVED_OWN_PUSH))
   return { objections: hasOwnPush ? [...objections, UPDATE_ADVICE] : objections, allowsMerge }
 }
 
