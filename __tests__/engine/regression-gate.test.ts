@@ -7,6 +7,7 @@ import { RESTART_RULES, restartEngine, type RestartDriver } from '../../src/engi
 import { mentioning } from '../plan/findings.js'
 import { portReading, simulatedHealthHosts } from '../simulation/health-hosts.js'
 import type { Host } from '../simulation/host.js'
+import { operationOn, rejecting } from './operations.fixture.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 const ALL = ['etcd-2', 'etcd-3', 'etcd-1']
@@ -274,5 +275,32 @@ describe('an error from a cluster-wide health check during a rolling change', ()
     const briefly = (host: Host, now: number) =>
       isUpdated(host) && now < (host.process?.startedAt ?? 0) + 8000
     expect((await rollWithOtherTerm(briefly)).rolled).toEqual(ALL)
+  })
+})
+
+describe('the health that an earlier run saved before it restarted a member', () => {
+  const OPEN: HealthBaseline = { excused: [], openAt: ['10.0.0.2:2379'] }
+
+  it('stops the run before any other member while that member still has the new problem', async () => {
+    const { roll, markers } = gated(({ name }) => portReading(name !== 'etcd-3'))
+    markers.set('etcd-3', OPEN)
+    const { facts, result } = await failureOf(roll())
+    expect([facts.where, result.untouched]).toEqual(['etcd-3', ['etcd-1', 'etcd-2', 'etcd-3']])
+  })
+
+  it('stops the run if it cannot be read', async () => {
+    const { roll, run, markers } = gated(() => portReading(true))
+    const health = simulatedHealthHosts(run.driver, markers, () => portReading(true))
+    const { facts, result } = await failureOf(roll({ health: { ...health, load: rejecting('no answer') } }))
+    expect([facts.why, result.rolled]).toEqual(['no answer', []])
+  })
+
+  it.each(['restart', 'reboot'] as const)('is saved before a %s, which has no rollback', async (act) => {
+    const { start, after, driver } = operationOn(act)
+    const markers = new Map<string, HealthBaseline>()
+    let saved: readonly string[] = []
+    after('prepare etcd-2', () => (saved = [...markers.keys()]))
+    await start({ driver: { health: simulatedHealthHosts(driver, markers, () => portReading(true)) } })
+    expect([saved, markers.size]).toEqual([['etcd-2'], 0])
   })
 })

@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_RULES } from '../../src/engine/engine.js'
-import type { RolloutTask } from '../../src/engine/driver.js'
+import type { MemberView, RolloutTask } from '../../src/engine/driver.js'
 import { transferLeadership } from '../../src/engine/turns.js'
 import { createState } from '../../src/engine/state.js'
+import { withMember } from './operations.fixture.js'
 import { POLICY, setUp } from './rolling.fixture.js'
+import { statusOf } from './views.fixture.js'
 
 /** Returns who takes over from etcd-1, if etcd-2 and etcd-3 run `versions` and `done` have had their turn. */
 const successor = async (
@@ -89,4 +91,18 @@ describe('a staged rollout', () => {
       expect(await transfersInStages(size, 0)).toBe(2)
     },
   )
+})
+
+it.each<[string, Partial<MemberView>, Partial<RolloutTask['members'][number]>]>([
+  ['is not ready', { ready: false }, {}],
+  ['is a learner', { status: statusOf('b', { isLearner: true, raftAppliedIndex: '999999' }) }, {}],
+  ['is behind the others', { status: statusOf('b', { raftAppliedIndex: '1', version: '3.5.16' }) }, {}],
+  ['is about to be removed', {}, { leaves: 'b1' }],
+])('leadership does not go to a member that %s', async (_, observed, planned) => {
+  const { cluster, run, task } = setUp(['good', 'good', 'good'])
+  const members = task.members.with(1, { ...task.members[1]!, ...planned })
+  const upgrade = { ...task, members, upgradesFrom: '3.5.16' }
+  const work = createState(upgrade, POLICY, run.driver, run.signal, DEFAULT_RULES, {})
+  await transferLeadership(work, 'etcd-1', withMember('etcd-2', observed)(await run.driver.observe()))
+  expect(cluster.leader?.name).toBe('etcd-3')
 })
