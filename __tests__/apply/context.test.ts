@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { unconfirmedChangesTask, memberTask, renewalTask, rollingRestartTask } from '../../src/apply/tasks.js'
 import type { Observed } from '../../src/cluster/observed.js'
+import { planRun } from '../../src/plan/make-plan.js'
 import type { Stage } from '../../src/plan/stage.js'
-import { changed, statuses } from '../plan/change/fixtures.js'
+import { readyOf } from '../plan/acts.js'
+import { changed, running, statuses } from '../plan/change/fixtures.js'
 import * as w from '../plan/fixtures.js'
 
 const [first, second, third] = w.names as [string, string, string]
@@ -96,5 +98,23 @@ describe('the health requirements during a membership change', () => {
   it('include a version only for the new member during a partial upgrade or downgrade', () => {
     expect(versions('join', '3.7.1')).toEqual(['', '', release.version])
     expect(versions('remove', '3.7.1')).toEqual(['', '', ''])
+  })
+})
+
+describe('the task of a rolling upgrade', () => {
+  const taskFor = (seen: Observed) => {
+    const { plan, target } = planRun(w.desired, seen, { now: w.now })
+    return rollingRestartTask({ desired: target, observed: seen, plan: readyOf(plan) })
+  }
+
+  it('has the engine watch the members that an earlier run upgraded for crashes', () => {
+    const { members, upgradesFrom } = taskFor(running(w.desired.release.version, '3.6.11', '3.6.11'))
+    expect(upgradesFrom).toBe('3.6.11')
+    expect(members.map(({ processAtPlan }) => processAtPlan)).toEqual([{ pid: 4711, restarts: 0 }, undefined, undefined])
+  })
+
+  it('is not irreversible for a patch release, and tolerates no unlisted member', () => {
+    const { minorUpgrade, leftOut } = taskFor(running('3.6.11', '3.6.11', '3.6.11'))
+    expect([minorUpgrade, leftOut]).toEqual([false, undefined])
   })
 })

@@ -16,7 +16,7 @@ const AWAY = { login: { kind: 'socket', code: 'ECONNREFUSED', message: '' } } as
 const BACK = { login: 'works' } as const
 
 /** Reboots a fake host that goes through these states and stays in the last one. */
-const rebooting = (moments: Moment[], { code = 0, timeoutMs = 60_000, cancelsAt = Infinity } = {}) => {
+const rebooting = (moments: Moment[], { code = 0, timeoutMs = 60_000, cancelsAt = Infinity, locks = true } = {}) => {
   const events: string[] = []
   const controller = new AbortController()
   const next = (): Moment => (moments.length > 1 ? moments.shift()! : moments[0]!)
@@ -43,7 +43,7 @@ const rebooting = (moments: Moment[], { code = 0, timeoutMs = 60_000, cancelsAt 
       return Promise.reject(connectFailure(new ConnectError(login), place))
     },
   } as Site
-  const take = () => Promise.resolve(void events.push('lock'))
+  const take = () => (locks ? Promise.resolve(void events.push('lock')) : Promise.reject(new Error('no lock')))
   const done = rebootAndWait(site, {
     bootId: 'old',
     entry: { what: '', run: '', actor: '' },
@@ -70,6 +70,11 @@ describe('rebooting a host', () => {
     await done
     expect(events.join(' ')).toBe('look look login look login look lock look lock')
   })
+
+  it('does not count the host as back until it holds the lock again', async () =>
+    expect(await rebooting([UP], { timeoutMs: 50, locks: false }).failure()).toMatchObject({
+      why: expect.stringContaining('no lock'),
+    }))
 
   it('fails if the host comes back with the same boot ID', async () =>
     expect(await rebooting([AWAY, BACK, 'old\nrunning\nactive'], { timeoutMs: 200 }).failure()).toMatchObject(

@@ -1,0 +1,122 @@
+import { describe, expect, it } from 'vitest'
+import { applyStages } from '../../../src/apply/apply-stages.js'
+import type { Stage } from '../../../src/plan/stage.js'
+import {
+  ALL,
+  answering,
+  hashReply,
+  healthReply,
+  json,
+  type Script,
+  scriptedHosts,
+  statusReply,
+} from '../scripted-hosts.fixture.js'
+
+const STAGES = [
+  { kind: 'snapshot', items: [{ ...ALL[1]!, deletes: [{ path: '/backup/old.db', reason: '' }] }] },
+  { kind: 'remove-old-data', items: [{ ...ALL[0]!, serviceName: 'etcd', paths: ['/data/member.kept'] }] },
+] as unknown as readonly Stage[]
+
+const fileAt = (revision: number) => json({ hash: 1, revision, totalKey: 5, totalSize: 1000 })
+
+const healthy: Script = (call) =>
+  ({
+    'endpoint status': statusReply(call),
+    'endpoint health': healthReply(call),
+    'endpoint hashkv': hashReply(call, 7),
+    'prepare a snapshot': { stdout: '/backup/.etcd-deploy-snapshot-1\n' },
+    'check the snapshot': { stdout: 'ab 544\n' },
+    'snapshot status': fileAt(50),
+  })[call.what]
+
+const backup = (script: Script, verify: 'digest' | 'restore' = 'restore') => {
+  const hosts = scriptedHosts([script, healthy])
+  const { desired, materials } = hosts.context
+  const done = applyStages('backup', STAGES, {
+    ...hosts.context,
+    desired: { ...desired, snapshot: { ...desired.snapshot, verify } },
+    materials: { ...materials, scratchPair: () => Promise.resolve(() => 'pair') },
+  })
+  return { ...hosts, done }
+}
+
+const DELETIONS = /^keep the snapshot|^delete old data/
+
+const withHealth =
+  (error: string): Script =>
+  (call) =>
+    call.what === 'endpoint health' ? healthReply(call, error) : undefined
+
+const otherRestoredHash: Script = (call) =>
+  call.what === 'endpoint hashkv' && call.args.includes('--endpoints=unixs://client:0')
+    ? hashReply(call, 8)
+    : undefined
+
+describe('a backup', () => {
+  it.each([
+    ['a healthy member', ''],
+    ['a member whose only problem is NOSPACE', 'Active Alarm(s): NOSPACE'],
+  ])('of %s deletes older copies only after it has verified the new one', async (_, error) => {
+    const { done, ran, argsOf } = backup(withHealth(error))
+    await done
+    expect(ran(/snapshot|delete/)).toEqual([
+      '2 prepare a snapshot',
+      '2 snapshot save',
+      '2 check the snapshot',
+      '2 snapshot status',
+      '2 open the snapshot in a temporary etcd',
+      '2 keep the snapshot',
+      '1 delete old data',
+    ])
+    expect(argsOf(/^keep/)[0]).toEqual(
+      expect.arrayContaining(['old.db', expect.stringMatching(/proven=true .*compared=true/)]),
+    )
+  })
+
+  it.each<[string, Script, string]>([
+    ['its member is unhealthy', withHealth('context deadline exceeded'), 'is not healthy'],
+    ['its member is corrupt as well as full', withHealth('Active Alarm(s): NOSPACE CORRUPT'), 'is not healthy'],
+    [
+      'its member has other data than the others',
+      (call) => (call.host === 2 && call.what === 'endpoint hashkv' ? hashReply(call, 8) : undefined),
+      'hold different data',
+    ],
+  ])('does not begin if %s', async (_, script, why) => {
+    const { done, ran } = backup(script)
+    await expect(done).rejects.toThrow(why)
+    expect(ran(/snapshot|delete/)).toEqual([])
+  })
+
+  it.each<[string, Script, string]>([
+    ['cannot be saved', answering(/snapshot save/), 'cannot save'],
+    ['does not match its checksum', answering(/check the snapshot/, { code: 22 }), 'checksum'],
+    ['cannot be read back', answering(/snapshot status/), 'cannot be read back'],
+    ['is older than its member', answering(/snapshot status/, fileAt(49)), 'too old'],
+    ['is newer than its member', answering(/snapshot status/, fileAt(51)), 'is only at 50'],
+    ['restores to other data', otherRestoredHash, 'keys hash to 8'],
+  ])('discards a snapshot that %s, and deletes nothing else', async (_, script, why) => {
+    const { done, ran } = backup(script)
+    await expect(done).rejects.toThrow(why)
+    expect([ran(/unfinished snapshot/), ran(DELETIONS)]).toEqual([['2 remove an unfinished snapshot'], []])
+  })
+
+  it('discards its partial file after a cancel', async () => {
+    const run = backup(({ what }): undefined => (what === 'snapshot save' ? run.cancel() : undefined))
+    await expect(run.done).rejects.toThrow('aborted')
+    expect(run.ran().at(-1)).toBe('2 remove an unfinished snapshot')
+  })
+
+  it('does not record a snapshot as tested if only its digest was checked', async () => {
+    const { done, argsOf } = backup(otherRestoredHash, 'digest')
+    await done
+    expect(argsOf(/^keep/)[0]!.join(' ')).toContain('proven=false')
+  })
+
+  it('tests a restore despite snapshot-verify: digest if a compaction may hide missing writes', async () => {
+    const compacted: Script = (call) => {
+      if (call.what === 'snapshot status') return fileAt(48)
+      return otherRestoredHash(call) ?? (call.what === 'endpoint hashkv' ? hashReply(call, 7, 50, 50) : undefined)
+    }
+    await expect(backup(compacted, 'digest').done).rejects.toThrow('the test restore of the snapshot failed')
+  })
+})
