@@ -61,6 +61,20 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('moving member data under
     expect(readFileSync(host.path('units/started'), 'utf8')).toBe('1')
   })
 
+  it('keeps the original if the copy differs from it', async () => {
+    const damaging = `#!/bin/sh\n/bin/cp "$@" || exit\nfor last; do :; done\n[ ! -d "$last" ] || echo x >"$last/0.wal"\n`
+    put(host.path('front/cp'), damaging, 0o755)
+    await expect(toDisk()).rejects.toThrow('differs from')
+    expect(await host.settle()).toBe(false)
+    expect(host.data()['old/member/wal/0.wal']).toBe('first restart')
+  })
+
+  it('does not stop the member unless the rollback timer is running', async () => {
+    put(host.path('front/systemd-run'), '#!/bin/sh\n', 0o755)
+    await expect(toDisk()).rejects.toThrow('the rollback timer is not running')
+    expect(readFileSync(host.path('units/started'), 'utf8')).toBe('1')
+  })
+
   it('completes a move that an older etcd-deploy left unfinished without a marker file', async () => {
     rmSync(host.path('units/started'))
     renameSync(host.path('old/member'), host.path('new/member'))

@@ -3,9 +3,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } fr
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { clearStaged } from '../../src/host/staged-files.js'
+import { clearStaged, readMemberState, readUnconfirmedChange } from '../../src/host/staged-files.js'
 import { SHELLS } from './local-session.js'
-import { NEW, NEXT, oneMember } from './one-member.js'
+import { NEW, NEXT, oneMember, put } from './one-member.js'
 import { siteOf } from './site.js'
 
 let host: ReturnType<typeof oneMember>
@@ -84,6 +84,50 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       expect(await host.where()).toBe('unconfirmed')
       await expect(host.swap()).rejects.toThrow(/the rollback timer is not running/)
       expect(host.hostState()).toEqual(before)
+    })
+
+    test('refuses to swap while an earlier change is being rolled back', async () => {
+      const before = host.hostState()
+      await host.stage()
+      await host.arm()
+      put(join(host.state, 'outcome'), 'reverting\n')
+      await expect(host.swap()).rejects.toThrow(/the rollback timer is not running/)
+      expect(host.hostState()).toEqual(before)
+    })
+
+    test('refuses to swap in a release whose binary has changed since it was verified', async () => {
+      const before = host.hostState()
+      await host.stage()
+      await host.arm()
+      put(join(host.layout.binDir, '.etcd', NEW, 'etcd'), 'other', 0o755)
+      await expect(host.swap()).rejects.toThrow(/has changed since it was verified/)
+      expect(host.hostState()).toEqual(before)
+    })
+
+    test('has systemd read the unit after the swap, and again after the rollback, before the restart', async () => {
+      await host.stage()
+      await host.arm()
+      for (const step of [host.swap, host.revert]) {
+        put(host.systemd.log, '')
+        await step()
+        expect(readFileSync(host.systemd.log, 'utf8')).toMatch(/^daemon-reload\n/)
+      }
+    })
+
+    test.each([
+      ['before the swap', undefined, 'same-process'],
+      ['while the old process runs', '100', 'same-process'],
+      ['after a restart', '200', undefined],
+    ])('reports whether etcd has run with an unconfirmed change %s', async (_, startedAt, expected) => {
+      const started = join(host.systemd.units, 'started')
+      put(started, '100')
+      await host.stage({ unit: 'new unit\n' })
+      await host.arm()
+      if (startedAt) await host.swap()
+      put(started, startedAt ?? '200')
+      const site = siteOf(host.session, host.layout)
+      expect(await readUnconfirmedChange(site, host.roots)).toBe(expected)
+      expect((await readMemberState(site, 30_000, host.roots)).unconfirmed).toBe(true)
     })
 
     test('refuses to replace a directory with a file, and keeps the old key', async () => {
