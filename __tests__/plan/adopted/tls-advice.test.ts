@@ -6,7 +6,15 @@ import { deploy, readWith } from '../../inputs/setting.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { advice, finding, mentioning } from '../findings.js'
 import * as w from '../fixtures.js'
-import { afterRun, afterStep, firstMemberHas, options, planOf, situation } from './plain-cluster.js'
+import {
+  afterRun,
+  afterStep,
+  firstMemberHas,
+  type Made,
+  options,
+  planOf,
+  situation,
+} from './plain-cluster.js'
 
 const SECURED = { clients: 'https', peers: 'https' } as const
 const membersIn = (hosts: string) => readWith({ ...deploy, hosts }).desired.members
@@ -114,3 +122,13 @@ test('tls: both notes that it does not re-enable plain HTTP, but only if plain H
   expect(notesAfter('only')).toContain('plain HTTP stays off')
   expect(notesAfter('both')).not.toContain('plain HTTP stays off')
 })
+
+test.each<[string, Made]>([
+  ['tls-with-auto-tls', { clients: 'https', more: { 'cert-file': '', 'key-file': '', 'auto-tls': 'true' } }],
+  ['tls-with-http-port', { more: { 'listen-client-http-urls': 'http://ADDRESS:2378' } }],
+  ['tls-with-unused-setting', { more: { 'client-cert-auth': 'true' } }],
+  ['tls-with-unused-setting', { more: { 'cert-file': '/tls/b.crt', 'key-file': '/tls/b.key' } }],
+  ['tls-with-unused-setting', { more: { 'peer-cert-file': '/tls/a.crt', 'peer-key-file': '/tls/a.key' } }],
+])('enabling TLS is refused with the problem kind %s (%#)', (kind, made) =>
+  expect(findingsOf(planOf({ tls: 'only' }, made))).toEqual(w.names.map((name) => finding(kind, name))),
+)

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
 import { type Change, changed, down, planOf, unit } from '../change/fixtures.js'
@@ -168,4 +169,12 @@ it('a unit that does not yet unset proxy variables is rewritten without a restar
     `"its unit: UnsetEnvironment: (none) -> HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy, so that members do not connect through a proxy"`,
   )
   expect(readyOf(plan).files).toHaveLength(3)
+})
+
+it("a change is refused if one host cannot resolve a member's name", () => {
+  const unresolvedNames = [{ member: w.names[0]!, name: w.members[1]!.address, timedOut: false }]
+  const observed = changed({ 1: unit('RestartSec=15', 'RestartSec=1') }, { unresolvedNames })
+  expect(findingsOf(makePlan(w.desired, observed, { now: w.now }))).toEqual([
+    finding('name-unresolved', w.names[1]!, w.names[0]!),
+  ])
 })

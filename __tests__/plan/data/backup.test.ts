@@ -209,6 +209,11 @@ describe('the plan of a backup', () => {
   it.each([
     ['all three differ', diverged([[0], [1], [2]])],
     ['two differ and the third is down', diverged([[0], [1]])],
+    [
+      'the revisions do not show which history is newer',
+      diverged([[1], [0, 2]], [9, 9, 9], { historiesDiffer: true }),
+    ],
+    ['only the logs show the difference', diverged([[1], [0, 2]], [9, 7, 9], { shownBy: 'log' })],
     ['the majority lacks writes', diverged([[1], [0, 2]], [3, 61, 3], { historiesDiffer: true })],
   ])('refuses if %s', (_, observed) => {
     expect(findingsOf(plan(observed))).toEqual([finding('data-diverged', 'the cluster')])

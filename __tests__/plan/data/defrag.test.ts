@@ -102,6 +102,24 @@ describe('a plan to defragment', () => {
   ]
   it.each<readonly [string, Observed, unknown]>([
     ...refusals,
+    [
+      'members with different data',
+      changed({}, { cluster: { ...cluster, divergence: { shownBy: 'hashes', sides: [] } } }),
+      finding('data-diverged', 'the cluster'),
+    ],
+    [
+      'a learner',
+      changed(
+        {},
+        {
+          cluster: {
+            ...cluster,
+            members: cluster.members.map((row) => ({ ...row, isLearner: row.name === two })),
+          },
+        },
+      ),
+      expect.objectContaining({ kind: 'learner' }),
+    ],
     ['a CORRUPT alarm', alarmed('CORRUPT'), finding('alarm', two, 'CORRUPT')],
     [
       'authentication',

@@ -80,6 +80,8 @@ describe('the plan of destroy', () => {
     ['a member without data', plan({}, { data: [], clusterId: '' }), 3],
     ['a half-destroyed cluster', plan({}, DESTROYED), 2],
     ['a host on which destroy was interrupted', plan(DESTROYED, { hasOurFiles: true }), 1],
+    ['a member that still runs without data', plan(DESTROYED, { isActive: true }), 1],
+    ['a member that would still start at boot', plan(DESTROYED, { isEnabled: true }), 1],
     ['a destroyed cluster', plan(DESTROYED), 0],
     ["another tool's unit that an earlier release only disabled", plan({ ...DESTROYED, unit: '/u' }), 3],
     [
@@ -118,6 +120,8 @@ describe('the plan of destroy', () => {
     ['confirm-mismatch', plan({ ...DESTROYED, recordedClusterId: 'c2' })],
     ['destroy-mixed', plan({}, { clusterId: 'c2' })],
     ['destroy-unknown-id', plan({ clusterId: '' })],
+    ['destroy-unknown-id', plan({ clusterId: '', isActive: false })],
+    ['destroy-unknown-id', plan({ clusterId: '', data: [] })],
     ['destroy-fixed-data', plan({}, { unrenamable: ['/d/member'] })],
     ['change-unconfirmed', plan({}, { isMoving: true })],
     ['destroy-unlisted', plan(FOURTH)],
@@ -139,6 +143,7 @@ describe('the plan of destroy', () => {
     [['--data-dir=/d', '--wal-dir=/w'], { dataDir: '/d', logDir: '/w' }],
     [['--data-dir=/w/d', '--wal-dir=/w'], { kind: 'destroy-unknown-data' }],
     [['--data-dir=/d', '--wal-dir=/'], { kind: 'destroy-unknown-data' }],
+    [['--data-dir=/d/%i'], { kind: 'destroy-unknown-data' }],
     [['--data-dir=/d/${UNSET}'], { kind: 'destroy-unknown-data' }],
   ])('finds the data and WAL directories for the flags %j', (flags, expected) =>
     expect(service(...flags)).toMatchObject(expected),

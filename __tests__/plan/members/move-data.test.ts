@@ -3,6 +3,7 @@ import type { Desired } from '../../../src/cluster/desired.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import type { DirectoryMove } from '../../../src/cluster/paths.js'
+import type { MemberListed } from '../../../src/cluster/status/answers.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
@@ -82,6 +83,23 @@ describe('a move of member data to other directories', () => {
     const bare = { ...hosts[2]!, offers: { lacks: ['runuser', 'setpriv'], closed: [] } }
     const plan = planOf({ ...observed, hosts: [...hosts.slice(0, 2), bare] }, toFast)
     expect(findingsOf(plan)).toEqual([finding('program-missing', w.names[2]!)])
+  })
+
+  it.each<[string, readonly MemberListed[], Partial<HostObserved>]>([
+    ['move-target-exists', w.cluster.members, { dataFolders: ['/fast/wal'] }],
+    [
+      'unreached-during-move',
+      [...w.cluster.members, { ...w.cluster.members[2]!, id: 'f', name: 'f', peerUrls: ['https://f:2380'] }],
+      {},
+    ],
+  ])('is refused with the problem kind %s', (kind, members, change) => {
+    const { hosts, ...observed } = observedIn(DATA, '', true)
+    const seen = {
+      ...observed,
+      hosts: hosts.with(2, { ...hosts[2]!, ...change }),
+      cluster: { ...w.cluster, members },
+    }
+    expect(findingsOf(planOf(seen, toFast))).toContainEqual(expect.objectContaining({ kind }))
   })
 
   it('happens before new members are added', async () => {

@@ -213,6 +213,18 @@ describe('a membership change is refused', () => {
     await expectWording('members-down', blockedBy(observed))
   })
 
+  it('while the service of a remaining member is active but does not answer', () => {
+    const { cluster, ...observed } = observedCluster(rows.slice(0, 2), w.bareHost)
+    const seen = { ...observed, cluster: { ...cluster!, statuses: cluster!.statuses!.slice(0, 1) } }
+    expect(blockedBy(seen)).toEqual([finding('member-down', two.name, 'does not answer')])
+  })
+
+  it('while the remaining members are not all connected to each other', () => {
+    const { hosts, ...observed } = observedCluster(rows.slice(0, 2), w.bareHost)
+    const findings = blockedBy({ ...observed, hosts: hosts.with(1, { ...hosts[1]!, peers: [] }) })
+    expect(findings).toEqual([expect.objectContaining({ member: two.name, problem: mentioning(one.name) })])
+  })
+
   it('if a new host has the data of another cluster', () => {
     const foreign = { clusterId: 'f00', memberId: 'abc' }
     expect(blockedBy(observedCluster(rows.slice(0, 2), stopped(foreign)))).toContainEqual(

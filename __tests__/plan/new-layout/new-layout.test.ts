@@ -258,6 +258,38 @@ describe("a new layout for members that have this action's unit", () => {
     expect(isLayoutPending({ ...renamed, members: [one, two], leaving: [three] }, observed)).toBe(false)
   })
 
+  it.each<[string, (host: HostObserved) => Partial<HostObserved>]>([
+    ['service-name-in-use', ({ service, destination }) => ({ destination: { ...destination!, service } })],
+    ['unit-would-come-back', () => ({ hiddenUnit: '/usr/lib/systemd/system/etcd.service' })],
+    [
+      'drop-in-left-behind',
+      ({ adopted }) => ({
+        adopted: { ...adopted!, units: [...adopted!.units, { path: `${UNIT}.d/a.conf`, unitText: '' }] },
+      }),
+    ],
+    [
+      'layout-with-directories',
+      ({ adopted }) => ({ adopted: { ...adopted!, layout: { ...adopted!.layout, walDir: '/log' } } }),
+    ],
+    ['layout-with-old-members', () => ({ raftMembers: { now: { voters: ['abc'], learners: [] } } })],
+  ])('is refused with the problem kind %s if only one host has that problem', (kind, change) => {
+    const hosts = [hasOldName(one), hasOldName(two), { ...hasOldName(three), ...change(hasOldName(three)) }]
+    const { plan } = planNewLayout(renamed, renamed, withMembers(w.members, hosts), w.now)
+    expect(findingsOf(plan)).toMatchObject([{ kind }])
+  })
+
+  it('is refused while a member is a learner', () => {
+    const { cluster, ...observed } = withMembers(w.members, w.members.map(hasOldName))
+    const members = cluster!.members.with(2, { ...cluster!.members[2]!, isLearner: true })
+    const { plan } = planNewLayout(
+      renamed,
+      renamed,
+      { ...observed, cluster: { ...cluster!, members } },
+      w.now,
+    )
+    expect(findingsOf(plan)).toMatchObject([{ kind: 'layout-with-learner' }])
+  })
+
   it('cannot rename the service while another unit depends on it', async () => {
     const hosts = w.members.map(w.butService(hasOldName, { dependents: ['patroni.service'] }))
     const { plan } = planNewLayout(renamed, renamed, withMembers(w.members, hosts), w.now)

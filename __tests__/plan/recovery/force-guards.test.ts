@@ -108,3 +108,14 @@ describe('force-new-cluster with conflicting member lists on disk', () => {
     expect(findingsOf(plan)).toEqual([two, three].map((name) => finding('member-may-return', name)))
   })
 })
+
+it('force-new-cluster is refused while a member answers, even if it is listed in gone-members', () => {
+  const desired = { ...w.desired, members: w.members.slice(0, 1), force: { ...force, gone: [two, three] } }
+  const seen = left(
+    w.hostsOf(stopped).slice(0, 1),
+    offlineData(0, '3', '120', { answering: [members[1]!.id] }),
+  )
+  expect(findingsOf(makePlan(desired, seen, { now: w.now }))).toEqual([
+    finding('unlisted-member-answers', two),
+  ])
+})

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
+import type { ClusterObserved } from '../../../src/cluster/observed.js'
 import type { BootFacts, NonPersistentPath } from '../../../src/cluster/roll/restarts.js'
 import { membersWithNewCertificate } from '../../../src/plan/stages/planners.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
@@ -212,6 +213,24 @@ describe('the checks before a restart or reboot', () => {
     const plan = planFor(NEEDED, {}, changed({ 1: down }, { cluster: others }))
     expect(findingsOf(plan)).toEqual([finding('member-down', two)])
   })
+
+  it.each<[string, Partial<ClusterObserved>]>([
+    ['data-diverged', { divergence: { shownBy: 'hashes', sides: [] } }],
+    ['alarm', { alarms: [{ memberId: cluster.members[1]!.id, alarm: 'NOSPACE' }] }],
+    ['near-quota', { statuses: statuses().map((status) => ({ ...status, dbSize: 7 * 1024 ** 3 })) }],
+    [
+      'not-in-hosts',
+      { members: [...cluster.members, { ...cluster.members[0]!, id: 'f', name: 'f', peerUrls: [] }] },
+    ],
+  ])('refuse a cluster with the problem kind %s', (kind, change) => {
+    const plan = planFor(RESTART, {}, changed({}, { cluster: { ...cluster, ...change } }))
+    expect(findingsOf(plan)[0]?.kind).toBe(kind)
+  })
+
+  it('refuse if a member has no connection to another one', () =>
+    expect(findingsFor(RESTART, () => ({ peers: [cluster.members[0]!.id] }))).toEqual([
+      expect.objectContaining({ member: two, problem: mentioning(three) }),
+    ]))
 
   it('report hosts without etcd as having no service, not as down', () => {
     const bare: Change = (host) => ({
