@@ -110,7 +110,11 @@ describe('the task of a rolling upgrade', () => {
   it('has the engine watch the members that an earlier run upgraded for crashes', () => {
     const { members, upgradesFrom } = taskFor(running(w.desired.release.version, '3.6.11', '3.6.11'))
     expect(upgradesFrom).toBe('3.6.11')
-    expect(members.map(({ processAtPlan }) => processAtPlan)).toEqual([{ pid: 4711, restarts: 0 }, undefined, undefined])
+    expect(members.map(({ processAtPlan }) => processAtPlan)).toEqual([
+      { pid: 4711, restarts: 0 },
+      undefined,
+      undefined,
+    ])
   })
 
   it('is not irreversible for a patch release, and tolerates no unlisted member', () => {

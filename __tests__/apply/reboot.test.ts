@@ -16,7 +16,10 @@ const AWAY = { login: { kind: 'socket', code: 'ECONNREFUSED', message: '' } } as
 const BACK = { login: 'works' } as const
 
 /** Reboots a fake host that goes through these states and stays in the last one. */
-const rebooting = (moments: Moment[], { code = 0, timeoutMs = 60_000, cancelsAt = Infinity, locks = true } = {}) => {
+const rebooting = (
+  moments: Moment[],
+  { code = 0, timeoutMs = 60_000, cancelsAt = Infinity, locks = true } = {},
+) => {
   const events: string[] = []
   const controller = new AbortController()
   const next = (): Moment => (moments.length > 1 ? moments.shift()! : moments[0]!)
@@ -43,7 +46,8 @@ const rebooting = (moments: Moment[], { code = 0, timeoutMs = 60_000, cancelsAt 
       return Promise.reject(connectFailure(new ConnectError(login), place))
     },
   } as Site
-  const take = () => (locks ? Promise.resolve(void events.push('lock')) : Promise.reject(new Error('no lock')))
+  const take = () =>
+    locks ? Promise.resolve(void events.push('lock')) : Promise.reject(new Error('no lock'))
   const done = rebootAndWait(site, {
     bootId: 'old',
     entry: { what: '', run: '', actor: '' },

@@ -75,7 +75,9 @@ export const scriptedHosts = (scripts: readonly Script[], stages: readonly Stage
   const connect = (site: Site, signal?: AbortSignal): Site => {
     const run = async (command: Command) => {
       signal?.throwIfAborted()
-      return note(site.member, describeCommand(command), command)
+      const result = note(site.member, describeCommand(command), command)
+      command.stdout?.write(result.stdout)
+      return result
     }
     const hold = async (command: Command) => {
       await run(command)

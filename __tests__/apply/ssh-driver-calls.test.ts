@@ -53,25 +53,55 @@ describe('the SSH driver', () => {
 
   it.each(['confirmed', 'reverted'])('reports a change that its host has %s', async (outcome) => {
     const { driver, calls } = driverOn(answering(/confirm/, { stdout: `${outcome}\n` }))
-    const turn = { member: second, act: 'roll', needsSoak: true, needsHook: false, mayBeDrained: false } as const
+    const turn = {
+      member: second,
+      act: 'roll',
+      needsSoak: true,
+      needsHook: false,
+      mayBeDrained: false,
+    } as const
     expect(await driver.disarm(second, 'rolled', turn)).toBe(outcome)
-    expect(calls[0]!.args.slice(-2)).toEqual([expect.stringContaining('rolled'), expect.stringContaining('roll')])
+    expect(calls[0]!.args.slice(-2)).toEqual([
+      expect.stringContaining('rolled'),
+      expect.stringContaining('roll'),
+    ])
   })
 
   it.each([
     [3, true],
     [2, false],
-  ])('accepts a failed transfer to member 3 only if that member leads (leader: %i)', async (leader, isAccepted) => {
-    const { driver } = driverOn(answering(/move-leader/), status({ leader }))
-    const moved = driver.moveLeader(second, { name: third, id: '3' })
-    expect(await moved.then(() => true, () => false)).toBe(isAccepted)
-  })
+  ])(
+    'accepts a failed transfer to member 3 only if that member leads (leader: %i)',
+    async (leader, isAccepted) => {
+      const { driver } = driverOn(answering(/move-leader/), status({ leader }))
+      const moved = driver.moveLeader(second, { name: third, id: '3' })
+      expect(
+        await moved.then(
+          () => true,
+          () => false,
+        ),
+      ).toBe(isAccepted)
+    },
+  )
 
   it('refuses a defragmentation unless the disk has room for a second copy of the data', async () => {
     const withFree = (bytes: number) =>
       driverOn(status({ dbSizeInUse: 2 ** 30 }), answering(/free space/, { stdout: `${bytes}\n` })).driver
     await withFree(2 ** 32).requireRoomToDefragment(second)
     await expect(withFree(2 ** 29).requireRoomToDefragment(second)).rejects.toThrow('are needed')
+  })
+
+  it('reads the health baselines that an earlier run saved, and fails if one host does not answer', async () => {
+    const saved = answering(/^2 read the health/, { stdout: 'excused\tterm *\nopen\ta:2379\n' })
+    expect([...(await driverOn(saved).driver.health!.load())]).toEqual([
+      [second, { excused: ['term *'], openAt: ['a:2379'] }],
+    ])
+    await expect(driverOn(answering(/^3 read the health/)).driver.health!.load()).rejects.toThrow('it failed')
+  })
+
+  it('reports a host that cannot be read as an unexpected gap, which excuses no later problem', async () => {
+    const { signals } = await driverOn(answering(/./)).driver.health!.read(second)
+    expect(signals.host).toMatchObject({ ok: false, isUnexpected: true })
   })
 
   it('syncs the database after a defragmentation', async () => {

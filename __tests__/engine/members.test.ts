@@ -60,7 +60,9 @@ describe('a new member', () => {
       cluster.advance(1_000)
       if (++attempts === 1) throw new Error('no answer')
     }
-    const { facts } = await failureOf(start((view) => (attempts > 0 ? lagging(view) : view), {}, beforePromotion))
+    const { facts } = await failureOf(
+      start((view) => (attempts > 0 ? lagging(view) : view), {}, beforePromotion),
+    )
     expect([facts.why, fourth.seat]).toEqual([expect.stringContaining('has applied 1 of'), 'learner'])
   })
 

@@ -176,7 +176,9 @@ describe('a certificate renewal', () => {
     show(notReady('etcd-3'))
     const done = { needsChange: false }
     const members = { 'etcd-1': done, 'etcd-2': done, 'etcd-3': { cutOff: true } }
-    expect((await failureOf(start({ members }))).facts.what).toContain('served, but the cluster is not healthy')
+    expect((await failureOf(start({ members }))).facts.what).toContain(
+      'served, but the cluster is not healthy',
+    )
   })
 
   it('first rolls back what an earlier run left unconfirmed', async () => {

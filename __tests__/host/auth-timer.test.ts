@@ -11,7 +11,10 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('the authentication timer
   /** A host whose etcdctl logs its commands, and belongs to the cluster 0xc1. */
   const withEtcdctl = (): Sandbox => {
     const host = sandbox(argv)
-    host.stub('etcdctl', `case $* in *'member list') echo 193 ;; *) echo "$*" | sed 's/.* auth/auth/' >>"$root/calls" ;; esac`)
+    host.stub(
+      'etcdctl',
+      `case $* in *'member list') echo 193 ;; *) echo "$*" | sed 's/.* auth/auth/' >>"$root/calls" ;; esac`,
+    )
     return { ...host, site: { ...host.site, layout: { ...host.site.layout, binDir: host.path('stub') } } }
   }
 
@@ -22,7 +25,11 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('the authentication timer
     const host = withEtcdctl()
     host.stub('systemd-run', systemdRun)
     host.stub('sleep', '')
-    const enabling = enableAuthWithTimer(host.site, { endpoint: 'https://a:2379', clusterId: 'c1', seconds: 9 })
+    const enabling = enableAuthWithTimer(host.site, {
+      endpoint: 'https://a:2379',
+      clusterId: 'c1',
+      seconds: 9,
+    })
     await expect(enabling).rejects.toThrow('cannot start the timer')
     expect([host.calls(), existsSync(host.path(AUTH))]).toEqual([[], false])
   })
@@ -35,7 +42,12 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('the authentication timer
     host.put(`${AUTH}/cluster`, `${clusterId}\n`)
     host.put(`${AUTH}/timer`, sh['auth-timer'])
     host.put(`${AUTH}/pipe`, `0\n\n${btoa(host.path('stub/etcdctl'))}\n`)
-    await host.site.run({ label: 'timer', script: 'sh "$1"', args: [host.path(`${AUTH}/timer`)], timeoutMs: 30_000 })
+    await host.site.run({
+      label: 'timer',
+      script: 'sh "$1"',
+      args: [host.path(`${AUTH}/timer`)],
+      timeoutMs: 30_000,
+    })
     expect([host.calls(), existsSync(host.path(AUTH))]).toEqual([calls, false])
   })
 

@@ -36,7 +36,9 @@ asRoot('destroying a member under $name', ({ argv }) => {
   it.each(['disable', 'stop'])('fails if systemd cannot %s the service', async (verb) => {
     const host = sandbox(argv)
     for (const name of ['active', `fail-${verb}`]) host.put(name)
-    await expect(shutDownMember(host.site, homeOf(host), 'c1', '50')).rejects.toThrow('cannot stop and disable')
+    await expect(shutDownMember(host.site, homeOf(host), 'c1', '50')).rejects.toThrow(
+      'cannot stop and disable',
+    )
   })
 
   it('only renames the data, and keeps a unit that it did not write and the block on its start', async () => {
@@ -88,9 +90,12 @@ asRoot('retiring a removed member under $name', ({ argv }) => {
 })
 
 asRoot('forcing a new cluster from one member under $name', ({ argv }) => {
-  const force = ({ site }: Sandbox, more = {}) => forceNewCluster(site, { id: 'a1', at, timeoutMs: 30_000, ...more })
+  const force = ({ site }: Sandbox, more = {}) =>
+    forceNewCluster(site, { id: 'a1', at, timeoutMs: 30_000, ...more })
   const forceFiles = ({ path }: Sandbox) =>
-    readdirSync(path('run'), { recursive: true, encoding: 'utf8' }).filter((name) => /\.(?:env|conf)$/.test(name))
+    readdirSync(path('run'), { recursive: true, encoding: 'utf8' }).filter((name) =>
+      /\.(?:env|conf)$/.test(name),
+    )
 
   it('copies the data first, and uses the flag for exactly one start', async () => {
     const host = sandbox(argv)
@@ -123,7 +128,9 @@ asRoot('forcing a new cluster from one member under $name', ({ argv }) => {
 
   it('never overwrites log entries with the commit mark', async () => {
     const host = sandbox(argv)
-    await expect(force(host, { mark: { offset: 0, record: Buffer.from('x') } })).rejects.toThrow('log has changed')
+    await expect(force(host, { mark: { offset: 0, record: Buffer.from('x') } })).rejects.toThrow(
+      'log has changed',
+    )
     expect([host.read('log/wal/0.wal'), host.calls()]).toEqual(['old', ['stop']])
   })
 })

@@ -89,7 +89,9 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a restore on a host unde
   ])('does not start the member if the new data %s', async (_, missing) => {
     const host = await after('commit')
     rmSync(host.path(missing), { recursive: true })
-    await expect(activateRestoredData(host.site, OPEN, 'start')).rejects.toThrow('is missing, or is not the data')
+    await expect(activateRestoredData(host.site, OPEN, 'start')).rejects.toThrow(
+      'is missing, or is not the data',
+    )
     expect([host.calls(), traces(host).length]).toEqual([[], 2])
   })
 
@@ -101,7 +103,13 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a restore on a host unde
 
   it.each([
     ['and starts a member that ran', true, false, ['start'], []],
-    ['but not its record if asked, and leaves a stopped member stopped', false, true, [], [`${STATE}/restore`]],
+    [
+      'but not its record if asked, and leaves a stopped member stopped',
+      false,
+      true,
+      [],
+      [`${STATE}/restore`],
+    ],
   ])('is rolled back %s', async (_, wasRunning, keepsRecord, calls, left) => {
     const host = await after('setAside')
     await rollBackRestore(host.site, { ...BEGUN, wasRunning }, { keepsRecord })

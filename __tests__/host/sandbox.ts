@@ -8,7 +8,8 @@ import { privateDirectory } from './private-directory.js'
 import { siteOf } from './site.js'
 import { processOf } from './unprivileged-user.js'
 
-const SYSTEM_PATHS = /(?<![\w.-])\/(?:etc\/systemd\/system|run\/(?:etcd-deploy|systemd)|var\/lib\/etcd-deploy)/g
+const SYSTEM_PATHS =
+  /(?<![\w.-])\/(?:etc\/systemd\/system|run\/(?:etcd-deploy|systemd)|var\/lib\/etcd-deploy)/g
 
 /**
  * Logs the calls that change the etcd service. The files `active` and `not-found` set its state, and a file
@@ -52,7 +53,11 @@ export const sandbox = (shell: readonly string[]) => {
   const moved = (text: string): string => text.replace(SYSTEM_PATHS, (found) => root + found)
   // No test releases a lock on the database, so the scripts need not wait for that.
   const run = ({ script, args = [], ...command }: Command) =>
-    local.run({ ...command, script: moved(script).replaceAll('flock -w 5 ', 'flock -n '), args: args.map(moved) })
+    local.run({
+      ...command,
+      script: moved(script).replaceAll('flock -w 5 ', 'flock -n '),
+      args: args.map(moved),
+    })
   const layout = { serviceUser: 'root', dataDir: path('data'), walDir: path('log') }
   const read = (name: string): string => readFileSync(path(name), 'utf8')
   return {

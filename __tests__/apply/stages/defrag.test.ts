@@ -2,7 +2,15 @@ import { describe, expect, it } from 'vitest'
 import { compactHistory, disarmNoSpaceAlarm } from '../../../src/apply/stages/defrag.js'
 import { convergedState, names } from '../../plan/fixtures.js'
 import { type Answer, hostsThat } from '../context.fixture.js'
-import { ALL, answering, FAILS, json, type Script, scriptedHosts, statusReply } from '../scripted-hosts.fixture.js'
+import {
+  ALL,
+  answering,
+  FAILS,
+  json,
+  type Script,
+  scriptedHosts,
+  statusReply,
+} from '../scripted-hosts.fixture.js'
 
 /**
  * Compacts a cluster at `revision`, whose members all give `answer`. Returns the member and revision of each
@@ -62,7 +70,11 @@ describe('the NOSPACE alarm after a defragmentation', () => {
 
   it.each([
     ['is still full', { dbSize: 5000, dbSizeQuota: 5000 }, 'its database still holds'],
-    ['reports corruption, which the same command would hide', { errors: ['memberID:3 alarm:CORRUPT '] }, 'CORRUPT'],
+    [
+      'reports corruption, which the same command would hide',
+      { errors: ['memberID:3 alarm:CORRUPT '] },
+      'CORRUPT',
+    ],
     ['does not answer', undefined, 'it failed'],
   ])('stays raised if another member %s', async (_, third, why) => {
     const { done, ran } = disarm(third)

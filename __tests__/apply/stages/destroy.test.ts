@@ -25,7 +25,9 @@ describe('destroying a cluster', () => {
     const { done, ran, argsOf } = destroy('c1', act)
     await done
     expect(ran(/^stop|the data/)).toEqual(onAll('stop and disable the member', label))
-    expect(argsOf(DISPOSAL).map((args) => args.slice(-2))).toEqual(['ours', '', ''].map((unit) => [act, unit]))
+    expect(argsOf(DISPOSAL).map((args) => args.slice(-2))).toEqual(
+      ['ours', '', ''].map((unit) => [act, unit]),
+    )
   })
 
   it('touches no host without a confirmation', async () => {

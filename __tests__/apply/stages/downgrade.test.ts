@@ -16,7 +16,10 @@ const apply = (kind: Stage['kind'], { script, isCancelled, isEnabled = false }: 
     if (call.what !== 'endpoint status') return undefined
     if (isCancelled && isEnabled && call.host === 3) hosts.cancel()
     const storageVersion = isEnabled && !(isCancelled && call.host === 3) ? '3.5.0' : '3.6.0'
-    return statusReply(call, { storageVersion, downgradeInfo: { enabled: isEnabled, targetVersion: '3.5.0' } })
+    return statusReply(call, {
+      storageVersion,
+      downgradeInfo: { enabled: isEnabled, targetVersion: '3.5.0' },
+    })
   }
   const hosts = scriptedHosts(script ? [script, members] : [members])
   const { desired } = hosts.context

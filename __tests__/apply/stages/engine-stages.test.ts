@@ -11,6 +11,7 @@ import type { Stage } from '../../../src/plan/stage.js'
 import { POLICY, setUp } from '../../engine/rolling.fixture.js'
 import { statuses } from '../../plan/change/fixtures.js'
 import * as w from '../../plan/fixtures.js'
+import { peerUrlOf } from '../../simulation/observe.js'
 import { ALL, answering, type Script, scriptedHosts } from '../scripted-hosts.fixture.js'
 
 const [, second, third] = w.names as [string, string, string]
@@ -27,8 +28,14 @@ describe('the task that a stage hands to its engine', () => {
       desired: { ...context.desired, members },
       observed,
       credentials: [],
-      materials: { ...context.materials, certificateFor: async () => ({ certificatePem: '', privateKeyPem: () => '' }) },
-      runEngine: async (...args) => given.push(args) && ({ rolled: [] } as never),
+      materials: {
+        ...context.materials,
+        certificateFor: async () => ({ certificatePem: '', privateKeyPem: () => '' }),
+      },
+      runEngine: async (...args) => {
+        given.push(args)
+        return { rolled: [] } as never
+      },
     })
     return { task: given[0]![0], rules: given[0]![2] }
   }
@@ -41,14 +48,17 @@ describe('the task that a stage hands to its engine', () => {
     ['deploy', 'remove', MEMBER_RULES, { leaves: THIRD_ID, votes: true }],
     ['deploy', 'relocate', MEMBER_RULES, { votes: true }],
     ['defrag', 'defragment', DEFRAGMENT_RULES, { votes: true }],
-  ])('in %s %s changes only the planned member, and checks all of them', async (operation, kind, rules, member) => {
-    const given = await taskOf(operation, { kind, items: [item] } as Stage)
-    expect(given.rules).toBe(rules)
-    expect(given.task).toMatchObject({
-      clusterId: w.cluster.clusterId,
-      members: [{ needsChange: false }, { needsChange: false }, { needsChange: true, ...member }],
-    })
-  })
+  ])(
+    'in %s %s changes only the planned member, and checks all of them',
+    async (operation, kind, rules, member) => {
+      const given = await taskOf(operation, { kind, items: [item] } as Stage)
+      expect(given.rules).toBe(rules)
+      expect(given.task).toMatchObject({
+        clusterId: w.cluster.clusterId,
+        members: [{ needsChange: false }, { needsChange: false }, { needsChange: true, ...member }],
+      })
+    },
+  )
 })
 
 /** Runs engines against a simulated cluster whose members have the names of the plan fixtures. */
@@ -62,7 +72,7 @@ const simulatedEngine = () => {
     const members = task.members.map((member) => ({ ...member, version: '' }))
     return engine({ ...task, members, clusterId: '' }, POLICY, run.driver, run.signal, rules)
   }
-  return { runEngine, restarts: () => calls().filter((call) => call.startsWith('restart')) }
+  return { cluster, runEngine, restarts: () => calls().filter((call) => call.startsWith('restart')) }
 }
 
 describe('a restart after a before-member hook', () => {
@@ -70,7 +80,15 @@ describe('a restart after a before-member hook', () => {
     const { runEngine, restarts } = simulatedEngine()
     const hosts = scriptedHosts(scripts)
     const desired = { ...w.desired, roll: { ...w.desired.roll, beforeMember: 'drain' } }
-    const boots = w.names.map((member) => ({ member, bootId: '', isShuttingDown: false, missing: [], fleeting: [], services: [], ...facts }))
+    const boots = w.names.map((member) => ({
+      member,
+      bootId: '',
+      isShuttingDown: false,
+      missing: [],
+      fleeting: [],
+      services: [],
+      ...facts,
+    }))
     const context: RestartContext = {
       ...hosts.context,
       desired,
@@ -88,7 +106,9 @@ describe('a restart after a before-member hook', () => {
     const { done, restarts, ran } = restart({})
     await done
     expect(restarts()).toEqual([`restart ${second}`, `restart ${third}`])
-    expect(ran()).toEqual([2, 3].flatMap((at) => [`${at} record the restart`, `${at} record the end of the restart`]))
+    expect(ran()).toEqual(
+      [2, 3].flatMap((at) => [`${at} record the restart`, `${at} record the end of the restart`]),
+    )
   })
 
   it('is refused if the member would no longer start', async () => {
@@ -97,14 +117,21 @@ describe('a restart after a before-member hook', () => {
     expect(restarts()).toEqual([])
   })
 
-  it.each(['no', 'unknown'] as const)('is skipped if it is optional, and its need is "%s"', async (answer) => {
-    const { done, restarts } = restart({ need: { answer, reason: '' } }, { ifNeeded: true })
-    await done
-    expect(restarts()).toEqual([])
-  })
+  it.each(['no', 'unknown'] as const)(
+    'is skipped if it is optional, and its need is "%s"',
+    async (answer) => {
+      const { done, restarts } = restart({ need: { answer, reason: '' } }, { ifNeeded: true })
+      await done
+      expect(restarts()).toEqual([])
+    },
+  )
 
   it('stops the run if another service has not come back', async () => {
-    const { done, restarts } = restart({}, {}, answering(/the end of/, { stdout: 'kubelet.service\tfailed\n' }))
+    const { done, restarts } = restart(
+      {},
+      {},
+      answering(/the end of/, { stdout: 'kubelet.service\tfailed\n' }),
+    )
     await expect(done).rejects.toThrow('kubelet.service is failed')
     expect(restarts()).toHaveLength(1)
   })
@@ -115,13 +142,62 @@ it.each<['deploy' | 'restart', Stage['kind']]>([
   ['deploy', 'relocate'],
   ['restart', 'restart'],
 ])('%s %s touches no member while a dependent unit on another host stays down', async (operation, kind) => {
-  const { context, ran } = scriptedHosts([({ args }) => (args.includes('k.service') ? { stdout: 'k.service\tfailed\n' } : undefined)])
+  const { context, ran } = scriptedHosts([
+    ({ args }) => (args.includes('k.service') ? { stdout: 'k.service\tfailed\n' } : undefined),
+  ])
   const { runEngine, restarts } = simulatedEngine()
-  const hosts = w.hostsOf(w.runningHost, w.runningHost, w.butService(w.runningHost, { downDependents: ['k.service'] }))
-  const stages = [{ kind, items: [{ ...ALL[1]!, parts: [], moves: [] }] } as Stage]
+  const hosts = w.hostsOf(
+    w.runningHost,
+    w.runningHost,
+    w.butService(w.runningHost, { downDependents: ['k.service'] }),
+  )
+  const item = { ...ALL[1]!, parts: [], moves: [] }
+  const stages = [{ kind, items: [item] } as Stage]
   const all = { ...context, plan: { stages }, observed: { ...observed, hosts }, runEngine, operation }
   await expect(applyStages(operation, stages, all as never)).rejects.toThrow('are still down, so')
   expect([restarts(), ran(/^(?:move|record)/)]).toEqual([[], []])
+})
+
+it('a new member gets the unit that requires its WAL once it is a voter', async () => {
+  const { cluster, runEngine } = simulatedEngine()
+  const host = cluster.hosts[2]!
+  cluster.takeDown(host, 'other', true)
+  cluster.seat(host, 'out')
+  Object.assign(host, { life: undefined, guarded: false })
+  const units: string[] = []
+  const stages: readonly Stage[] = [{ kind: 'join', items: [ALL[2]!] }]
+  const { context } = scriptedHosts([({ stdin }) => void units.push(`${host.seat} ${String(stdin)}`)], stages)
+  // The simulated member list has other peer URLs than the plan fixtures.
+  const withSimulatedUrl: RunEngine = (task, ...rest) =>
+    runEngine(
+      { ...task, members: task.members.with(2, { ...task.members[2]!, joins: peerUrlOf(third) }) },
+      ...rest,
+    )
+  await applyStages('deploy', stages, { ...context, runEngine: withSimulatedUrl, credentials: [] })
+  expect(units[0]).toMatch(/^voter .*AssertPathExists/s)
+})
+
+it('a reboot takes the lock of the rebooted host again, and of no other', async () => {
+  const { runEngine } = simulatedEngine()
+  const { context } = scriptedHosts([answering(/boot ID/, { stdout: 'new\nrunning\nactive' })])
+  const taken: string[] = []
+  const lockOf = (target: string) => ({
+    target,
+    serviceName: 'etcd',
+    expectLoss: () => undefined,
+    take: async () => void taken.push(target),
+  })
+  const { target } = context.cleanupSites[1]!
+  await applyStages('reboot', [{ kind: 'reboot', items: [ALL[1]!] }], {
+    ...context,
+    desired: { ...context.desired, reboot: { when: 'always', timeoutMs: 1000 } },
+    runEngine,
+    operation: 'reboot',
+    locks: new Set([target, 'root@other:22'].map(lockOf)),
+    caller: { run: '', actor: '' },
+    observeAgain: () => Promise.reject(new Error('there is no hook')),
+  })
+  expect(taken).toEqual([target])
 })
 
 describe('rebuilding a cluster from one member', () => {
@@ -132,13 +208,21 @@ describe('rebuilding a cluster from one member', () => {
 
   it('does not begin while another member could not be stopped', async () => {
     const { context, ran } = scriptedHosts([answering(/^3 rename/)])
-    await expect(applyStages('deploy', STAGES, { ...context, credentials: [] })).rejects.toThrow('not rebuilt yet')
+    await expect(applyStages('deploy', STAGES, { ...context, credentials: [] })).rejects.toThrow(
+      'not rebuilt yet',
+    )
     expect(ran(/rebuild/)).toEqual([])
   })
 
   it('sets aside the data of the other members only, and first', async () => {
     const { context, ran } = scriptedHosts([answering(/^1 rebuild/)])
-    await expect(applyStages('deploy', STAGES, { ...context, credentials: [] })).rejects.toThrow('cannot rebuild')
-    expect(ran(/rename|rebuild/).map((call) => call.split(' the ')[0])).toEqual(['2 rename', '3 rename', '1 rebuild'])
+    await expect(applyStages('deploy', STAGES, { ...context, credentials: [] })).rejects.toThrow(
+      'cannot rebuild',
+    )
+    expect(ran(/rename|rebuild/).map((call) => call.split(' the ')[0])).toEqual([
+      '2 rename',
+      '3 rename',
+      '1 rebuild',
+    ])
   })
 })

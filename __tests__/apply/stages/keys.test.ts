@@ -15,7 +15,9 @@ const restore = (refusal?: Answer) => {
   const kvs = ['a', 'b', 'c'].map((key) => ({ key: btoa(key), value: btoa('old') }))
   const written: string[] = []
   const stores = {
-    snapshot: storeThat(() => json({ responses: [{ Response: { ResponseRange: { header: {}, kvs, count: 3 } } }] })),
+    snapshot: storeThat(() =>
+      json({ responses: [{ Response: { ResponseRange: { header: {}, kvs, count: 3 } } }] }),
+    ),
     cluster: storeThat((stdin) => {
       if (refusal && stdin.includes('"c"')) return refusal
       written.push(...stdin.split('\n').filter((line) => line.startsWith('mod')))

@@ -61,9 +61,13 @@ describe('a restore', () => {
   })
 
   it('builds the data again with a larger raise if the stopped members were much further ahead', async () => {
-    const { start, argsOf } = restoring(answering(/^2 rename/, json({ hash: 1, revision: 900_000_000, totalKey: 5, totalSize: 1 })))
+    const { start, argsOf } = restoring(
+      answering(/^2 rename/, json({ hash: 1, revision: 900_000_000, totalKey: 5, totalSize: 1 })),
+    )
     await start()
-    expect(argsOf(/build/).slice(3)).toEqual(Array(3).fill(expect.arrayContaining(['--bump-revision=2000000000'])))
+    expect(argsOf(/build/).slice(3)).toEqual(
+      Array(3).fill(expect.arrayContaining(['--bump-revision=2000000000'])),
+    )
   })
 
   it('commits last on a host that leaves the cluster, and disables its service', async () => {
@@ -122,8 +126,17 @@ describe('the trial start of restored members', () => {
   it.each<[string, Script | undefined, readonly string[], RestoreOptions?]>([
     ['nothing for a clean snapshot', undefined, []],
     ['an alarm', status({}, { errors: ['memberID:2 alarm:CORRUPT'] }), ['1 alarm disarm']],
-    ['a downgrade', status({}, { downgradeInfo: { enabled: true, targetVersion: '3.5.0' } }), ['1 downgrade cancel']],
-    ['a full database', undefined, [...onAll('defrag'), '1 alarm disarm'], { contents: { sizeBytes: 900_000 } }],
+    [
+      'a downgrade',
+      status({}, { downgradeInfo: { enabled: true, targetVersion: '3.5.0' } }),
+      ['1 downgrade cancel'],
+    ],
+    [
+      'a full database',
+      undefined,
+      [...onAll('defrag'), '1 alarm disarm'],
+      { contents: { sizeBytes: 900_000 } },
+    ],
   ])('clears %s, and leaves leases alone', async (_, script, calls, options) => {
     const { start, ran } = restoring(script, options)
     await start()

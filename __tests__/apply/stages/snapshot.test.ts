@@ -1,9 +1,15 @@
-import { describe, expect, it } from 'vitest'
+import { createHash } from 'node:crypto'
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { applyStages } from '../../../src/apply/apply-stages.js'
 import type { Stage } from '../../../src/plan/stage.js'
 import {
   ALL,
   answering,
+  FAILS,
   hashReply,
   healthReply,
   json,
@@ -20,21 +26,24 @@ const STAGES = [
 const fileAt = (revision: number) => json({ hash: 1, revision, totalKey: 5, totalSize: 1000 })
 
 const healthy: Script = (call) =>
-  ({
-    'endpoint status': statusReply(call),
-    'endpoint health': healthReply(call),
-    'endpoint hashkv': hashReply(call, 7),
-    'prepare a snapshot': { stdout: '/backup/.etcd-deploy-snapshot-1\n' },
-    'check the snapshot': { stdout: 'ab 544\n' },
-    'snapshot status': fileAt(50),
-  })[call.what]
+  call.what.startsWith('read /backup/')
+    ? { stdout: 'keys' }
+    : {
+        'endpoint status': statusReply(call),
+        'endpoint health': healthReply(call),
+        'endpoint hashkv': hashReply(call, 7),
+        'prepare a snapshot': { stdout: '/backup/.etcd-deploy-snapshot-1\n' },
+        'check the snapshot': { stdout: `${createHash('sha256').update('keys').digest('hex')} 4\n` },
+        'snapshot status': fileAt(50),
+      }[call.what]
 
-const backup = (script: Script, verify: 'digest' | 'restore' = 'restore') => {
+const backup = (script: Script, verify: 'digest' | 'restore' = 'restore', download = {}) => {
   const hosts = scriptedHosts([script, healthy])
   const { desired, materials } = hosts.context
   const done = applyStages('backup', STAGES, {
     ...hosts.context,
-    desired: { ...desired, snapshot: { ...desired.snapshot, verify } },
+    desired: { ...desired, snapshot: { ...desired.snapshot, dir: '/backup', verify, ...download } },
+    encrypt: async (plain) => ReadableStream.from([Buffer.from(`sealed ${await text(plain)}`)]),
     materials: { ...materials, scratchPair: () => Promise.resolve(() => 'pair') },
   })
   return { ...hosts, done }
@@ -75,7 +84,11 @@ describe('a backup', () => {
 
   it.each<[string, Script, string]>([
     ['its member is unhealthy', withHealth('context deadline exceeded'), 'is not healthy'],
-    ['its member is corrupt as well as full', withHealth('Active Alarm(s): NOSPACE CORRUPT'), 'is not healthy'],
+    [
+      'its member is corrupt as well as full',
+      withHealth('Active Alarm(s): NOSPACE CORRUPT'),
+      'is not healthy',
+    ],
     [
       'its member has other data than the others',
       (call) => (call.host === 2 && call.what === 'endpoint hashkv' ? hashReply(call, 8) : undefined),
@@ -106,6 +119,29 @@ describe('a backup', () => {
     expect(run.ran().at(-1)).toBe('2 remove an unfinished snapshot')
   })
 
+  it.each([
+    ['encrypted if there is a recipient', ['age1abc'], '.db.age', 'sealed keys'],
+    ['unchanged otherwise', [], '.db', 'keys'],
+  ])('is downloaded %s', async (_, encryptTo, ending, content) => {
+    const download = mkdtempSync(join(tmpdir(), 'download-'))
+    onTestFinished(() => rmSync(download, { recursive: true }))
+    await backup(() => undefined, 'digest', { download, encryptTo }).done
+    const copies = readdirSync(download).filter((name) => name.startsWith('etcd-'))
+    expect(copies.map((name) => [name.endsWith(ending), readFileSync(join(download, name), 'utf8')])).toEqual(
+      [[true, content]],
+    )
+  })
+
+  it('of etcd 3.5 is tested despite snapshot-verify: digest if no other member has confirmed its data', async () => {
+    const alone: Script = (call) => {
+      if (call.what !== 'endpoint status') return undefined
+      return call.host === 2 ? statusReply(call, { version: '3.5.33' }) : FAILS
+    }
+    const { done, argsOf } = backup(alone, 'digest')
+    await done
+    expect(argsOf(/^keep/)[0]!.join(' ')).toMatch(/proven=true .*compared=false/)
+  })
+
   it('does not record a snapshot as tested if only its digest was checked', async () => {
     const { done, argsOf } = backup(otherRestoredHash, 'digest')
     await done
@@ -115,7 +151,9 @@ describe('a backup', () => {
   it('tests a restore despite snapshot-verify: digest if a compaction may hide missing writes', async () => {
     const compacted: Script = (call) => {
       if (call.what === 'snapshot status') return fileAt(48)
-      return otherRestoredHash(call) ?? (call.what === 'endpoint hashkv' ? hashReply(call, 7, 50, 50) : undefined)
+      return (
+        otherRestoredHash(call) ?? (call.what === 'endpoint hashkv' ? hashReply(call, 7, 50, 50) : undefined)
+      )
     }
     await expect(backup(compacted, 'digest').done).rejects.toThrow('the test restore of the snapshot failed')
   })

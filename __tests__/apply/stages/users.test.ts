@@ -20,7 +20,9 @@ const batch = (calls: number, { code = 0, stdout = '', stderr = '' } = {}) => ({
 })
 
 const working: Script = ({ what }) =>
-  ({ 'test the logins': batch(2, json({ header: {}, enabled: true })), 'disable authentication': batch(1) })[what]
+  ({ 'test the logins': batch(2, json({ header: {}, enabled: true })), 'disable authentication': batch(1) })[
+    what
+  ]
 
 const deploy = (scripts: readonly Script[], stages = ENABLING) => {
   const hosts = scriptedHosts([...scripts, working], stages)
@@ -32,7 +34,11 @@ describe('enabling authentication', () => {
   it('is confirmed only after the logins were tested on every member', async () => {
     const { done, ran, argsOf } = deploy([])
     await done
-    expect(ran()).toEqual([`1 ${ENABLE}`, ...[1, 2, 3].map((host) => `${host} test the logins`), `1 ${CONFIRM}`])
+    expect(ran()).toEqual([
+      `1 ${ENABLE}`,
+      ...[1, 2, 3].map((host) => `${host} test the logins`),
+      `1 ${CONFIRM}`,
+    ])
     expect(argsOf(/set the timer/)[0]![1]).toBe(w.cluster.clusterId)
   })
 
@@ -47,7 +53,9 @@ describe('enabling authentication', () => {
   })
 
   it('is rolled back after a cancel', async () => {
-    const run = deploy([({ host, what }): undefined => (host === 3 && /logins/.test(what) ? run.cancel() : undefined)])
+    const run = deploy([
+      ({ host, what }): undefined => (host === 3 && /logins/.test(what) ? run.cancel() : undefined),
+    ])
     await expect(run.done).rejects.toThrow('aborted')
     expect(run.ran().at(-1)).toBe(`1 ${UNDO}`)
   })
