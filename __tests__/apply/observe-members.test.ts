@@ -89,6 +89,27 @@ describe("polling the cluster's health over SSH", () => {
     expect(asked.sort()).toEqual([...names].sort())
   })
 
+  it.each([
+    ['both other members are connected to it', ['3', '3'], true],
+    ['only one other member is connected to it', ['3', '4'], false],
+    ['no member reports its connections', [], false],
+  ])('tells whether a member that cannot be queried counts as ready if %s', async (_, peers, ready) => {
+    const members = [{ ID: 3, name: THIRD, clientURLs: ['https://x'] }]
+    const run = (_command: Command, words: string) => {
+      if (words.includes(desired.members[2]!.clientUrl)) return Promise.reject(new Error('no route'))
+      return words.endsWith('member list') ? Promise.resolve(ok(JSON.stringify({ members }))) : undefined
+    }
+    const hosts = await Promise.all(
+      [FIRST, SECOND].map(async (name, index) => {
+        const metrics = `etcd_network_active_peers{Local="1",Remote="${peers[index]}"} 1\n# HELP etcd_network_client_grpc_received_bytes_total x\n`
+        const server = () =>
+          createServer(({ url }, response) => response.end(url === '/metrics' ? metrics : 'ok'))
+        return host(name, { run, ...(peers.length > 0 && { openTcp: (await hostWith(server())).openTcp }) })
+      }),
+    )
+    expect((await observe(hosts)).members[2]!.ready).toBe(ready)
+  })
+
   it('detects a member with an unconfirmed change', async () => {
     const state = (_command: Command, words: string) =>
       words.includes('--endpoints') ? undefined : Promise.resolve(ok('Unconfirmed=yes\nActiveState=active\n'))

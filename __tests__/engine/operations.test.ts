@@ -181,6 +181,13 @@ describe('a certificate renewal', () => {
     )
   })
 
+  it('is not confirmed after a cancel, even for a rejected member, which gets no soak', async () => {
+    const { start, after, cancel, events } = operationOn('renew')
+    after('arm etcd-2', cancel)
+    await failureOf(start({ members: { 'etcd-2': { cutOff: true } } }))
+    expect(events).toEqual(['arm etcd-2', 'roll back etcd-2'])
+  })
+
   it('first rolls back what an earlier run left unconfirmed', async () => {
     const { start, after, cluster, driver, events } = operationOn('renew')
     await driver.arm('etcd-3', 300)

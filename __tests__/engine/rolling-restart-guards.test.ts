@@ -116,6 +116,15 @@ it('a downgrade does not touch a member while any data has the newer format', as
   expect(events).toEqual(['before etcd-2'])
 })
 
+it('the data is compared again after a member that became unhealthy during the run was restarted', async () => {
+  const { start, showAfter, driver, events } = operationOn('roll')
+  showAfter('after etcd-2', notReady('etcd-3'))
+  showAfter('restart etcd-3')
+  const hashKv: ClusterDriver['hashKv'] = (...args) =>
+    events.length === 0 ? driver.hashKv(...args) : rejecting('no answer')()
+  expect((await failureOf(start({ driver: { hashKv } }))).facts.what).toContain('same data before etcd-1')
+})
+
 describe('a member that gets a new peer URL', () => {
   const moving = (from: string, driver: Partial<ClusterDriver>): Overrides => ({
     members: { 'etcd-2': { moves: { id: 'b1', from, to: 'https://new:2380' } } },
@@ -126,6 +135,16 @@ describe('a member that gets a new peer URL', () => {
     const { start, events } = operationOn('roll')
     await failureOf(start(moving('https://old:2380', { updatePeerUrls: rejecting('no leader') })))
     expect(events).toEqual(['before etcd-2', 'arm etcd-2', 'roll back etcd-2'])
+  })
+
+  it('keeps its entry in the member list after a cancel while its timer is armed', async () => {
+    const { start, after, cancel } = operationOn('roll')
+    const written: string[] = []
+    after('arm etcd-2', cancel)
+    await failureOf(
+      start(moving('https://old:2380', { updatePeerUrls: async (_, url) => void written.push(url) })),
+    )
+    expect(written).toEqual([])
   })
 
   it('is rolled back if one peer cannot connect after the switch to TLS', async () => {

@@ -153,6 +153,13 @@ describe('a member whose change failed or never started', () => {
     expect(events.slice(0, 3)).toEqual(turnOf('etcd-2'))
   })
 
+  it('still waits for after-member if a run without hooks has changed it', async () => {
+    const { deploy, markers } = upgrading()
+    await failureOf(deploy({ failing: 'before etcd-2' }))
+    await deploy({ hooks: false })
+    expect([...markers.keys()]).toEqual(['etcd-2'])
+  })
+
   it('is not drained by before-member if its progress marker file cannot be written', async () => {
     const { deploy, events } = upgrading()
     const save = () => Promise.reject(new Error('no space left on device'))

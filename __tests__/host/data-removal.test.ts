@@ -29,7 +29,7 @@ asRoot('destroying a member under $name', ({ argv }) => {
     host.put('active')
     await shutDownMember(host.site, homeOf(host), 'c1', '50')
     const block = `${DROP_INS}/etcd-deploy-destroyed.conf`
-    expect(host.read(block)).toContain(`\nAssertPathExists=!${host.path(block)}\n`)
+    expect(host.read('loaded')).toContain(`\nAssertPathExists=!${host.path(block)}\n`)
     expect([host.calls(), host.data()]).toEqual([['disable', 'stop'], dataFiles()])
   })
 

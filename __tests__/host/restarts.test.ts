@@ -85,6 +85,13 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
     },
   )
 
+  it('do not reboot a host that has rebooted since its turn began', async () => {
+    program('systemd-cat', 'cat')
+    program('systemctl', `[ "$1" != reboot ] || : >${root}/rebooted`)
+    await requestReboot(site(), 'an earlier boot', { what: 'rebooting', run: '', actor: '' })
+    expect(existsSync(`${root}/rebooted`)).toBe(false)
+  })
+
   it('request a full reboot, because a soft reboot keeps the boot ID', async () => {
     program('systemd-cat', 'cat')
     program('systemctl', `[ "$1" != reboot ] || echo "$SYSTEMCTL_SKIP_AUTO_SOFT_REBOOT" >${root}/skips`)

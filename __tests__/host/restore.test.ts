@@ -48,7 +48,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a restore on a host unde
   it('blocks the start of the service before it stops it', async () => {
     const host = await after('block')
     await stopForRestore(host.site, 'wait')
-    expect(host.read(BLOCK)).toContain(`\nAssertPathExists=!${host.path(BLOCK)}\n`)
+    expect(host.read('loaded')).toContain(`\nAssertPathExists=!${host.path(BLOCK)}\n`)
     expect(host.calls()).toEqual(['stop'])
     host.put('fail-stop')
     await expect(stopForRestore(host.site, 'wait')).rejects.toThrow('cannot stop the old member')
@@ -80,6 +80,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a restore on a host unde
     await activateRestoredData(host.site, OPEN, mode)
     expect([host.data(), host.calls(), traces(host)]).toEqual([data, calls, []])
     expect(host.read(`${STATE}/restored`)).toContain('"open"')
+    expect(host.read('loaded')).toBe('')
   })
 
   it.each([
@@ -114,6 +115,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a restore on a host unde
     const host = await after('setAside')
     await rollBackRestore(host.site, { ...BEGUN, wasRunning }, { keepsRecord })
     expect([host.data(), host.calls(), traces(host)]).toEqual([dataFiles(), calls, left])
+    expect(host.read('loaded')).toBe('')
   })
 
   it('does not start a member without a WAL in a rollback, because it would form a new cluster', async () => {

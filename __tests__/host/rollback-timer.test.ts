@@ -1,7 +1,8 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import {
   existsSync,
   lstatSync,
+  mkdirSync,
   readdirSync,
   readFileSync,
   readlinkSync,
@@ -154,6 +155,15 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       writeFileSync(join(host.roots.unitDir, 'etcd-deploy-revert-etcd.service'), '')
       writeFileSync(join(host.state, 'previous/revert'), 'exit 1\n')
       await expect(host.revert()).rejects.toThrow(/the host keeps retrying/)
+    })
+
+    test('cannot be confirmed after a rollback that failed halfway', async () => {
+      await host.change()
+      // A directory in the way makes the rollback fail after it has restored the binaries.
+      rmSync(host.unit)
+      mkdirSync(host.unit)
+      expect(spawnSync('sh', [join(host.state, 'previous/revert')], { env: host.env }).status).toBe(1)
+      await expect(host.confirm()).rejects.toThrow(/the host is already rolling it back/)
     })
 
     test('deletes newly created files on rollback', async () => {

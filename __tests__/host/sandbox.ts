@@ -12,14 +12,16 @@ const SYSTEM_PATHS =
   /(?<![\w.-])\/(?:etc\/systemd\/system|run\/(?:etcd-deploy|systemd)|var\/lib\/etcd-deploy)/g
 
 /**
- * Logs the calls that change the etcd service. The files `active` and `not-found` set its state, and a file
- * `fail-VERB` fails that verb. `start-env` shows whether a start had the flag that forces a new cluster.
+ * Logs the calls that change the etcd service. It runs if the file `active` exists, and a file
+ * `fail-VERB` fails that verb. `start-env` shows whether a start had the flag that forces a new cluster,
+ * and `loaded` holds the drop-ins as of the last reload.
  */
 const SYSTEMCTL = `case $1 in
   show)
     case $* in *MainPID*) echo MainPID=0 ;; esac
-    case $* in *LoadState*) [ -e "$root/not-found" ] && echo LoadState=not-found || echo LoadState=loaded ;; esac
+    case $* in *LoadState*) echo LoadState=loaded ;; esac
     case $* in *ActiveState*) [ -e "$root/active" ] && echo ActiveState=active || echo ActiveState=inactive ;; esac ;;
+  daemon-reload) cat "$root"/etc/systemd/system/etcd.service.d/*.conf >"$root/loaded" 2>/dev/null || : ;;
   is-active) [ -e "$root/active" ] ;;
   start | restart | stop | enable | disable)
     case $* in *' etcd.service') echo "$1" >>"$root/calls" ;; *) exit 0 ;; esac

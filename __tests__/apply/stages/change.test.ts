@@ -57,13 +57,21 @@ const pairOf = ({ cert, key }: Identity): CertificatePair => ({
 const verify = async ({
   allowed = 'server',
   caOfSecond = certificates.ca,
+  first = certificates.server,
   second,
-}: { allowed?: string; caOfSecond?: string; second?: Identity } = {}): Promise<void> => {
+  allowedBySecond = allowed,
+}: {
+  allowed?: string
+  caOfSecond?: string
+  first?: Identity
+  second?: Identity
+  allowedBySecond?: string
+} = {}): Promise<void> => {
   const port = await peerPort('127.0.0.1', 0, certificates.server, allowed)
-  await peerPort('127.0.0.2', port, certificates.server, allowed)
+  await peerPort('127.0.0.2', port, certificates.server, allowedBySecond)
   const { members } = desiredOf()
   const names = ['first', 'second'] as const
-  const pairs = { first: certificates.server, second }
+  const pairs = { first, second }
   const proof = newCertificateCheck({
     desired: {
       members: names.map((name, index) => ({
@@ -97,6 +105,14 @@ describe('the verification of a new certificate', () => {
 
   it('fails if the peers do not allow its common name', async () => {
     await expect(verify({ allowed: 'etcd' })).rejects.toThrow(/a new connection for first itself failed/)
+  })
+
+  it('fails if the member still serves another certificate', async () => {
+    await expect(verify({ first: certificates.client })).rejects.toThrow(/serves the certificate with serial/)
+  })
+
+  it('fails if only a peer rejects it as a client', async () => {
+    await expect(verify({ allowedBySecond: 'etcd' })).rejects.toThrow(/it as a peer of second failed/)
   })
 
   it('fails if the new certificate of a peer is rejected', async () => {

@@ -158,23 +158,37 @@ it.each<['deploy' | 'restart', Stage['kind']]>([
   expect([restarts(), ran(/^(?:move|record)/)]).toEqual([[], []])
 })
 
-it('a new member gets the unit that requires its WAL once it is a voter', async () => {
+it.each([
+  ['gets the unit that requires its WAL once it is a voter', undefined, /^voter write .*AssertPathExists/s],
+  [
+    'of an adopted cluster loses the settings for its first start before it votes',
+    { layout: w.desired.layout, firstStart: {} },
+    /^learner remove .*etcd-deploy-join.conf/,
+  ],
+])('a new member %s', async (_, setup, expected) => {
   const { cluster, runEngine } = simulatedEngine()
-  const host = cluster.hosts[2]!
-  cluster.takeDown(host, 'other', true)
-  cluster.seat(host, 'out')
-  Object.assign(host, { life: undefined, guarded: false })
-  const units: string[] = []
+  const joiner = cluster.hosts[2]!
+  cluster.takeDown(joiner, 'other', true)
+  cluster.seat(joiner, 'out')
+  Object.assign(joiner, { life: undefined, guarded: false })
+  const calls: string[] = []
   const stages: readonly Stage[] = [{ kind: 'join', items: [ALL[2]!] }]
-  const { context } = scriptedHosts([({ stdin }) => void units.push(`${host.seat} ${String(stdin)}`)], stages)
+  const { context } = scriptedHosts(
+    [({ what, stdin }) => void calls.push(`${joiner.seat} ${what} ${String(stdin)}`)],
+    stages,
+  )
+  const hosts = context.hosts.map((host) => ({
+    ...host,
+    unit: () => ({ ...host.unit(), setup: setup as never }),
+  }))
   // The simulated member list has other peer URLs than the plan fixtures.
   const withSimulatedUrl: RunEngine = (task, ...rest) =>
     runEngine(
       { ...task, members: task.members.with(2, { ...task.members[2]!, joins: peerUrlOf(third) }) },
       ...rest,
     )
-  await applyStages('deploy', stages, { ...context, runEngine: withSimulatedUrl, credentials: [] })
-  expect(units[0]).toMatch(/^voter .*AssertPathExists/s)
+  await applyStages('deploy', stages, { ...context, hosts, runEngine: withSimulatedUrl, credentials: [] })
+  expect(calls[0]).toMatch(expected)
 })
 
 it('a reboot takes the lock of the rebooted host again, and of no other', async () => {
