@@ -31,4 +31,8 @@ describe('the client certificate of a run', () => {
     })
     expect(await tlsOf(young, [both, ca.certPem])).toBeUndefined()
   })
+
+  it('is not a given client-cert that a member would reject', async () => {
+    expect(await tlsOf({ ...young, ...given }, [otherCa.certPem, ca.certPem])).toBeUndefined()
+  })
 })

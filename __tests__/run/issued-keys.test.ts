@@ -1,8 +1,12 @@
 import { expect, it } from 'vitest'
+import { NOTHING_CHANGED } from '../../src/failure.js'
+import type { Stage } from '../../src/plan/stage.js'
 import { clientTls } from '../../src/run/certificates/client-tls.js'
 import { issuePair, type PairRequest } from '../../src/run/certificates/issue.js'
+import { credentialsFor } from '../../src/run/deploy/credentials.js'
 import type { Run } from '../../src/run/run.js'
-import { ca, deploy, now, readWith, type Texts } from '../inputs/setting.js'
+import { ca, deploy, now, otherCa, readWith, type Texts } from '../inputs/setting.js'
+import { fileWith } from '../pki/openssl.js'
 
 const TO_SIGN: PairRequest = {
   holder: { member: 'etcd-1' },
@@ -41,4 +45,16 @@ it("the private key of the run's own client certificate is masked", async () => 
   const { run, secrets } = startRun()
   const tls = await clientTls(run, [ca.certPem], [])
   expect(secrets).toEqual([tls?.key])
+})
+
+it("the private key that tests a user's login is masked", async () => {
+  const { run, secrets } = startRun({ users: 'app: { read: /app/ }' })
+  const logins = { kind: 'logins', items: [{ member: 'etcd-1', reason: '' }] } as Stage
+  const [credential] = await credentialsFor(run, [logins], NOTHING_CHANGED)
+  expect(secrets).toEqual([credential?.pair?.privateKeyPem()])
+})
+
+it('a certificate from ca-sign-command is not used unless it matches the request', async () => {
+  const { run } = startRun({ 'ca-key': '', 'ca-sign-command': `cat ${fileWith(otherCa.certPem)}` })
+  await expect(issuePair(run, TO_SIGN)).rejects.toThrow('does not match the key of the request')
 })

@@ -88,6 +88,13 @@ const unhealthy = (index: number): Failure =>
   })
 
 describe('the explanation of a failed health check', () => {
+  it("hides the credentials in a member's journal", async () => {
+    const host = ended('1/FAILURE', 'cannot reach https://admin:hunter22@discovery.test')
+    const { service } = await explain([host, RUNS, RUNS], unhealthy(0), verdictOf(0))
+    expect(service?.lines.join()).toContain('discovery.test')
+    expect(service?.lines.join()).not.toContain('hunter22')
+  })
+
   it('reports when a member was stopped, and that a deploy starts it', async () => {
     const { error, service } = await explain([RUNS, STOPPED, RUNS], unhealthy(1), verdictOf(1))
     expect(error.message).toBe(
