@@ -34,6 +34,14 @@ describe('a plain log', () => {
     )
   })
 
+  it('redacts the secret in errors and in styled text too', () => {
+    const out = capture()
+    const log = plainLog({ ...out, debugging: false })
+    log.error('no hunter22\nsee hunter22')
+    log.styled?.([{ text: 'a hunter22', tone: 'bad' }])
+    expect(out.text()).toBe('Error: no ***\nsee ***\na ***\n')
+  })
+
   it('omits debug lines unless debugging is enabled', () => {
     const out = capture()
     plainLog({ ...out, debugging: false }).debug('deep')

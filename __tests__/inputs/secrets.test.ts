@@ -57,6 +57,22 @@ describe('the values that are redacted from logs', () => {
     for (const line of bodyOf(ca.certPem)) expect(hides(all, line)).toBe(line)
   })
 
+  it.each([
+    ['ssh-passphrase', 'hunter22'],
+    ['sudo-password', 'hunter22'],
+    ['etcd-password', 'hunter22'],
+    ['github-token', 'hunter22'],
+    ['client-key', 'hunter22'],
+    ['snapshot-identity', 'hunter22'],
+    ['user-passwords', 'app=other-one\nweb=hunter22'],
+  ])('include the secret in %s', (input, text) => {
+    expect(hides({ [input]: text }, 'it is hunter22')).toBe('it is ***')
+  })
+
+  it('include a private key in an input that is not a secret', () => {
+    expect(hides({ 'etcd-args': ca.keyPem }, bodyOf(ca.keyPem)[0]!)).toBe('***')
+  })
+
   it('include invalid secrets of at least four characters', () => {
     expect(textsOf({ 'ca-key': 'not a key at all' })).toEqual(['not a key at all'])
     expect(textsOf({ 'ca-key': '-----BEGIN PRIVATE KEY-----\nQUJDREVGR0g=' })[0]).toContain('QUJDREVGR0g=')

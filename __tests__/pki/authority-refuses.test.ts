@@ -55,6 +55,7 @@ describe('the validation of ca-cert and ca-key refuses', () => {
       now,
       ['ca-cert also contains a private key'],
     ],
+    ['two keys in ca-key', root.certPem, key + ec.keyPem, now, ['ca-key contains 2 private keys']],
     ['a certificate request', request, key, now, ['ca-cert contains a certificate request']],
     [
       'a public key',

@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import {
+  attachLocalEtcdctl,
   childEnvironment,
   etcdctlFromArchive,
   requireTools,
@@ -28,6 +29,20 @@ describe('running etcdctl on the runner', () => {
         stderr: 'err\n',
       }),
     ))
+
+  it('passes the password in the environment, and not as an argument', () =>
+    withProgram('echo "$ETCDCTL_USER:$ETCDCTL_PASSWORD"; echo "$@" >&2', async (program) => {
+      const login = { user: 'root', password: () => 'hunter22' }
+      const { stdout, stderr } = await runLocalEtcdctl([program, 'get'], 20_000, login)
+      expect([stdout, stderr.includes('hunter22')]).toEqual(['root:hunter22\n', false])
+    }))
+
+  it("gives the user's own etcdctl command no inputs either, and returns its exit status", () =>
+    withProgram('[ -z "$ETCD_DEPLOY_CA_KEY" ] && exit 7', async (program) => {
+      vi.stubEnv('ETCD_DEPLOY_CA_KEY', 'x')
+      onTestFinished(() => void vi.unstubAllEnvs())
+      expect(await attachLocalEtcdctl([program], undefined, new AbortController().signal)).toBe(7)
+    }))
 
   it('does not pass on ETCDCTL_* variables, inputs or tokens', () =>
     withProgram('env', async (program) => {

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ReadableStream } from 'node:stream/web'
 import { promisify } from 'node:util'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { parseAgeRecipient } from '../../src/inputs/parse.js'
 import { encryptStream, withSecretFile, writePrivately } from '../../src/runner/files.js'
 import { withTempDir } from './mirror.fixture.js'
@@ -40,6 +40,18 @@ describe('writing private files on the runner', () => {
     } finally {
       process.umask(before)
     }
+  })
+
+  it('refuses a directory of another user', async () => {
+    const spy = vi.spyOn(process as { getuid(): number }, 'getuid').mockReturnValue(statSync(own).uid + 1)
+    onTestFinished(() => spy.mockRestore())
+    await expect(writePrivately(own, FILES)).rejects.toThrow('it belongs to another user')
+  })
+
+  it('leaves no temporary copy of a key if a file cannot be replaced', async () => {
+    await mkdir(join(own, 'client.key'))
+    await expect(writePrivately(own, FILES)).rejects.toThrow('cannot write')
+    expect(await readdir(own)).toEqual(['client.key'])
   })
 
   it('does not write through a symlink in place of a file', async () => {

@@ -136,6 +136,12 @@ describe('a hook command', () => {
     await expect(readFile(join(dir, 'started'))).rejects.toThrow()
   })
 
+  it("does not inherit the action's inputs or a tool's credentials", async () => {
+    const env = { PATH: process.env['PATH'], ETCD_DEPLOY_CA_KEY: 'k', VAULT_TOKEN: 'v' }
+    await runHook('echo "${ETCD_DEPLOY_CA_KEY-none} ${VAULT_TOKEN-none}"', hook({ env }))
+    expect(lines).toEqual(['before-member etcd-1 | none none'])
+  })
+
   it('has its output prefixed, so that it cannot issue workflow commands', async () => {
     await runHook('echo "::set-env name=A::b"', hook())
     expect(lines).toEqual(['before-member etcd-1 | ::set-env name=A::b'])

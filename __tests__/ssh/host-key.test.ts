@@ -23,6 +23,11 @@ describe('host key checking', () => {
     expect(policy.check('node1', 22, second).verdict.kind).toBe('known')
   })
 
+  it('accept-new does not accept a revoked key', () => {
+    const policy = hostKeyPolicy(`@revoked * ssh-ed25519 ${first.toString('base64')}`, 'accept-new')
+    expect(policy.check('node1', 22, first)).toEqual({ verdict: { kind: 'revoked' } })
+  })
+
   it('strict never accepts an unknown key', () => {
     const policy = hostKeyPolicy('', 'strict')
     expect(policy.check('node1', 22, first)).toEqual({ verdict: { kind: 'unknown' } })

@@ -49,6 +49,13 @@ describe('looking up a host key in known_hosts', () => {
       2222,
       'unknown',
     ],
+    [
+      'an entry with a port, which overrides the one without',
+      `node1 ${entry}\n[node1]:2222 ssh-ed25519 ${other.toString('base64')}`,
+      'node1',
+      2222,
+      'mismatch',
+    ],
     ['[host]:port', `[node1]:2222 ${entry}`, 'node1', 2222, 'known'],
     ['a [host]:port entry, for the default port', `[node1]:2222 ${entry}`, 'node1', 22, 'unknown'],
     ['IPv6', `fd00::1 ${entry}`, 'fd00::1', 22, 'known'],

@@ -4,8 +4,10 @@ import { createServer, get } from 'node:https'
 import { type AddressInfo, connect } from 'node:net'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { certificateAtEndpoint } from '../../src/run/certificates/served.js'
-import { forwardedAgent } from '../../src/ssh/forward.js'
+import { connectToEndpoint, endpointAgent } from '../../src/runner/endpoint-connection.js'
+import { forwardedAgent, openForwardedTls } from '../../src/ssh/forward.js'
 import { httpsStatus, verifyServer } from '../../src/ssh/tls.js'
+import { withTrustAnchors } from '../../src/ssh/trust-anchors.js'
 import { type CaOptions, makeCa, type TestCa } from '../pki/openssl.js'
 
 const address = '127.0.0.1'
@@ -58,6 +60,24 @@ const REJECTED = [
 describe.each<[string, (port: number, ca: string) => Promise<unknown>]>([
   ['httpsStatus', (port, ca) => httpsStatus(session, { address, port, path: '/' }, { ...pair, ca })],
   ['verifyServer', (port, ca) => verifyServer(session, { address, port }, ca)],
+  [
+    'openForwardedTls',
+    async (port, ca) => (await openForwardedTls(session, address, port, { ca })).destroy(),
+  ],
+  [
+    'connectToEndpoint',
+    async (port, ca) =>
+      (await connectToEndpoint(`https://${address}:${port}`, { ca: withTrustAnchors(ca) })).destroy(),
+  ],
+  [
+    'endpointAgent',
+    async (port, ca) => {
+      const agent = endpointAgent(`https://${address}:${port}`, { ca: withTrustAnchors(ca) })
+      onTestFinished(() => agent.destroy())
+      const [response] = (await once(get({ host: address, port, agent }), 'response')) as [IncomingMessage]
+      return once(response.resume(), 'end')
+    },
+  ],
   [
     'forwardedAgent',
     async (port, ca) => {
