@@ -121,6 +121,15 @@ describe('the exit status', () => {
     expect(exitCode, log).toBe(expected)
   })
 
+  it('is 2 for a cluster that is not in the cluster file, although the other inputs would do', async () => {
+    const config = homeWith({}).put('etcd.yml', 'clusters: { staging: { soak: 1s } }')
+    const args = ['deploy', 'production', `--config=${config}`]
+    expect(await runMain({ args, env: { CI: 'true', ...asVariables() } })).toMatchObject({
+      exitCode: 2,
+      runs: [],
+    })
+  })
+
   it('is 1 for an invalid input on GitHub, and the operation does not start', async () => {
     expect(await runMain({ env: onGitHub({ soak: 'soon' }) })).toMatchObject({ exitCode: 1, runs: [] })
   })

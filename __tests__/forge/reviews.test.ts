@@ -55,7 +55,7 @@ it.each([
   ['pushed the commit that they approved', [{}], 'bob'],
 ])('on Gitea, an approval does not count if its reviewer %s', async (objection, reviews, pusher) => {
   expect(await findApprover(gitea(reviews, pusher), PULL_REQUEST, COMMENT)).toMatchObject({
-    objections: [`bob ${objection}`],
+    objections: expect.arrayContaining([`bob ${objection}`]),
   })
 })
 

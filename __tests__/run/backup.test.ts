@@ -1,5 +1,5 @@
 /** The checks of a backup that keep a wrong or damaged snapshot from being stored. */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Decrypter, generateIdentity, identityToRecipient } from 'age-encryption'
 import { describe, expect, it, vi } from 'vitest'
@@ -13,7 +13,7 @@ import { PUBLIC_DIR_PREFIX } from '../../src/run/ending/clean-up.js'
 import { performOperation } from '../../src/run/operations.js'
 import * as tools from '../../src/runner/etcdctl.js'
 import { good, IDS, urlOf } from '../cluster/answers.fixture.js'
-import { altered, SNAPSHOT } from '../etcd/snapshot.fixture.js'
+import { altered, BIG_ENDIAN_SNAPSHOT, SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { changed, cluster as serving, statuses } from '../plan/change/fixtures.js'
 import * as w from '../plan/fixtures.js'
 import { homeWith } from '../terminal/home.js'
@@ -53,14 +53,24 @@ describe('a backup through endpoints', () => {
     const cluster = fakeCluster(w.freshState)
     const { home } = homeWith({})
     const download = join(home, 'backups')
-    const etcd = { file: SNAPSHOT as Uint8Array, revision: 7, memberId: IDS[1]!, saves: [] as string[][] }
+    const etcd = {
+      file: SNAPSHOT as Uint8Array,
+      revision: 7,
+      memberId: IDS[1]!,
+      saves: [] as string[][],
+      linksToPlainData: -1,
+    }
     vi.spyOn(served, 'certificateAtEndpoint').mockResolvedValue('')
     vi.spyOn(tools, 'programOnPath').mockImplementation((name) => Promise.resolve(name))
     vi.spyOn(tools, 'whyToolUnusable').mockResolvedValue(undefined)
     vi.spyOn(tools, 'runLocalEtcdctl').mockImplementation((argv) => {
       if (argv.includes('save')) {
         etcd.saves.push([...argv])
-        writeFileSync(argv.at(-1)!, etcd.file)
+        // Like etcdctl, this writes to PATH.part, and then renames it.
+        const path = argv.at(-1)!
+        writeFileSync(`${path}.part`, etcd.file)
+        renameSync(`${path}.part`, path)
+        etcd.linksToPlainData = statSync(path).nlink
       }
       const stdout = JSON.stringify({ hash: 1, revision: etcd.revision, totalKey: 1, totalSize: 1 })
       return Promise.resolve({ code: 0, stdout, stderr: '' })
@@ -101,6 +111,7 @@ describe('a backup through endpoints', () => {
       expect.arrayContaining([`--endpoints=${urlOf(1)}`, expect.stringMatching(/^--cacert=.*ca\.pem$/)]),
     ])
     expect(filesLeft()).toEqual([expect.stringMatching(/-rev7\.db\.age$/)])
+    expect(etcd.linksToPlainData).toBe(0)
     const decrypter = new Decrypter()
     decrypter.addIdentity(identity)
     expect(SNAPSHOT.equals(await decrypter.decrypt(readFileSync(snapshot!.copy!)))).toBe(true)
@@ -124,6 +135,7 @@ describe('a backup through endpoints', () => {
   it.each<readonly [string, (setup: Setup) => unknown, string]>([
     ['the download is damaged', ({ etcd }) => (etcd.file = altered(SNAPSHOT, 9000)), 'altered or damaged'],
     ['the download has no checksum', ({ etcd }) => (etcd.file = SNAPSHOT.subarray(0, -32)), 'is incomplete'],
+    ['this machine has another byte order', ({ etcd }) => (etcd.file = BIG_ENDIAN_SNAPSHOT), 'byte order'],
     ['the snapshot is ahead of its member', ({ etcd }) => (etcd.revision = 8), 'does not match the data'],
     ['another member answers afterwards', ({ etcd }) => (etcd.memberId = IDS[0]!), 'another member answers'],
     [

@@ -10,15 +10,18 @@ import * as connections from '../../src/host/connections.js'
 import * as network from '../../src/host/network.js'
 import * as history from '../../src/host/start-history.js'
 import * as metrics from '../../src/observe/metrics-client.js'
+import * as planner from '../../src/plan/make-plan.js'
 import * as clientTls from '../../src/run/certificates/client-tls.js'
 import { planOrFinishDeploy } from '../../src/run/deploy/deploy.js'
 import * as settings from '../../src/run/deploy/verify-settings.js'
 import { requireRequestedTls } from '../../src/run/deploy/verify-tls.js'
+import * as abort from '../../src/time/abort.js'
 import { IDS, withAlarms } from '../cluster/answers.fixture.js'
 import { siteOf } from '../host/site.js'
 import { ca, deploy, readWith } from '../inputs/setting.js'
 import { changed, cluster as serving, running, withArgs } from '../plan/change/fixtures.js'
 import * as w from '../plan/fixtures.js'
+import { blockedPlan } from '../report/samples.js'
 import { homeWith } from '../terminal/home.js'
 import { DIVERGED, fakeCluster } from './operation.fixture.js'
 
@@ -96,6 +99,13 @@ describe('a deploy in several steps', () => {
     ])
   })
 
+  it("waits for the host to roll an earlier run's change back, if that blocks the plan", async () => {
+    const cluster = fakeCluster(changed({ 0: () => ({ unconfirmed: true }) }))
+    vi.spyOn(planner, 'planRun').mockReturnValueOnce({ plan: blockedPlan } as never)
+    vi.spyOn(abort, 'pause').mockImplementation(() => Promise.resolve(void (cluster.observed = changed({}))))
+    expect(await cluster.perform()).toMatchObject({ changed: false, verdict: { healthy: true } })
+  })
+
   it('gives up if a step has no effect', async () => {
     const cluster = fakeCluster(changed({ 0: () => ({ unconfirmed: true }) }))
     cluster.onApply = () => expect(cluster.applied.length).toBeLessThan(4)
@@ -131,6 +141,14 @@ describe('the planning run before a question at the terminal', () => {
     const cluster = fakeCluster(observed)
     expect(await planOrFinishDeploy(cluster.start({ mode: 'plan' }), cluster.start)).toBe(isFinished)
     expect(cluster.applied).toEqual([])
+  })
+
+  it('does not finish a deploy whose first step is empty, but not the last', async () => {
+    const cluster = fakeCluster(changed({}))
+    const planned = planner.planRun(w.desired, cluster.observed, { now: w.now })
+    const target = { ...planned.target, isFinal: false }
+    vi.spyOn(planner, 'planRun').mockReturnValueOnce({ ...planned, target })
+    expect(await planOrFinishDeploy(cluster.start({ mode: 'plan' }), cluster.start)).toBe(false)
   })
 })
 

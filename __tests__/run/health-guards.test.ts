@@ -73,6 +73,13 @@ it.each<readonly [string, Partial<Desired>]>([
   await expect(healthWithoutRoot(run, { sessions } as never)).rejects.toThrow(why)
 })
 
+it('a check without root fails if its verdict does', async () => {
+  const run = fakeCluster(w.convergedState).start({ operation: 'health' })
+  vi.spyOn(check, 'requireHealthy').mockRejectedValue(new Failure({ what: 'it is not healthy' }))
+  const logins = { sessions: [], failures: new Map(), logIn: () => Promise.reject(new Error('no login')) }
+  await expect(healthWithoutRoot(run, logins)).rejects.toThrow('it is not healthy')
+})
+
 it('diagnose refuses a cluster other than the expected one', async () => {
   const cluster = fakeCluster(w.convergedState)
   vi.spyOn(clusterId, 'readClusterId').mockResolvedValue('c2')

@@ -58,3 +58,8 @@ it('a certificate from ca-sign-command is not used unless it matches the request
   const { run } = startRun({ 'ca-key': '', 'ca-sign-command': `cat ${fileWith(otherCa.certPem)}` })
   await expect(issuePair(run, TO_SIGN)).rejects.toThrow('does not match the key of the request')
 })
+
+it('no certificate is issued without ca-key and ca-sign-command', async () => {
+  const { run } = startRun({ operation: 'plan', 'ca-key': '' })
+  await expect(issuePair(run, TO_SIGN)).rejects.toThrow('cannot sign a certificate without the key of the CA')
+})

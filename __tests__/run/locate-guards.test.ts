@@ -16,6 +16,8 @@ import { failed, member, ok } from '../cluster/answers.fixture.js'
 import * as w from '../plan/fixtures.js'
 import { etcdOf, fakeCluster } from './operation.fixture.js'
 
+const RUNNING = { process: { pid: 7 }, program: 'etcd', dataDir: '/d', hasHostNetwork: true } as never
+
 const hostsWith = (etcdsOn: (name: string) => readonly EtcdCandidate[]) => {
   const cluster = fakeCluster(w.freshState)
   vi.spyOn(finder, 'findEtcds').mockImplementation((session) => Promise.resolve(etcdsOn(session.member)))
@@ -30,6 +32,18 @@ it('a deploy does not guess between two existing clusters', async () => {
   )
 })
 
+it('a deploy does not take hosts for blank if their etcd advertises only host names', async () => {
+  const argv = [
+    'etcd',
+    '--initial-advertise-peer-urls=https://a.test:2380',
+    '--advertise-client-urls=https://a.test:2379',
+  ]
+  const run = hostsWith((name) => [{ ...etcdOf(name, 'etcd', '/d'), argv, running: RUNNING }]).start()
+  await expect(withSessions(run, (sessions) => observeAdopted(run, sessions, {}))).rejects.toThrow(
+    'no etcd on the hosts matches the inputs',
+  )
+})
+
 it("a deploy does not adopt Kubernetes' events cluster unless the inputs select it", async () => {
   const run = hostsWith((name) => [etcdOf(name, 'etcd-events', '/e', 4380)]).start()
   const service = vi.spyOn(finder, 'readService')
@@ -39,8 +53,7 @@ it("a deploy does not adopt Kubernetes' events cluster unless the inputs select 
 
 describe('the search for an existing cluster', () => {
   const find = (operation: Operation, listed: readonly number[] | undefined, withoutTools?: string) => {
-    const running = { process: { pid: 7 }, program: 'etcd', dataDir: '/d', hasHostNetwork: true } as never
-    const cluster = hostsWith((name) => [{ ...etcdOf(name, 'etcd', '/d'), running }])
+    const cluster = hostsWith((name) => [{ ...etcdOf(name, 'etcd', '/d'), running: RUNNING }])
     cluster.findMembers.mockRestore()
     vi.spyOn(units, 'readUnits').mockResolvedValue(w.names.map(() => ({ unit: '', missing: [] })))
     vi.spyOn(search, 'discoverMember').mockImplementation((_run, session) => {

@@ -65,7 +65,7 @@ export const fakeCluster = (observed: Observed) => {
     /** How often each member has crashed since its last change. */
     crashes: 0,
     /** Called in place of the executors. */
-    onApply: (_: Applied): unknown => undefined,
+    onApply: undefined as ((applied: Applied) => unknown) | undefined,
     applied: [] as Applied[],
     locks: new Set<string>(),
     everLocked: new Set<string>(),
@@ -129,7 +129,7 @@ export const fakeCluster = (observed: Observed) => {
     const kinds = list.map(({ kind }) => kind)
     cluster.applied.push({ kinds, stages: list, context, locks: [...cluster.locks] })
     for (const stage of list) if (stage.kind !== 'verify') context.markChanged(stage)
-    await cluster.onApply(cluster.applied.at(-1)!)
+    await cluster.onApply?.(cluster.applied.at(-1)!)
     if (kinds.includes('verify')) await (context as VerifyingContext).verify()
   })
 

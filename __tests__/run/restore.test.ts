@@ -15,6 +15,7 @@ import * as keys from '../../src/observe/keys.js'
 import * as scratch from '../../src/run/restore/scratch.js'
 import * as source from '../../src/run/restore/source.js'
 import { withAlarms, IDS } from '../cluster/answers.fixture.js'
+import { deploy, readWith } from '../inputs/setting.js'
 import { changed, cluster as serving, statuses } from '../plan/change/fixtures.js'
 import * as w from '../plan/fixtures.js'
 import { contents, OLD_ID, situation, snapshot } from '../plan/restore/fixtures.js'
@@ -85,6 +86,11 @@ describe('a restore', () => {
 
   it.each<readonly [string, Partial<HostObserved>, string]>([
     ['has an unconfirmed change', { unconfirmed: true }, 'unconfirmed'],
+    [
+      "would take another etcd's directory",
+      { foreignEtcd: [{ pid: 7, unit: 'other.service', argv: ['etcd', '--data-dir=/var/lib/etcd'] }] },
+      'whose directory or ports etcd.service would take',
+    ],
     ['runs in a container', { runBy: 'the container etcd' }, 'cannot stop and start'],
   ])('changes nothing if a member %s', async (_, first, error) => {
     const { cluster, restore } = restorable(situation({ first }).observed)
@@ -109,6 +115,14 @@ describe('a restore', () => {
       expect([cluster.applied, open.mock.calls[0]![2].skipHash]).toEqual([[], !hasHash])
     },
   )
+
+  it('has all certificates signed first, so that a failing ca-sign-command changes nothing', async () => {
+    const { cluster } = restorable(w.freshState)
+    const { issuer, commands } = readWith({ ...deploy, 'ca-key': '', 'ca-sign-command': 'false' })
+    const request = { ...desired, restore: { ...asked, confirm: '' } }
+    await expect(cluster.perform(request, { issuer: issuer!, commands })).rejects.toThrow('ca-sign-command')
+    expect(cluster.applied).toEqual([])
+  })
 
   it('is rolled back under the locks if it fails before the commit', async () => {
     const { cluster, restore, failAt, undo } = restorable()
@@ -179,13 +193,17 @@ describe('restore-keys', () => {
     vi.spyOn(keys, 'countKeysInRanges').mockResolvedValue([])
     vi.spyOn(compareKeys, 'surveyPrefixes').mockResolvedValue([
       {
-        ...{ prefix: '/a/', same: NO_KEYS, different: NO_KEYS, leased: NO_KEYS, expired: NO_KEYS, added: 0 },
-        ...{
-          missing: sampleWithKey(NO_KEYS, '/a/1'),
-          writes: new Map([['/a/1', '0']]),
-          bytes: 9,
-          sha256: 'aa',
-        },
+        prefix: '/a/',
+        same: NO_KEYS,
+        different: NO_KEYS,
+        leased: NO_KEYS,
+        expired: NO_KEYS,
+        added: 0,
+
+        missing: sampleWithKey(NO_KEYS, '/a/1'),
+        writes: new Map([['/a/1', '0']]),
+        bytes: 9,
+        sha256: 'aa',
       },
     ])
     const restoreKeys = (change: Partial<Desired> = {}, confirm = '') =>

@@ -180,6 +180,11 @@ describe.each(SHELLS)('a restore from a snapshot on the hosts, using $name', ({ 
     await expect(open('latest')).rejects.toThrow('it is not the file that was saved under this name')
   })
 
+  it('refuses a snapshot whose byte order the hosts cannot read', async () => {
+    store(nameOf(1), SNAPSHOT)
+    await expect(open('latest', { clusterId: 'c1', machines: ['s390x'] })).rejects.toThrow('byte order')
+  })
+
   it('chooses the same snapshot again after the restored cluster has made newer ones', async () => {
     store(nameOf(1), SNAPSHOT)
     const { snapshot } = await open('latest')

@@ -14,11 +14,18 @@ const [SHOWN, GIVEN] = ['a'.repeat(64), 'b'.repeat(64)]
 const ID = 'cdf818194e3a8c32'
 const items = [{ member: 'm1', reason: '', deletes: ['old.db'], paths: ['member.old'] }]
 
+interface Setting {
+  readonly kind?: string
+  readonly needsConfirm?: string
+  readonly openEnd?: string
+  readonly apply?: (progress: Run['progress']) => void
+}
+
 /** Returns the questions, and the inputs of each run that was allowed to change hosts. */
 const runAtTerminal = async (
   line: string,
   answer: string | Error | undefined,
-  { kind = 'start', needsConfirm }: { kind?: string; needsConfirm?: string } = {},
+  { kind = 'start', needsConfirm, openEnd, apply }: Setting = {},
 ) => {
   const questions: string[] = []
   const prompt = (text: string): Promise<string> => {
@@ -26,8 +33,9 @@ const runAtTerminal = async (
     return typeof answer === 'string' ? Promise.resolve(answer) : Promise.reject(answer!)
   }
   const operation = ({ inputs, progress }: Run): void => {
-    if (inputs.desired.mode !== 'plan') return
+    if (inputs.desired.mode !== 'plan') return apply?.(progress)
     progress.plan = { kind: 'ready', summary: 'do it', stages: [{ kind, items } as Stage], needsConfirm }
+    if (openEnd) progress.plan = { ...progress.plan, openEnd }
     progress.planDigest = SHOWN
   }
   vi.spyOn(question, 'processPrompt').mockReturnValue(answer === undefined ? undefined : prompt)
@@ -59,6 +67,20 @@ it.each([
   const { applied, exitCode, log } = await runAtTerminal('deploy', answer)
   expect([applied, exitCode]).toEqual([[], 1])
   expect(log).toContain(why)
+})
+
+it.each([
+  ['the plan that was shown was complete', '', true],
+  ['nothing was changed yet', 'the rest is unknown', false],
+])('a deploy whose work has changed fails without a second question if %s', async (_, openEnd, changed) => {
+  let attempts = 0
+  const apply: Setting['apply'] = (progress) => {
+    progress.changed = changed
+    if (++attempts === 1) throw new Failure({ what: 'the digest differs', kinds: ['plan-not-approved'] })
+  }
+  const { questions, log } = await runAtTerminal('deploy', 'y', { openEnd, apply })
+  expect(questions).toHaveLength(1)
+  expect(log).toContain('the required change is not in the plan that was shown')
 })
 
 it('an approval does not replace the digest of --expect-plan', async () => {
