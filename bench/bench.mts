@@ -19,11 +19,10 @@ import { machineSpecs } from './machine.js'
 import { measureOperations } from './operations.js'
 import type { Result } from './result.js'
 import { tablesOf } from './tables.js'
-import { lossesIn } from './upgrade-figures.js'
-import { readOptions, type BenchOptions } from './options.js'
+import { avoidableLossesIn, writeErrorsIn } from './upgrade-figures.js'
+import { readOptions, type BenchOptions, roundsFor } from './options.js'
+import { UPGRADES, VERSION } from './versions.js'
 
-/** Patch releases of one minor version, so that the benchmark can upgrade and downgrade between them. */
-const VERSIONS = ['3.5.30', '3.5.16'] as const
 const KEPT = join(import.meta.dirname, '../docs/performance.json')
 const LAB = process.env['BENCH_LAB'] ?? 'bench'
 const CHECKPOINT = join(import.meta.dirname, `../.cache/bench/${LAB}.json`)
@@ -37,9 +36,9 @@ interface OtherBundle {
 
 const main = async (): Promise<void> => {
   const [load = 0] = loadavg()
-  const options = readOptions(process.argv.slice(2), process.env)
+  const options = await withAvailableUpgrades(readOptions(process.argv.slice(2), process.env))
   const hasOperations =
-    [options.cases, options.changes, options.rtts, options.clientsMb].flat().length > 0 || options.restore
+    [options.cases, options.changes, options.rtts, options.upgrades].flat().length > 0 || options.restore
   const other = await otherBundle(
     hasOperations ? (options.against ?? lastRelease(import.meta.dirname)) : 'none',
   )
@@ -61,6 +60,18 @@ const main = async (): Promise<void> => {
   }
 }
 
+/** Leaves out the minor upgrade if the lab cannot get its release. Throws instead if the run is published. */
+const withAvailableUpgrades = async (options: BenchOptions): Promise<BenchOptions> => {
+  if (!options.upgrades.some(({ minor }) => minor)) return options
+  const [, target] = UPGRADES.minor
+  const { mirror } = await labUp(LAB, 3, [...UPGRADES.patch, `${target}?`])
+  if (target in mirror.archives) return options
+  const problem = `etcd ${target} needs access to GitHub, or Go to build it`
+  if (options.write) throw new Error(`--write needs the minor upgrade, and ${problem}`)
+  console.error(`Skipping the minor upgrade: ${problem}.`)
+  return { ...options, upgrades: options.upgrades.filter(({ minor }) => !minor) }
+}
+
 /** Measures and prints the operations. A confirmed regression against the baseline bundle fails the run. */
 const compareOperations = async (
   options: BenchOptions,
@@ -71,12 +82,12 @@ const compareOperations = async (
   const hosts = Math.max(
     ...options.members,
     options.changes.length > 0 ? 4 : 0,
-    options.restore || options.rtts.length + options.clientsMb.length > 0 ? 3 : 0,
+    options.restore || options.rtts.length + options.upgrades.length > 0 ? 3 : 0,
   )
   const lab = await labUp(LAB, hosts)
   const toolCache = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
   process.env['E2E_TOOL_CACHE'] = toolCache
-  const setting = { lab, load, versions: VERSIONS, otherDist }
+  const setting = { lab, load, otherDist }
   const figures = await measureOperations(options, setting, checkpoint)
   const slower = await confirmedRegressions(figures, (parts) => {
     console.error(`measuring again, to confirm a regression: ${parts.join('; ')}`)
@@ -89,14 +100,15 @@ const compareOperations = async (
 
   const result: Result = {
     date: new Date().toISOString().slice(0, 10),
-    versions: VERSIONS,
+    versions: UPGRADES.patch,
+    ...(options.upgrades.some(({ minor }) => minor) && { minorVersions: UPGRADES.minor }),
     rounds: options.rounds,
     ...(otherDist !== undefined && { against }),
     ...figures,
   }
   print(result)
-  for (const title of slower) console.error(`more than 10% slower than ${against} in two runs: ${title}`)
-  const losses = lossesIn(result.upgrades)
+  for (const title of slower) console.error(`more than 10% worse than ${against} in two runs: ${title}`)
+  const losses = avoidableLossesIn(result.upgrades)
   for (const loss of losses) console.error(`over its limit of 0 during an upgrade: ${loss}`)
   if (slower.length + losses.length > 0) process.exitCode = 1
   return result
@@ -105,7 +117,6 @@ const compareOperations = async (
 /** Measures and prints the cases that have limits. A case over its limit fails the run. */
 const checkLimits = async (options: BenchOptions, checkpoint: Checkpoint): Promise<void> => {
   const { fleet, diagnoseMb: sizesMb, latency, rounds } = options
-  const [version] = VERSIONS
   const check = async (name: string, isWithinLimits: () => Promise<boolean>): Promise<void> => {
     if (await checkpoint(name, isWithinLimits)) return
     console.error(`over its limit: ${name}`)
@@ -115,7 +126,7 @@ const checkLimits = async (options: BenchOptions, checkpoint: Checkpoint): Promi
     await check(name, async () => {
       const { line, holds } = checkComparison(
         name === 'status-all'
-          ? await measureStatusOfAll(await labUp(LAB, 3), version, rounds)
+          ? await measureStatusOfAll(await labUp(LAB, 3), VERSION, rounds)
           : await measureGrowth(name, rounds),
       )
       console.log(line)
@@ -123,9 +134,10 @@ const checkLimits = async (options: BenchOptions, checkpoint: Checkpoint): Promi
     })
   }
   if (sizesMb.length > 0) {
-    await check('diagnose', async () => measureDiagnose(await labUp(LAB, 3), version, { sizesMb, rounds }))
+    const sizes = sizesMb.map((mb) => ({ mb, rounds: roundsFor(options, mb) }))
+    await check('diagnose', async () => measureDiagnose(await labUp(LAB, 3), VERSION, sizes))
   }
-  if (latency) await check('latency', async () => measureLatency(await labUp(LAB, 3), version))
+  if (latency) await check('latency', async () => measureLatency(await labUp(LAB, 3), VERSION))
 }
 
 /** Returns the bundle to compare with. Throws if `against` is neither a folder nor a commit. */
@@ -145,8 +157,11 @@ const otherBundle = async (against: string): Promise<OtherBundle> => {
 const print = (result: Result): void => {
   console.log(`Processor: ${result.machine.processor}. Disk: ${result.machine.disk}.`)
   console.log(`Other virtual machines took ${result.machine.stolen} % of the processor time.`)
-  console.log(`etcd ${result.versions.join(' and ')}, ${result.rounds} rounds: median (least-most)\n`)
+  const upgrades = [result.versions, result.minorVersions].flatMap((pair) => pair?.join(' to ') ?? [])
+  console.log(`etcd ${upgrades.join(' and ')}, ${result.rounds} rounds: median (least-most)\n`)
   for (const text of Object.values(tablesOf(result))) if (text !== '') console.log(`${text}\n`)
+  for (const error of writeErrorsIn(result.upgrades))
+    console.log(`error of a write with all endpoints: ${error}`)
   if (result.keys) {
     const { onePrefix, manyPrefixes } = result.keys
     console.log(`1,000 keys by one prefix: ${spread(onePrefix)} ms, by 1,000: ${spread(manyPrefixes)} ms`)

@@ -12,6 +12,7 @@ import {
 import type { Doors } from './ssh-routes.js'
 import type { Floor } from './floor.js'
 import type { Case, Measured } from './result.js'
+import { UPGRADES } from './versions.js'
 
 /** The cluster size and the SSH route with which the cases are measured. */
 export interface Setting {
@@ -19,9 +20,8 @@ export interface Setting {
   readonly members: number
   readonly doors: Doors
   readonly bundles: Bundles
-  /** Absent when latency is simulated, because the bare tools bypass the delay proxy. */
+  /** Absent if the bare tools are not measured. They would bypass the delay proxy. */
   readonly floor?: Floor
-  readonly versions: readonly [string, string]
   readonly rounds: number
   readonly cases: readonly Case[]
 }
@@ -35,9 +35,9 @@ interface Script {
 
 /** Deploys a new cluster and measures the cases in order. Calls `say` for each round. */
 export const measureCases = async (setting: Setting, say: () => void): Promise<readonly Measured[]> => {
-  const { lab, members, doors, bundles, floor, rounds, versions, cases } = setting
-  const [version, other] = versions
-  const inputs = async (to = version, more: Readonly<Record<string, string>> = {}) => ({
+  const { lab, members, doors, bundles, floor, rounds, cases } = setting
+  const [older, version] = UPGRADES.patch
+  const inputs = async (to: string = version, more: Readonly<Record<string, string>> = {}) => ({
     ...(await doors.inputs(to)),
     'cluster-token': 'bench',
     'allow-downtime': String(members < 3),
@@ -45,7 +45,6 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
   })
   const deploy = async (bundle: Bundle): Promise<MeasuredRun> => bundles.act(await inputs(), bundle)
   const archive = lab.mirror.archives[version]?.file ?? ''
-  let runs = version
 
   const scripts: Readonly<Record<Case, Script>> = {
     fresh: {
@@ -76,14 +75,14 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
       floor: (bare) => bare.health(),
     },
     roll: {
-      // Hosts keep the previous release. It is removed, because the bare tools send theirs in every round.
-      before: () => {
-        const remove = `rm -rf /opt/kube/bin/.etcd/v${runs === version ? other : version}-*`
-        return Promise.all(lab.hosts.slice(0, members).map(({ number }) => lab.on(number, remove)))
+      before: async (bundle) => {
+        await bundles.act(await inputs(older, { soak: '0s', snapshot: 'never' }), bundle)
+        // Hosts keep the previous release. It is removed, because the bare tools send theirs in every round.
+        const remove = `rm -rf /opt/kube/bin/.etcd/v${version}-*`
+        await Promise.all(lab.hosts.slice(0, members).map(({ number }) => lab.on(number, remove)))
       },
       ours: async (bundle) => {
-        runs = runs === version ? other : version
-        const result = await bundles.act(await inputs(runs, { soak: '0s' }), bundle)
+        const result = await bundles.act(await inputs(version, { soak: '0s' }), bundle)
         expectRolled(result, members)
         return result
       },

@@ -9,19 +9,22 @@ import { readBack } from '../__tests__/e2e/support/writers.js'
 import { fetchBinaries, type Lab } from '../lab/lab.js'
 import { watchAvailability } from './availability.js'
 import { type ClientSetup, type EtcdClient, pollFor, startEtcdClient } from './etcd-client.js'
-import { longestGap } from './figures.js'
+import {
+  acknowledged,
+  startOfLongestGap,
+  writeAtRate,
+  writeFast,
+  type WriteFigures,
+  writeFigures,
+  type Writes,
+} from './writers.js'
 
 const WRITE_EVERY_MS = { all: 20, one: 100 } as const
 /** How long a watch may take to catch up after the operation, before its events count as missed. */
 const CATCH_UP_MS = 30_000
 
 /** What one client felt during an operation. */
-export interface ClientFigures {
-  /** The longest time without an acknowledged write. */
-  readonly gapMs: number
-  readonly written: number
-  /** Writes that ended with an error or a timeout. */
-  readonly failed: number
+export interface ClientFigures extends WriteFigures {
   /** The longest time from the acknowledgement of a write to its watch event. */
   readonly watchDelayMs: number
   readonly missedEvents: number
@@ -36,6 +39,8 @@ export interface Felt {
   readonly all: ClientFigures
   /** For each member, the client with only its endpoint. */
   readonly one: readonly ClientFigures[]
+  /** A second client with all endpoints, which writes as fast as it can. */
+  readonly fast?: ClientFigures
   /** Acknowledged writes that a member does not have afterwards. */
   readonly lostWrites: number
 }
@@ -43,6 +48,7 @@ export interface Felt {
 export interface ClientsSetting extends Pick<ClientSetup, 'binaries' | 'watchRetries'> {
   readonly addresses: readonly string[]
   readonly tls: ClientTls
+  readonly withFastClient?: boolean
 }
 
 export const prepareClients = async (lab: Lab, members: number, version: string): Promise<ClientsSetting> => {
@@ -55,37 +61,37 @@ export const prepareClients = async (lab: Lab, members: number, version: string)
   }
 }
 
-interface Writes {
-  readonly acknowledgedAt: ReadonlyMap<string, number>
-  readonly failed: number
-  readonly gapMs: number
-}
-
-/** Runs `work` while the clients are busy, and returns its result with their figures. */
+/**
+ * Runs `work` while the clients are busy, and returns its result with their figures. `fastGapAt` is the start
+ * of the last client's longest write gap as a value of `Date.now()`; the fast client, if any, is the last.
+ */
 export const withClients = async <T>(
   setting: ClientsSetting,
   work: () => Promise<T>,
-): Promise<{ readonly result: T; readonly felt: Felt }> => {
-  const { binaries, watchRetries, addresses, tls } = setting
+): Promise<{ readonly result: T; readonly felt: Felt; readonly fastGapAt: number }> => {
+  const { binaries, watchRetries, addresses, tls, withFastClient } = setting
   const prefix = `${randomUUID()}/`
   const endpoints = addresses.map((address) => `https://${address}:2379`)
   const directory = await mkdtemp(join(tmpdir(), 'etcd-deploy-clients-'))
   const clients: EtcdClient[] = []
   try {
-    // Every client watches the keys of the client with all endpoints, which writes throughout.
+    // Every client watches the keys of the first client, which writes throughout.
     const setup = {
       binaries,
       watchRetries,
       tlsFlags: await writeTlsFiles(directory, tls),
       watched: `${prefix}0/`,
     }
-    for (const own of [endpoints, ...endpoints.map((endpoint) => [endpoint])])
+    const paced = [endpoints, ...endpoints.map((endpoint) => [endpoint])]
+    for (const own of withFastClient ? [...paced, endpoints] : paced)
       clients.push(await startEtcdClient(setup, own))
     await awaitWatches(clients, `${setup.watched}ready`)
 
     const probes = endpoints.map((endpoint) => watchAvailability(endpoint, tls))
-    const writers = clients.map((client, at) =>
-      keepWriting(client, `${prefix}${at}/`, WRITE_EVERY_MS[at === 0 ? 'all' : 'one']),
+    const writers = clients.map(({ put }, at) =>
+      at === paced.length
+        ? writeFast(put, `${prefix}${at}/`)
+        : writeAtRate(put, `${prefix}${at}/`, WRITE_EVERY_MS[at === 0 ? 'all' : 'one']),
     )
     const [outcome] = await Promise.allSettled([work()])
     const [unavailableMs, writes] = await Promise.all([
@@ -93,11 +99,16 @@ export const withClients = async <T>(
       Promise.all(writers.map((stop) => stop())),
     ])
     if (outcome.status === 'rejected') throw outcome.reason
-    const [all, ...one] = await Promise.all(
-      clients.map((client, at) => figuresOf(client, writes[at]!, writes[0]!.acknowledgedAt)),
-    )
-    const felt = { unavailableMs, all: all!, one, lostWrites: await countLost(setting, prefix, writes) }
-    return { result: outcome.value, felt }
+    const figures = await Promise.all(clients.map((client, at) => figuresOf(client, writes[at]!, writes[0]!)))
+    const felt = {
+      unavailableMs,
+      all: figures[0]!,
+      one: figures.slice(1, paced.length),
+      ...(withFastClient && { fast: figures.at(-1)! }),
+      lostWrites: await countLost(setting, prefix, writes),
+    }
+    const fastGapAt = performance.timeOrigin + startOfLongestGap(writes.at(-1)!)
+    return { result: outcome.value, felt, fastGapAt }
   } finally {
     for (const client of clients) client.close()
     await rm(directory, { recursive: true })
@@ -114,51 +125,23 @@ const writeTlsFiles = (directory: string, { ca, cert, key }: ClientTls): Promise
 
 const awaitWatches = async (clients: readonly EtcdClient[], key: string): Promise<void> => {
   const areOpen = await pollFor(async () => {
-    await Promise.all(clients.map((client) => client.put(key)))
+    await Promise.all(clients.map((client) => client.put(key, CATCH_UP_MS)))
     return clients.every(({ deliveredAt }) => deliveredAt.has(key)) || undefined
   }, CATCH_UP_MS)
   if (!areOpen) throw new Error('a watch delivered no event before the operation began')
 }
 
-/** Writes at a fixed rate without waiting for earlier writes, like an application with many requests. */
-const keepWriting = (client: EtcdClient, prefix: string, everyMs: number): (() => Promise<Writes>) => {
-  const startedAt = performance.now()
-  const acknowledgedAt = new Map<string, number>()
-  const writes: Promise<unknown>[] = []
-  const timer = setInterval(() => {
-    const key = `${prefix}${writes.length}`
-    writes.push(
-      client.put(key).then(
-        () => acknowledgedAt.set(key, performance.now()),
-        () => {},
-      ),
-    )
-  }, everyMs)
-  return async () => {
-    clearInterval(timer)
-    const stoppedAt = performance.now()
-    await Promise.all(writes)
-    const gapMs = longestGap([startedAt, ...acknowledgedAt.values(), stoppedAt])
-    return { acknowledgedAt, failed: writes.length - acknowledgedAt.size, gapMs }
-  }
-}
-
-const figuresOf = async (
-  client: EtcdClient,
-  { acknowledgedAt, failed, gapMs }: Writes,
-  watched: Writes['acknowledgedAt'],
-): Promise<ClientFigures> => {
+const figuresOf = async (client: EtcdClient, own: Writes, ofFirst: Writes): Promise<ClientFigures> => {
   const { deliveredAt } = client
-  const missing = (): number => [...watched.keys()].filter((key) => !deliveredAt.has(key)).length
+  const watched = acknowledged(ofFirst)
+  const missing = (): number => watched.filter(({ key }) => !deliveredAt.has(key)).length
   await pollFor(() => missing() === 0 || undefined, CATCH_UP_MS)
-  const delayMs = [...watched].reduce(
-    (most, [key, at]) => Math.max(most, (deliveredAt.get(key) ?? 0) - at),
+  const delayMs = watched.reduce(
+    (most, { key, endedAt }) => Math.max(most, (deliveredAt.get(key) ?? 0) - endedAt),
     0,
   )
   return {
-    gapMs,
-    written: acknowledgedAt.size,
-    failed,
+    ...writeFigures(own),
     watchDelayMs: Math.round(delayMs),
     missedEvents: missing(),
     lostLeases: (await client.holdsLease()) ? 0 : 1,
@@ -172,7 +155,5 @@ const countLost = async (
   writes: readonly Writes[],
 ): Promise<number> => {
   const held = await Promise.all(addresses.map((address) => readBack(address, tls, prefix)))
-  return writes
-    .flatMap(({ acknowledgedAt }) => [...acknowledgedAt.keys()])
-    .filter((key) => held.some((kept) => !kept.has(key))).length
+  return writes.flatMap(acknowledged).filter(({ key }) => held.some((kept) => !kept.has(key))).length
 }

@@ -1,12 +1,22 @@
 import { count } from '../src/text.js'
 import { isRegression, ratios } from './figures.js'
-import { CASES, CHANGES, type Compared, type Measured, type Result, type Upgrade } from './result.js'
-import { databaseSizesIn, describeDatabase, roundsOf } from './upgrade-figures.js'
+import {
+  CASES,
+  CHANGES,
+  type Compared,
+  type Measured,
+  type Result,
+  type Upgrade,
+  type UpgradeCase,
+} from './result.js'
+import { casesIn, describeCase, roundsOf, UPGRADE_TIMES } from './upgrade-figures.js'
 
 export interface Comparison extends Pick<Measured, 'ours' | 'against' | 'gaps'>, Compared {
   readonly title: string
   /** The part of the benchmark that measures it. */
   readonly part: string
+  /** In an upgrade with clients, the longest time in which a member was unavailable. */
+  readonly unavailableMs?: Readonly<Record<'ours' | 'against', readonly number[]>>
 }
 
 /** The names under which the checkpoint saves the parts that both bundles run. */
@@ -14,7 +24,7 @@ export const PARTS = {
   members: (members: number): string => `${members} members`,
   delay: (rttMs: number): string => `round trip ${rttMs} ms`,
   changes: 'membership changes',
-  clients: (databaseMb: number): string => `upgrade with clients, ${databaseMb} MB`,
+  clients: (upgrade: UpgradeCase): string => `${describeCase(upgrade)}, with clients`,
 } as const
 
 type Figures = Pick<Result, 'measured' | 'upgrades' | 'changes'>
@@ -33,17 +43,19 @@ export const comparisons = ({ measured, upgrades, changes = [] }: Figures): read
       title: CHANGES[one.change],
       against: one.against ?? [],
     })),
-    ...databaseSizesIn(upgrades).map((size) => compareUpgrades(upgrades, size)),
+    ...casesIn(upgrades).map((one) => compareUpgrades(upgrades, one)),
   ]
   return rows.filter(({ against }) => against.length > 0)
 }
 
-const compareUpgrades = (upgrades: readonly Upgrade[], databaseMb: number): Comparison => {
-  const ours = roundsOf(upgrades, 'ours', databaseMb)
-  const against = roundsOf(upgrades, 'against', databaseMb)
+const compareUpgrades = (upgrades: readonly Upgrade[], upgrade: UpgradeCase): Comparison => {
+  const ours = roundsOf(upgrades, 'ours', upgrade)
+  const against = roundsOf(upgrades, 'against', upgrade)
+  const unavailable = UPGRADE_TIMES['Member unavailable']
   return {
-    part: PARTS.clients(databaseMb),
-    title: `upgrade with clients, ${describeDatabase(databaseMb)}`,
+    part: PARTS.clients(upgrade),
+    title: PARTS.clients(upgrade),
+    unavailableMs: { ours: ours.map(unavailable), against: against.map(unavailable) },
     ours: ours.map(({ tookMs }) => tookMs),
     against: against.map(({ tookMs }) => tookMs),
     gaps: ours.map(({ all }) => all.gapMs),
@@ -51,8 +63,14 @@ const compareUpgrades = (upgrades: readonly Upgrade[], databaseMb: number): Comp
   }
 }
 
-const regressionsIn = (figures: Figures): readonly Comparison[] =>
-  comparisons(figures).filter(({ ours, against }) => isRegression(ratios(ours, against)))
+const regressionsIn = (figures: Figures): readonly Pick<Comparison, 'title' | 'part'>[] =>
+  comparisons(figures)
+    .flatMap(({ title, part, ours, against, peakMib, unavailableMs }) => [
+      { title, part, ours, against },
+      ...(peakMib ? [{ title: `${title}: peak memory`, part, ...peakMib }] : []),
+      ...(unavailableMs ? [{ title: `${title}: member unavailable`, part, ...unavailableMs }] : []),
+    ])
+    .filter(({ ours, against }) => isRegression(ratios(ours, against)))
 
 /** Returns the titles of the cases that regress both in `first` and when their parts are measured again. */
 export const confirmedRegressions = async (

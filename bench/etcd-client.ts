@@ -11,11 +11,12 @@ import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { unaryCall } from '../campaign/etcd.js'
+import type { Put } from './writers.js'
 
-/** The default of etcdctl's `--command-timeout`. */
-const WRITE_TIMEOUT_MS = 5000
-const LEASE_SECONDS = 10
+export const LEASE_SECONDS = 10
 const START_MS = 30_000
+/** A field of ResponseHeader in api/etcdserverpb/rpc.proto. */
+const RAFT_TERM = 4
 /** With a URL to advertise, the proxy would connect to it for its own health check. */
 const PROXY = ['grpc-proxy', 'start', '--listen-addr=127.0.0.1:0', '--advertise-client-url=']
 
@@ -31,7 +32,7 @@ export interface ClientSetup {
 }
 
 export interface EtcdClient {
-  put(key: string): Promise<unknown>
+  readonly put: Put
   /** The time at which the watch delivered each key. */
   readonly deliveredAt: ReadonlyMap<string, number>
   holdsLease(): Promise<boolean>
@@ -110,7 +111,10 @@ export const startEtcdClient = async (
     const session = connect(`http://127.0.0.1:${port}`)
     await once(session, 'connect')
     return {
-      put: (key) => unaryCall(session, 'KV/Put', { 1: key, 2: 'v' }, WRITE_TIMEOUT_MS),
+      put: async (key, timeoutMs) => {
+        const header = (await unaryCall(session, 'KV/Put', { 1: key, 2: 'v' }, timeoutMs)).message(1)
+        return Number(header.number(RAFT_TERM))
+      },
       deliveredAt,
       holdsLease: async () => /remaining\(\d+s\)/.test(await etcdctl('lease', 'timetolive', lease)),
       close: () => {

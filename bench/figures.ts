@@ -41,7 +41,7 @@ export const verdict = (
   return found.every((ratio) => ratio < 1) ? 'faster' : 'inconclusive'
 }
 
-const MAX_RATIO = 1.1
+export const MAX_RATIO = 1.1
 
 /** Checks whether the median of enough rounds is more than 10% slower. */
 export const isRegression = (found: readonly number[]): boolean =>

@@ -1,5 +1,6 @@
 /** Measures the operations of docs/performance.json, in parts that each start from blank hosts. */
 import type { Lab } from '../lab/lab.js'
+import { formatDuration } from '../src/time/format.js'
 import { type Bundles, bundlesOf } from './bundles.js'
 import { measureCases } from './cases.js'
 import { measureChanges } from './changes.js'
@@ -12,13 +13,13 @@ import { describeMachine, stolenPercent, type Ticks, watchTicks } from './machin
 import { measureRestore } from './restore.js'
 import type { Measured, Result, Upgrade } from './result.js'
 import { measureUpgrades } from './upgrades.js'
-import type { BenchOptions } from './options.js'
+import { type BenchOptions, roundsFor } from './options.js'
+import { VERSION } from './versions.js'
 
 export interface Setting {
   readonly lab: Lab
   /** The load average before this run. */
   readonly load: number
-  readonly versions: Result['versions']
   /** The bundle to measure in turn with ours. */
   readonly otherDist: string | undefined
 }
@@ -34,27 +35,42 @@ const say = (text = '.'): void => void process.stderr.write(text)
 
 export const measureOperations = async (
   options: BenchOptions,
-  { lab, load, versions, otherDist }: Setting,
+  { lab, load, otherDist }: Setting,
   checkpoint: Checkpoint,
-): Promise<Omit<Result, 'date' | 'versions' | 'rounds' | 'against'>> => {
+): Promise<Omit<Result, 'date' | 'versions' | 'minorVersions' | 'rounds' | 'against'>> => {
   const machine = describeMachine(lab.dir, load)
-  const common = { ...options, lab, versions, version: versions[0] }
+  const common = { ...options, lab, version: VERSION }
   const observed: Observations[] = []
-  const part = async <T>(name: string, measure: (bundles: Bundles) => Promise<T>): Promise<T> => {
+  const part = async <T>(
+    name: string,
+    measure: (bundles: Bundles) => Promise<T>,
+    isCompared = true,
+  ): Promise<T> => {
     say(`${name} `)
+    const began = performance.now()
     const { figures, ...observations } = await checkpoint(name, async () => {
-      const [bundles, ticks] = [bundlesOf(otherDist), watchTicks()]
+      const [bundles, ticks] = [bundlesOf(isCompared ? otherDist : undefined), watchTicks()]
       return { figures: await measure(bundles), load: machine.load, ticks: ticks(), posts: bundles.posts }
     })
-    say('\n')
+    say(` ${formatDuration(performance.now() - began)}\n`)
     observed.push(observations)
     return figures
   }
 
   const measured: Measured[] = []
   for (const members of options.cases.length > 0 ? options.members : []) {
-    const direct = { ...common, members, doors: straight(lab, members), floor: floorOf(lab, members) }
-    const found = await part(PARTS.members(members), (bundles) => measureCases({ ...direct, bundles }, say))
+    const isCompared = options.comparesAll || members === 3
+    const direct = {
+      ...common,
+      members,
+      doors: straight(lab, members),
+      ...(isCompared && { floor: floorOf(lab, members) }),
+    }
+    const found = await part(
+      PARTS.members(members),
+      (bundles) => measureCases({ ...direct, bundles }, say),
+      isCompared,
+    )
     measured.push(...found)
   }
   const changes = await part(PARTS.changes, (bundles) => measureChanges({ ...common, bundles }, say))
@@ -63,18 +79,18 @@ export const measureOperations = async (
     keys: await part('restore of keys', (bundles) => measureKeys({ ...common, bundles }, say)),
   }
   for (const rttMs of options.rtts) {
-    const found = await part(PARTS.delay(rttMs), async (bundles) => {
+    const measure = async (bundles: Bundles) => {
       const doors = await delayed(lab, 3, rttMs)
       return measureCases({ ...common, bundles, members: 3, doors }, say).finally(() => doors.close())
-    })
+    }
+    const found = await part(PARTS.delay(rttMs), measure, options.comparesAll)
     measured.push(...found.map((one) => ({ ...one, rttMs })))
   }
   const upgrades: Upgrade[] = []
-  for (const databaseMb of options.clientsMb) {
-    const name = PARTS.clients(databaseMb)
-    upgrades.push(
-      ...(await part(name, (bundles) => measureUpgrades({ ...common, bundles, databaseMb }, say))),
-    )
+  for (const upgrade of options.upgrades) {
+    const rounds = roundsFor(options, upgrade.databaseMb)
+    const measure = (bundles: Bundles) => measureUpgrades({ lab, bundles, rounds }, upgrade, say)
+    upgrades.push(...(await part(PARTS.clients(upgrade), measure)))
   }
 
   return {

@@ -1,5 +1,5 @@
 import { FLEET_CASES, type FleetCase } from './fleet.js'
-import { type Case, CASES, type Change, CHANGES } from './result.js'
+import { type Case, CASES, type Change, CHANGES, type UpgradeCase } from './result.js'
 
 /** The options of a benchmark run. */
 export interface BenchOptions {
@@ -12,11 +12,15 @@ export interface BenchOptions {
   readonly fleet: readonly FleetCase[]
   /** The simulated round-trip times in milliseconds, each measured with three members. Empty for no delay. */
   readonly rtts: readonly number[]
-  /** The database sizes for the upgrade with clients. */
-  readonly clientsMb: readonly number[]
+  /** The upgrades with clients. */
+  readonly upgrades: readonly UpgradeCase[]
   /** The database sizes for `diagnose`, in ascending order. */
   readonly diagnoseMb: readonly number[]
   readonly rounds: number
+  /** The rounds of an upgrade or of `diagnose` with a gigabyte or more, each of which takes minutes. */
+  readonly largeRounds: number
+  /** Whether the last release and the bare tools also run with other sizes than three members, and with delays. */
+  readonly comparesAll: boolean
   /** The baseline bundle: a directory, a git revision or `none`. Defaults to the last release. */
   readonly against: string | undefined
   /** Whether to write the results to docs/. */
@@ -46,21 +50,33 @@ export const readOptions = (args: readonly string[], env: Environment): BenchOpt
       })
   const [rounds = 0] = numbers('BENCH_ROUNDS', '5')
   const isAsked = (name: string): boolean => (env['BENCH_CASES'] ?? name).includes(name)
+  const kinds = (env['BENCH_UPGRADES'] ?? (long ? 'patch minor' : 'patch')).match(/[^\s,]+/g) ?? []
+  const upgrades = kinds.flatMap((kind) => {
+    if (kind !== 'patch' && kind !== 'minor')
+      throw new Error(`BENCH_UPGRADES: "${kind}" is neither patch nor minor`)
+    const sizes = numbers('BENCH_CLIENTS_MB', long ? '0 1000' : '0')
+    return sizes.map((databaseMb): UpgradeCase => ({ ...(kind === 'minor' && { minor: true }), databaseMb }))
+  })
   return {
     cases: (Object.keys(CASES) as Case[]).filter(isAsked),
     changes: (Object.keys(CHANGES) as Change[]).filter(isAsked),
     restore: isAsked('restore'),
     latency: isAsked('latency'),
     fleet: (Object.keys(FLEET_CASES) as FleetCase[]).filter(isAsked),
-    members: [...numbers('BENCH_MEMBERS', long ? '1 3 5 7 9' : '3')].sort((a, b) => a - b),
-    rtts: numbers('BENCH_RTT_MS', long ? '0 50 100' : ''),
-    clientsMb: isAsked('clients') ? numbers('BENCH_CLIENTS_MB', long ? '0 1000' : '0') : [],
+    members: [...numbers('BENCH_MEMBERS', long ? '1 3 5' : '3')].sort((a, b) => a - b),
+    rtts: numbers('BENCH_RTT_MS', long ? '0 100' : ''),
+    upgrades: isAsked('clients') ? upgrades : [],
     diagnoseMb: isAsked('diagnose')
       ? numbers('BENCH_DIAGNOSE_MB', long ? '200 2000' : '200').toSorted((a, b) => a - b)
       : [],
     rounds,
+    largeRounds: numbers('BENCH_ROUNDS', '3')[0] ?? 0,
+    comparesAll: !long,
     against: env['BENCH_AGAINST'] || undefined,
     write: args.includes('--write'),
     resume: args.includes('--resume'),
   }
 }
+
+export const roundsFor = ({ rounds, largeRounds }: BenchOptions, databaseMb: number): number =>
+  databaseMb < 1000 ? rounds : largeRounds

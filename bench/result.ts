@@ -16,8 +16,10 @@ export interface Result {
     readonly stolen?: number
     readonly node: string
   }
-  /** The etcd versions between which the cluster was upgraded and downgraded. */
+  /** The etcd versions before and after the change of the patch release. */
   readonly versions: readonly [string, string]
+  /** The same for the minor upgrade; absent if it was not measured. */
+  readonly minorVersions?: readonly [string, string]
   readonly rounds: number
   /** The revision or directory of the baseline bundle; absent if there was none. */
   readonly against?: string
@@ -100,10 +102,19 @@ export interface Measured extends Compared {
   readonly gaps: readonly number[]
 }
 
-/** One round of a snapshot and a patch upgrade of three members. */
-export interface Upgrade extends Felt {
+export interface UpgradeCase {
+  /** Absent for a patch upgrade. */
+  readonly minor?: true
+  readonly databaseMb: number
+}
+
+/** One round of a snapshot and an upgrade of three members. */
+export interface Upgrade extends UpgradeCase, Felt {
   /** One of the two bundles, or the bare tools. */
   readonly by: 'ours' | 'against' | 'floor'
-  readonly databaseMb: number
   readonly tookMs: number
+  /** The stage of the run in which the fast client's longest write gap began. */
+  readonly gapStage?: string
+  /** The fast client's longest write gap on the idle cluster; only for our bundle and a small database. */
+  readonly idleGapMs?: number
 }

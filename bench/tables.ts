@@ -10,6 +10,7 @@ import {
   type Measured,
   type Result,
 } from './result.js'
+import { targetsTable } from './targets.js'
 import { upgradeTables } from './upgrade-figures.js'
 
 /** Returns the result tables by name, empty if not measured. Times are in seconds, as `median (min-max)`. */
@@ -24,10 +25,19 @@ export const tablesOf = (result: Result): Readonly<Record<TableName, string>> =>
     changes: changesTable(result.changes ?? []),
     downtime: downtimeTable(result.restore?.downtime),
     against: againstTable(result),
+    targets: targetsTable(result),
   }
 }
 
-export type TableName = 'floor' | 'members' | 'delay' | 'upgrades' | 'changes' | 'downtime' | 'against'
+export type TableName =
+  | 'floor'
+  | 'members'
+  | 'delay'
+  | 'upgrades'
+  | 'changes'
+  | 'downtime'
+  | 'against'
+  | 'targets'
 
 const filled = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   rows.length === 0 ? '' : table(head, rows)

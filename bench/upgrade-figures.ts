@@ -1,22 +1,29 @@
 /** The figures of the upgrades with clients, their tables and their limits. */
 import { table } from '../script/generators/between.js'
 import type { ClientFigures } from './clients.js'
+import { LEASE_SECONDS } from './etcd-client.js'
 import { ratios, spread } from './figures.js'
-import type { Upgrade } from './result.js'
+import type { Upgrade, UpgradeCase } from './result.js'
 
 type Figure = (round: Upgrade) => number
 
 const worstOfOne =
-  (name: keyof ClientFigures): Figure =>
+  (name: 'gapMs' | 'watchDelayMs'): Figure =>
   ({ one }) =>
     Math.max(...one.map((client) => client[name]))
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
+const clientsOf = ({ all, one, fast }: Upgrade): readonly ClientFigures[] => [
+  all,
+  ...one,
+  ...(fast ? [fast] : []),
+]
+
 const ofAllClients =
-  (name: keyof ClientFigures): Figure =>
-  ({ all, one }) =>
-    sum([all, ...one].map((client) => client[name]))
+  (name: 'missedEvents' | 'lostLeases'): Figure =>
+  (round) =>
+    sum(clientsOf(round).map((client) => client[name]))
 
 /** Milliseconds in each round. */
 export const UPGRADE_TIMES = {
@@ -28,7 +35,6 @@ export const UPGRADE_TIMES = {
   'Watch delay, one endpoint': worstOfOne('watchDelayMs'),
 } satisfies Record<string, Figure>
 
-/** Counts that must be 0 for our bundle. */
 const LOSSES = {
   'Failed writes, all endpoints': ({ all }) => all.failed,
   'Lost writes': ({ lostWrites }) => lostWrites,
@@ -36,38 +42,69 @@ const LOSSES = {
   'Lost leases': ofAllClients('lostLeases'),
 } satisfies Record<string, Figure>
 
-const COUNTS = { 'Writes, all endpoints': ({ all }) => all.written, ...LOSSES } satisfies Record<
-  string,
-  Figure
->
+/** etcd's client renews a lease after a third of its lifetime (client/v3/lease.go, recvKeepAlive). */
+const SURVIVABLE_OUTAGE_MS = (LEASE_SECONDS * 1000 * 2) / 3
+
+/** The losses that etcd does not force. They must be 0 for our bundle. */
+const AVOIDABLE_LOSSES = {
+  ...LOSSES,
+  'Failed writes, all endpoints': ({ all }) => all.failed - all.atLeaderChange.failed,
+  'Hung writes, fast client': ({ fast }) => (fast ? fast.hung - fast.atLeaderChange.hung : 0),
+  // On a slow machine, etcd loads a large database for longer than the lease of that member's client lasts.
+  'Lost leases': (round) =>
+    ofAllClients('lostLeases')({
+      ...round,
+      one: round.one.filter(({ gapMs }) => gapMs < SURVIVABLE_OUTAGE_MS),
+    }),
+} satisfies Record<string, Figure>
+
+const COUNTS = {
+  'Writes, all endpoints': ({ all }) => all.written,
+  ...LOSSES,
+  'Writes, fast client': ({ fast }) => fast?.written ?? 0,
+  'Failed writes, fast client': ({ fast }) => fast?.failed ?? 0,
+  'Hung writes, fast client': ({ fast }) => fast?.hung ?? 0,
+  'Leader changes': ({ fast }) => fast?.leaderChanges ?? 0,
+} satisfies Record<string, Figure>
+
+/** Returns the fast client's totals over the rounds. */
+export const fastWritesOf = (rounds: readonly Upgrade[]) => {
+  const clients = rounds.flatMap(({ fast }) => fast ?? [])
+  return {
+    sent: sum(clients.map(({ written, failed }) => written + failed)),
+    failed: sum(clients.map(({ failed }) => failed)),
+    hung: sum(clients.map(({ hung }) => hung)),
+    hungAtLeaderChange: sum(clients.map(({ atLeaderChange }) => atLeaderChange.hung)),
+    leaderChanges: sum(clients.map(({ leaderChanges }) => leaderChanges)),
+  }
+}
+
+const isSameCase = (a: UpgradeCase, b: UpgradeCase): boolean =>
+  a.minor === b.minor && a.databaseMb === b.databaseMb
 
 export const roundsOf = (
   upgrades: readonly Upgrade[],
   by: Upgrade['by'],
-  databaseMb: number,
-): readonly Upgrade[] => upgrades.filter((round) => round.by === by && round.databaseMb === databaseMb)
+  wanted: UpgradeCase,
+): readonly Upgrade[] => upgrades.filter((round) => round.by === by && isSameCase(round, wanted))
 
-export const databaseSizesIn = (upgrades: readonly Upgrade[]): readonly number[] => [
-  ...new Set(upgrades.map(({ databaseMb }) => databaseMb)),
-]
+export const casesIn = (upgrades: readonly Upgrade[]): readonly UpgradeCase[] =>
+  upgrades.filter((round) => upgrades.find((first) => isSameCase(first, round)) === round)
 
 export const describeDatabase = (databaseMb: number): string =>
   databaseMb === 0 ? 'small database' : `${databaseMb} MB database`
 
-/** Returns a table for each database size. Times are `median (min-max)`, and counts are totals. */
+export const describeCase = ({ minor, databaseMb }: UpgradeCase): string =>
+  `${minor ? 'minor' : 'patch'} upgrade, ${describeDatabase(databaseMb)}`
+
+/** Returns a table for each case. Times are `median (min-max)`, and counts are totals. */
 export const upgradeTables = (upgrades: readonly Upgrade[], against = 'Other bundle'): string =>
-  databaseSizesIn(upgrades)
-    .map((size) => {
-      const columns = (['ours', 'floor', 'against'] as const).map((by) => roundsOf(upgrades, by, size))
+  casesIn(upgrades)
+    .map((one) => {
+      const columns = (['ours', 'floor', 'against'] as const).map((by) => roundsOf(upgrades, by, one))
       const [ours = [], , other = []] = columns
       return table(
-        [
-          `Three members, ${describeDatabase(size)}`,
-          'etcd-deploy',
-          'Baseline',
-          against,
-          `Ratio to ${against}`,
-        ],
+        [`Three members, ${describeCase(one)}`, 'etcd-deploy', 'Baseline', against, `Ratio to ${against}`],
         [
           ...Object.entries<Figure>(UPGRADE_TIMES).map(([title, figure]) => [
             `${title} (s)`,
@@ -89,9 +126,22 @@ export const upgradeTables = (upgrades: readonly Upgrade[], against = 'Other bun
     })
     .join('\n\n')
 
-/** Describes each kind of loss that clients had during our bundle's upgrades. */
-export const lossesIn = (upgrades: readonly Upgrade[]): readonly string[] =>
-  Object.entries<Figure>(LOSSES).flatMap(([title, figure]) => {
+const describeTotals = (upgrades: readonly Upgrade[], figures: Record<string, Figure>): readonly string[] =>
+  Object.entries(figures).flatMap(([title, figure]) => {
     const total = sum(upgrades.filter(({ by }) => by === 'ours').map(figure))
     return total === 0 ? [] : `${title}: ${total}`
   })
+
+/** Describes each kind of loss that clients had during our bundle's upgrades. */
+export const lossesIn = (upgrades: readonly Upgrade[]): readonly string[] => describeTotals(upgrades, LOSSES)
+
+/** Like `lossesIn`, without the losses that etcd forces. Any of these fails the benchmark. */
+export const avoidableLossesIn = (upgrades: readonly Upgrade[]): readonly string[] =>
+  describeTotals(upgrades, AVOIDABLE_LOSSES)
+
+/** Returns the distinct errors that the clients with all endpoints got during our bundle's upgrades. */
+export const writeErrorsIn = (upgrades: readonly Upgrade[]): readonly string[] => [
+  ...new Set(
+    upgrades.flatMap(({ by, all, fast }) => (by === 'ours' ? [...all.errors, ...(fast?.errors ?? [])] : [])),
+  ),
+]

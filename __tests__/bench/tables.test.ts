@@ -4,7 +4,7 @@ import type { Measured, Result } from '../../bench/result.js'
 import { tablesOf } from '../../bench/tables.js'
 import { withBenchmarks, withHeadline, withPerformance } from '../../script/generators/performance-page.js'
 import { textOf } from '../docs/pages.js'
-import { upgrade } from './upgrade.fixture.js'
+import { CLIENT, upgrade } from './upgrade.fixture.js'
 
 const one = (more: Partial<Measured>): Measured => ({
   case: 'nothing',
@@ -18,7 +18,7 @@ const one = (more: Partial<Measured>): Measured => ({
 const result: Result = {
   date: '2026-01-02',
   machine: { processor: 'Xeon', disk: 'NVMe, ext4', cores: 2, memoryGib: 8, load: 0.2, node: '20.1.0' },
-  versions: ['3.5.30', '3.5.16'],
+  versions: ['3.5.16', '3.5.30'],
   rounds: 3,
   posts: [],
   measured: [
@@ -72,7 +72,7 @@ describe('the benchmark tables', () => {
   it('compare with another build of the action if one was measured', () => {
     expect(rowsOf(tables.against)).toEqual([
       '| rolling upgrade, soak 0, 3 members | 1.00 (0.90-1.20) | 0.50 (0.45-0.60) | 2.00 (2.00-2.00) | too few rounds | 102 / 119 | 45 / 70 |',
-      '| upgrade with clients, small database | 20.00 (20.00-20.00) | 20.00 | 1.00 | too few rounds | – | 70 / 700 |',
+      '| patch upgrade, small database, with clients | 20.00 (20.00-20.00) | 20.00 | 1.00 | too few rounds | – | 70 / 700 |',
     ])
   })
 })
@@ -97,6 +97,18 @@ describe('the regression gate of the benchmark', () => {
       'run with nothing to change, 3 members',
     ])
     expect(again.mock.calls).toEqual([[['3 members', 'membership changes']]])
+  })
+
+  it("also lists a higher peak memory and a member's longer time unavailable", async () => {
+    const worse: Result = {
+      ...result,
+      measured: [one({ ours: fast, against: fast, peakMib: { ours: slow, against: fast } })],
+      upgrades: fast.flatMap(() => [upgrade('ours', 1200), upgrade('against', 1000)]),
+    }
+    expect(await confirmedRegressions(worse, () => Promise.resolve(worse))).toEqual([
+      'run with nothing to change, 3 members: peak memory',
+      'patch upgrade, small database, with clients: member unavailable',
+    ])
   })
 
   it('measures nothing again if no case is slower', async () =>
@@ -125,6 +137,15 @@ describe('the performance page', () => {
 
   it('lists what clients noticed at each database size', () => {
     expect(page).toContain('| Member unavailable | 1.1 s | 1.3 s | 6.0 s | 6.0 s |\n')
+  })
+
+  it("shows a minor upgrade in its own table, and the fast client's failures", () => {
+    const fast = { ...CLIENT, failed: 2, hung: 1 }
+    const upgrades = [...result.upgrades, { ...upgrade('ours', 7000), minor: true as const, fast }]
+    const both = withPerformance(page, { ...result, upgrades, minorVersions: ['3.5.30', '3.6.15'] })
+    expect(both).toContain('| Member unavailable | 1.1 s | 1.3 s | 6.0 s | 6.0 s |\n')
+    expect(both).toMatch(/3\.5\.30 to 3\.6\.15 \|[^]*\| Member unavailable \| 7\.0 s \| 7\.0 s \|\n/)
+    expect(both).toContain('2 of its 12 writes failed, 1 of them after hanging')
   })
 
   it('states that clients lost nothing only if the measurements show that', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { longestGap } from '../../bench/figures.js'
-import { lossesIn, upgradeTables } from '../../bench/upgrade-figures.js'
-import { upgrade } from './upgrade.fixture.js'
+import { avoidableLossesIn, lossesIn, upgradeTables } from '../../bench/upgrade-figures.js'
+import { CLIENT, upgrade } from './upgrade.fixture.js'
 
 const UPGRADES = [
   upgrade('floor', 9000),
@@ -26,4 +26,22 @@ it("the benchmark lists only what clients have lost during the current build's u
 
 it('the longest gap between acknowledgements does not depend on their order', () => {
   expect(longestGap([0, 900, 100, 1000])).toBe(800)
+})
+
+it('a failed or hung write fails the benchmark only if no leader change explains it', () => {
+  const writes = { failed: 3, hung: 3, atLeaderChange: { failed: 1, hung: 1 } }
+  expect(avoidableLossesIn([{ ...upgrade('ours', 900, writes), fast: { ...CLIENT, ...writes } }])).toEqual([
+    'Failed writes, all endpoints: 2',
+    'Hung writes, fast client: 2',
+  ])
+})
+
+it("a lost lease fails the benchmark unless its client's only member was down for too long", () => {
+  const lost = (gapMs: number) => ({ ...CLIENT, gapMs, lostLeases: 1 })
+  const slowStart = { ...upgrade('ours', 11_000), one: [lost(11_000)] }
+  expect(lossesIn([slowStart])).toEqual(['Lost leases: 1'])
+  expect(avoidableLossesIn([slowStart])).toEqual([])
+  expect(avoidableLossesIn([{ ...slowStart, all: lost(11_000), one: [lost(5000)] }])).toEqual([
+    'Lost leases: 2',
+  ])
 })

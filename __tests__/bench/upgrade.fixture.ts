@@ -1,6 +1,17 @@
 import type { Upgrade } from '../../bench/result.js'
 
-const CLIENT = { gapMs: 100, written: 10, failed: 0, watchDelayMs: 50, missedEvents: 0, lostLeases: 0 }
+export const CLIENT = {
+  gapMs: 100,
+  written: 10,
+  failed: 0,
+  hung: 0,
+  leaderChanges: 0,
+  atLeaderChange: { failed: 0, hung: 0 },
+  errors: [],
+  watchDelayMs: 50,
+  missedEvents: 0,
+  lostLeases: 0,
+}
 
 export const upgrade = (by: Upgrade['by'], unavailableMs: number, all = {}): Upgrade => ({
   by,

@@ -2,8 +2,9 @@ import { median, ratios, spread } from '../../bench/figures.js'
 import { type Case, CASES, type Measured, type Result } from '../../bench/result.js'
 import { tablesOf } from '../../bench/tables.js'
 import {
-  databaseSizesIn,
+  casesIn,
   describeDatabase,
+  fastWritesOf,
   lossesIn,
   roundsOf,
   UPGRADE_TIMES,
@@ -22,17 +23,20 @@ const fill = (page: string, sections: Readonly<Record<string, string>>): string 
 export const withPerformance = (page: string, result: Result): string =>
   fill(page, {
     durations: durationTable(result),
-    clients: `${clientsTable(result)}\n\n${describeLosses(result)}`,
+    clients: [...clientsTables(result), describeLosses(result), ...describeFastWrites(result)].join('\n\n'),
     setup: setup(result),
   })
 
 /** Fills in the tables of docs/develop/benchmarks.md. Throws if a marker is missing. */
 export const withBenchmarks = (page: string, result: Result): string => {
-  const { delay, changes, downtime } = tablesOf(result)
+  const { delay, changes, downtime, targets } = tablesOf(result)
   return fill(page, {
     gaps: writeGapTable(result),
     floor: overheadTable(result),
-    upgrades: clientsBaselineTable(result),
+    upgrades: clientsBaselineTables(result).join('\n\n'),
+    targets: result.upgrades.some(({ fast }) => fast)
+      ? targets
+      : 'The published run did not measure the targets.',
     delay,
     changes,
     downtime,
@@ -53,24 +57,36 @@ const overheadTable = ({ measured, restore }: Result): string =>
     ],
   )
 
-const clientsBaselineTable = ({ upgrades }: Result): string => {
-  const sizes = databaseSizesIn(upgrades)
-  return table(
-    ['Three members', ...sizes.flatMap((size) => [`Baseline, ${describeDatabase(size)}`, 'Ratio'])],
-    Object.entries(UPGRADE_TIMES).map(([title, figure]) => [
-      title,
-      ...sizes.flatMap((size) =>
-        baselineAndRatio(
-          roundsOf(upgrades, 'ours', size).map(figure),
-          roundsOf(upgrades, 'floor', size).map(figure),
+/** Returns the patch and the minor upgrade, each with its versions as a title and its measured cases. */
+const upgradeKinds = ({ upgrades, versions, minorVersions }: Result, by: 'ours' | 'floor') =>
+  [
+    { pair: versions, minor: undefined },
+    { pair: minorVersions, minor: true },
+  ]
+    .map(({ pair, minor }) => ({
+      title: `Three members, ${pair?.join(' to ')}`,
+      cases: casesIn(upgrades.filter((round) => round.by === by && round.minor === minor)),
+    }))
+    .filter(({ cases }) => cases.length > 0)
+
+const clientsBaselineTables = (result: Result): readonly string[] =>
+  upgradeKinds(result, 'floor').map(({ title, cases }) =>
+    table(
+      [title, ...cases.flatMap(({ databaseMb }) => [`Baseline, ${describeDatabase(databaseMb)}`, 'Ratio'])],
+      Object.entries(UPGRADE_TIMES).map(([name, figure]) => [
+        name,
+        ...cases.flatMap((one) =>
+          baselineAndRatio(
+            roundsOf(result.upgrades, 'ours', one).map(figure),
+            roundsOf(result.upgrades, 'floor', one).map(figure),
+          ),
         ),
-      ),
-    ]),
+      ]),
+    ),
   )
-}
 
 /** More members than this overload a small machine, so their figures do not describe etcd-deploy. */
-const MOST_MEMBERS = 7
+const MOST_MEMBERS = 5
 
 const withoutDelay = ({ measured }: Result): readonly Measured[] =>
   measured.filter(({ members, rttMs }) => rttMs === undefined && members <= MOST_MEMBERS)
@@ -96,15 +112,24 @@ const durationTable = (result: Result): string => {
 const medianAndLongest = (times: readonly number[]): readonly string[] =>
   [median(times), Math.max(...times)].map(formatDuration)
 
-const clientsTable = ({ upgrades }: Result): string => {
-  const sizes = databaseSizesIn(upgrades)
-  return table(
-    ['Three members', ...sizes.flatMap((size) => [`Median, ${describeDatabase(size)}`, 'Longest'])],
-    Object.entries(UPGRADE_TIMES).map(([title, figure]) => [
-      title,
-      ...sizes.flatMap((size) => medianAndLongest(roundsOf(upgrades, 'ours', size).map(figure))),
-    ]),
+const clientsTables = (result: Result): readonly string[] =>
+  upgradeKinds(result, 'ours').map(({ title, cases }) =>
+    table(
+      [title, ...cases.flatMap(({ databaseMb }) => [`Median, ${describeDatabase(databaseMb)}`, 'Longest'])],
+      Object.entries(UPGRADE_TIMES).map(([name, figure]) => [
+        name,
+        ...cases.flatMap((one) => medianAndLongest(roundsOf(result.upgrades, 'ours', one).map(figure))),
+      ]),
+    ),
   )
+
+const describeFastWrites = ({ upgrades }: Result): readonly string[] => {
+  const rounds = upgrades.filter(({ by, fast }) => by === 'ours' && fast)
+  if (rounds.length === 0) return []
+  const { sent, failed, hung } = fastWritesOf(rounds)
+  return [
+    `A fifth client had all endpoints and wrote as fast as it could. In ${count(rounds.length, 'upgrade')}, ${failed} of its ${sent} writes failed, ${hung} of them after hanging until a timeout.`,
+  ]
 }
 
 const describeLosses = ({ upgrades }: Result): string => {
@@ -154,7 +179,7 @@ export const withHeadline = (
     if (found === undefined) throw new Error(`nothing was measured of ${name} with three members`)
     return found
   }
-  const rounds = roundsOf(upgrades, 'ours', 0)
+  const rounds = roundsOf(upgrades, 'ours', { databaseMb: 0 })
   if (rounds.length === 0) throw new Error('no upgrade with clients and a small database was measured')
   const sentences = HEADLINES[language]({
     fresh: medianSeconds(ofThree('fresh')),
@@ -166,12 +191,17 @@ export const withHeadline = (
   return between(page, 'figures', MADE, sentences.join('\n'))
 }
 
-const setup = ({ date, machine, versions, rounds }: Result): string =>
+const describeFewerRounds = (upgrades: Result['upgrades'], rounds: number): string => {
+  const fewest = Math.min(...casesIn(upgrades).map((one) => roundsOf(upgrades, 'ours', one).length))
+  return fewest < rounds ? `, and ${fewest} with a large database` : ''
+}
+
+const setup = ({ date, machine, versions, minorVersions = versions, rounds, upgrades }: Result): string =>
   [
-    `- Date: ${date}, with ${rounds} rounds per operation`,
+    `- Date: ${date}, with ${rounds} rounds per operation${describeFewerRounds(upgrades, rounds)}`,
     `- Machine: ${machine.cores} cores and ${machine.memoryGib} GiB of memory`,
     ...(machine.processor ? [`- Processor: ${machine.processor}`, `- Disk: ${machine.disk}`] : []),
-    `- Software: Node.js ${machine.node}, etcd ${versions.join(' and ')}`,
+    `- Software: Node.js ${machine.node}, etcd ${[...new Set([...versions, ...minorVersions])].join(' and ')}`,
     `- Load average at the start: ${machine.load}${machine.load > 1 ? ' (the machine was also doing other work)' : ''}`,
     ...(machine.stolen ? [`- CPU steal time: ${machine.stolen}%`] : []),
   ].join('\n')

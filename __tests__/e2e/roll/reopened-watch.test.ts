@@ -13,11 +13,11 @@ test("the benchmark's client reopens a watch that has ended, and receives the ev
   const { binaries, endpoint } = await loopbackEtcd(VERSION)
   const client = await startEtcdClient({ binaries, tlsFlags: [], watched: 'k/', watchRetries: 1 }, [endpoint])
   onTestFinished(client.close)
-  const isOpen = () => client.put('k/before').then(() => client.deliveredAt.has('k/before'))
+  const isOpen = () => client.put('k/before', 5000).then(() => client.deliveredAt.has('k/before'))
   await expect.poll(isOpen, PATIENTLY).toBe(true)
 
   signalWatch('STOP')
-  await client.put('k/missed')
+  await client.put('k/missed', 5000)
   signalWatch('KILL')
 
   await expect.poll(() => [...client.deliveredAt.keys()], PATIENTLY).toEqual(['k/before', 'k/missed'])
