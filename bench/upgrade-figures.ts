@@ -4,6 +4,7 @@ import type { ClientFigures } from './clients.js'
 import { LEASE_SECONDS } from './etcd-client.js'
 import { ratios, spread } from './figures.js'
 import type { Upgrade, UpgradeCase } from './result.js'
+import { stopsGracefully } from './versions.js'
 
 type Figure = (round: Upgrade) => number
 
@@ -48,7 +49,10 @@ const SURVIVABLE_OUTAGE_MS = (LEASE_SECONDS * 1000 * 2) / 3
 /** The losses that etcd does not force. They must be 0 for our bundle. */
 const AVOIDABLE_LOSSES = {
   ...LOSSES,
-  'Failed writes, all endpoints': ({ all }) => all.failed - all.atLeaderChange.failed,
+  'Failed writes, all endpoints': (round) => {
+    const counted = stopsGracefully(round) ? 'failed' : 'hung'
+    return round.all[counted] - round.all.atLeaderChange[counted]
+  },
   'Hung writes, fast client': ({ fast }) => (fast ? fast.hung - fast.atLeaderChange.hung : 0),
   // On a slow machine, etcd loads a large database for longer than the lease of that member's client lasts.
   'Lost leases': (round) =>

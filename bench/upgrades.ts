@@ -9,7 +9,7 @@ import { timed } from './cases.js'
 import { prepareClients, withClients } from './clients.js'
 import { etcdctlFor, floorOf } from './floor.js'
 import type { Upgrade, UpgradeCase } from './result.js'
-import { UPGRADES, VERSION } from './versions.js'
+import { stopsGracefully, UPGRADES, VERSION } from './versions.js'
 
 const HOSTS = [1, 2, 3]
 
@@ -25,7 +25,11 @@ export const measureUpgrades = async (
   say: () => void,
 ): Promise<readonly Upgrade[]> => {
   const [from, to] = UPGRADES[upgrade.minor ? 'minor' : 'patch']
-  const clients = { ...(await prepareClients(lab, HOSTS.length, VERSION)), withFastClient: true }
+  const clients = {
+    ...(await prepareClients(lab, HOSTS.length, VERSION)),
+    withFastClient: true,
+    watchRetries: stopsGracefully(upgrade) ? 0 : HOSTS.length,
+  }
   const syncDisks = () => Promise.all(HOSTS.map((host) => lab.on(host, 'sync')))
 
   /** Each round gets a new cluster, because a downgrade would leave the data and the log of the last one. */

@@ -1,3 +1,5 @@
+import type { UpgradeCase } from './result.js'
+
 /** The etcd release of every case that is not an upgrade. */
 export const VERSION = '3.5.30'
 
@@ -6,3 +8,9 @@ export const UPGRADES = {
   patch: ['3.5.16', VERSION],
   minor: [VERSION, '3.6.15'],
 } as const
+
+/**
+ * Whether the release that an upgrade stops lets its requests finish. Debian's 3.5.16 cuts them off, which
+ * fails a write in progress and sometimes cancels a watch.
+ */
+export const stopsGracefully = ({ minor }: UpgradeCase): boolean => minor === true

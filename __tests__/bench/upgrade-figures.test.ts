@@ -45,3 +45,9 @@ it("a lost lease fails the benchmark unless its client's only member was down fo
     'Lost leases: 2',
   ])
 })
+
+it('a write that fails at once fails the benchmark only if the stopped release lets requests finish', () => {
+  const cutOff = upgrade('ours', 900, { failed: 1 })
+  expect(avoidableLossesIn([cutOff])).toEqual([])
+  expect(avoidableLossesIn([{ ...cutOff, minor: true }])).toEqual(['Failed writes, all endpoints: 1'])
+})

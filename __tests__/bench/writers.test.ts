@@ -36,7 +36,7 @@ it('finds the longest write gap and its start, which a failed write does not end
 })
 
 it('the fast writer continues while a write hangs, and reports that write when it ends', async () => {
-  let timeOut = (_: Error): void => {}
+  let timeOut: (error: Error) => void = () => {}
   const hanging = new Promise<number>((_, reject) => (timeOut = reject))
   const keys: string[] = []
   const stop = writeFast((key) => (keys.push(key) === 1 ? hanging : sleep(1, 2)), 'k/')
