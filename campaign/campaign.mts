@@ -10,7 +10,7 @@ import { type Chain, generateChains, ONLY_NAMES } from './chains.js'
 import type { CampaignContext } from './cluster.js'
 import { IGNORABLE } from './violations.js'
 import { executedChain, type Outcome, runChain } from './run-chain.js'
-import { writeBundleWithout, RULES } from './rules.js'
+import { buildWithout, RULES } from './rules.js'
 import { shorten } from './shorten.js'
 import { type Result, tally } from './tally.js'
 import { HOSTS } from './desired-state.js'
@@ -126,7 +126,7 @@ const runCampaign = async (options: ReturnType<typeof readOptions>): Promise<Res
       // Older bundles do not list `allow-downtime` in their machine-readable advice, so set it always.
       env: { RUNNER_TOOL_CACHE: join(CACHE, 'releases'), ...(action && { 'INPUT_ALLOW-DOWNTIME': 'true' }) },
       ...(action && { action: resolve(action, 'action.yml') }),
-      ...(without && { dist: await writeBundleWithout(without, join(CACHE, `without-${without}`)) }),
+      ...(without && { dist: await buildWithout(without, join(CACHE, `without-${without}`)) }),
     },
     linearizabilityChecker: join(CACHE, 'linearizable'),
     ignored: options.ignored,

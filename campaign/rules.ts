@@ -1,71 +1,71 @@
-/**
- * Safety rules that can be removed from the action's bundle, to verify that the campaign detects their
- * absence.
- */
-import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
+/** Safety rules that can be removed from the action, to verify that the campaign detects their absence. */
+import { execFile } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { cp, mkdir, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 
-type Edit = readonly [found: RegExp, instead: string]
-
-/** Returns the edit that makes a function of the bundle return a constant. */
-const returning = (name: string, value: string): Edit => [
-  new RegExp(`^const ${name} = \\(`, 'gm'),
-  `const ${name} = () => (${value}), unused_${name} = (`,
-]
+/**
+ * An edit of a source file. Patterns match flags, directives, versions and fields, and no names of functions
+ * or variables, so that renaming those does not break them.
+ */
+type Edit = readonly [file: string, pattern: RegExp, replacement: string]
 
 export const RULES: Readonly<Record<string, readonly Edit[]>> = {
   /** The next member is restarted only once the previous one is healthy. */
-  gate: [returning('checkMember', '{ ok: true }'), returning('checkCluster', '{ ok: true }')],
+  gate: [
+    ['src/engine/gates.ts', /\bok: false/g, 'ok: true'],
+    ['src/engine/gates.ts', /if \(!\w+\.ok\)/g, 'if (false)'],
+  ],
   /** A host rolls a change back by itself if the run does not confirm it. */
-  'timed-revert': [[/--on-active=\\+"\$seconds\\+"/g, '--on-active=1d']],
+  'timed-revert': [['src/host/sh.json', /--on-active=\S+/g, '--on-active=1d']],
   /** A member that has lost its WAL does not start as a new member. */
-  'bootstrap-guard': [returning('walGuardLines', '[]')],
+  'bootstrap-guard': [['src/etcd/unit/unit.ts', /`AssertPathExists=.*`,/g, '']],
   /** A restore raises the revision above all that clients have seen. */
   'revision-bump': [
-    returning('revisionBump', "'1'"),
-    [/BigInt\(revision\) <= BigInt\(oldRevision\)/g, 'false'],
+    ['src/apply/stages/restore.ts', /--bump-revision=\$\{\w+\}/g, '--bump-revision=1'],
+    ['src/apply/trial-start.ts', /BigInt\(\w+\) <= BigInt\(\w+\)/g, 'false'],
   ],
   /** Members of etcd 3.6 save raft snapshots after a change of members. */
-  'raft-snapshots': [returning('hasStaleRaftBug', 'false')],
+  'raft-snapshots': [['src/cluster/status/raft-members.ts', /=== '3\.6'/g, "=== 'none'"]],
   /** Units that stop with etcd are started again. */
-  dependents: [[/\\nall_dependents\(\) \(/g, '$& exit 0']],
+  dependents: [['src/host/sh.json', /,RequiredBy,RequisiteOf[\w,]*/g, '']],
   /** An unfinished restore is finished or cancelled before anything else. */
-  'unfinished-restore': [returning('planUnfinishedRestore', 'undefined')],
+  'unfinished-restore': [
+    ['src/plan/restore/cancel.ts', /^export .* \| undefined => \{$/gm, '$& return undefined'],
+  ],
   /** `health` fails unless every member answers. */
   verdict: [
-    [
-      /^const evaluateHealth = \(signals\) => \{/gm,
-      'const evaluateHealth = (...all) => ({ ...judged(...all), healthy: true, problems: [] }), judged = (signals) => {',
-    ],
+    ['src/health/evaluate.ts', /\bhealthy: .*,/g, 'healthy: true,'],
+    ['src/health/evaluate.ts', /\bproblems: /g, 'problems: [], ignoredProblems: '],
   ],
 }
 
-const DIST = join(import.meta.dirname, '../dist')
+const ROOT = join(import.meta.dirname, '..')
 
-/** The texts of the action's files in dist/, by name. */
-export type Bundle = ReadonlyMap<string, string>
+const readSource = (file: string): string => readFileSync(join(ROOT, file), 'utf8')
 
-export const readBundle = async (): Promise<Bundle> => {
-  const names = (await readdir(DIST)).filter((name) => name.endsWith('index.js'))
-  return new Map(
-    await Promise.all(names.map(async (name) => [name, await readFile(join(DIST, name), 'utf8')] as const)),
-  )
+/** Returns the edited text of each file that has a part of the rule. Throws if a part is not found. */
+export const removeRule = (rule: string, read = readSource): ReadonlyMap<string, string> => {
+  const edited = new Map<string, string>()
+  for (const [file, pattern, replacement] of RULES[rule]!) {
+    const text = edited.get(file) ?? read(file)
+    if (!text.match(pattern))
+      throw new Error(`${file} has no ${pattern.source}: update the rule ${rule} in campaign/rules.ts`)
+    edited.set(file, text.replace(pattern, replacement))
+  }
+  return edited
 }
 
-/** Returns the bundle without a rule. Throws if the rule's code is not found. */
-export const removeRule = (rule: string, bundle: Bundle): Bundle =>
-  RULES[rule]!.reduce((files, [pattern, replacement]) => {
-    const edited = new Map([...files].map(([name, text]) => [name, text.replace(pattern, replacement)]))
-    if ([...files].every(([name, text]) => edited.get(name) === text))
-      throw new Error(`the bundle has no ${pattern.source}, which is the rule ${rule}`)
-    return edited
-  }, bundle)
+const BUILD_INPUTS = ['src', 'script/build', 'script/lib', 'package.json', 'tsconfig.json']
 
-/** Writes the bundle without a rule into `dir`, and returns `dir`. */
-export const writeBundleWithout = async (rule: string, dir: string): Promise<string> => {
+/** Builds a copy of the source without a rule in `dir`, and returns the directory of that bundle. */
+export const buildWithout = async (rule: string, dir: string): Promise<string> => {
+  await rm(dir, { recursive: true, force: true })
   await mkdir(dir, { recursive: true })
-  for (const [name, text] of removeRule(rule, await readBundle())) await writeFile(join(dir, name), text)
-  await copyFile(join(DIST, 'post.js'), join(dir, 'post.js'))
-  await writeFile(join(dir, 'package.json'), '{ "type": "commonjs" }\n')
-  return dir
+  for (const path of BUILD_INPUTS) await cp(join(ROOT, path), join(dir, path), { recursive: true })
+  await symlink(join(ROOT, 'node_modules'), join(dir, 'node_modules'))
+  for (const [file, text] of removeRule(rule)) await writeFile(join(dir, file), text)
+  await promisify(execFile)(join(dir, 'script/build'))
+  return join(dir, 'dist')
 }

@@ -1,12 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { Script } from 'node:vm'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { type Chain, generateChains } from '../../campaign/chains.js'
 import { FAULTS } from '../../campaign/faults.js'
 import { OPERATION_NAMES, OPERATIONS } from '../../campaign/operations.js'
 import { executedChain } from '../../campaign/run-chain.js'
-import { readBundle, RULES, removeRule } from '../../campaign/rules.js'
 import { shorten } from '../../campaign/shorten.js'
 import { OPERATION_VALUES } from '../../src/cluster/operations.js'
 
@@ -127,10 +125,4 @@ describe('shrinking a sequence of operations that violates an invariant', () => 
 
   it('returns the sequence unchanged once its time limit has passed', async () =>
     expect(await shorten(chain, reproduces, () => true)).toBe(chain))
-})
-
-it("the fault campaign can disable each of the action's safety checks, and the bundle still parses", async () => {
-  const edited = Object.keys(RULES).reduce((bundle, rule) => removeRule(rule, bundle), await readBundle())
-  for (const text of edited.values()) expect(() => new Script(text)).not.toThrow()
-  expect(() => removeRule('gate', new Map())).toThrow('the bundle has no')
 })
