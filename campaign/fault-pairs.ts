@@ -1,6 +1,7 @@
 /** Injects two persistent faults at once, and compares each kind of health check with what clients get. */
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { dropPackets } from '../lab/drop-packets.js'
 import { compareWithClients, type HealthCheckResult } from './client-experience.js'
 import type { Cluster } from './cluster.js'
 import type { Texts } from './desired-state.js'
@@ -12,6 +13,8 @@ import { Violation } from './violations.js'
 type Undo = () => Promise<unknown>
 
 interface PersistentFault {
+  /** True if a health check can pass in spite of the fault, because clients lose little or nothing yet. */
+  readonly isMild?: true
   /** True if the fault may hit all members instead of one. */
   readonly maySpread?: true
   /** A host's firewall holds one rule, so two such faults cannot be combined. */
@@ -24,14 +27,11 @@ const withCommands = async ({ lab }: Cluster, host: number, inject: string, undo
   return () => lab.on(host, undo)
 }
 
-/** Unlike the lab's firewall, a routing rule also blocks the runner. */
-const dropPackets = (cluster: Cluster, host: number, ...selectors: readonly string[]): Promise<Undo> => {
-  const rules = (verb: string): string =>
-    selectors
-      .flatMap((selector) => ['-4', '-6'].map((family) => `ip ${family} rule ${verb} ${selector} blackhole`))
-      .join(' && ')
-  return withCommands(cluster, host, rules('add'), rules('del'))
-}
+const withDroppedPackets = async (
+  { lab }: Cluster,
+  host: number,
+  ...selectors: readonly string[]
+): Promise<Undo> => (await dropPackets((line) => lab.on(host, line), ...selectors)).fix
 
 const withFirewall = async ({ lab }: Cluster, host: number, ...rule: readonly string[]): Promise<Undo> => {
   await lab.command('firewall', String(host), ...rule)
@@ -44,7 +44,10 @@ const peerPortOf = ({ desired }: Cluster): string => desired.inputs['peer-port']
 const [ACTIVATE, DEACTIVATE, NOSPACE] = [1n, 2n, 1n]
 const RECOVERY_MS = 150_000
 
-/** In the order of injection: the first two need a member that serves. */
+/**
+ * In the order of injection, because the first two need a member that serves. Faults are removed in reverse
+ * order, so a stopped member can start again.
+ */
 const PERSISTENT_FAULTS: Readonly<Record<string, PersistentFault>> = {
   alarm: {
     inject: async (cluster, host) => {
@@ -69,17 +72,44 @@ const PERSISTENT_FAULTS: Readonly<Record<string, PersistentFault>> = {
     },
   },
   'new-peer-connections-dropped': {
+    isMild: true,
     usesFirewall: true,
     maySpread: true,
     inject: (cluster, host) => withFirewall(cluster, host, 'drop-new', peerPortOf(cluster)),
   },
   'client-port-closed': {
+    isMild: true,
     maySpread: true,
-    inject: (cluster, host) => dropPackets(cluster, host, `sport ${cluster.clientPort}`),
+    inject: (cluster, host) => withDroppedPackets(cluster, host, `sport ${cluster.clientPort}`),
+  },
+  // Both members still reach the others, so clients notice only if one of the two is the leader.
+  'one-link-broken': {
+    isMild: true,
+    inject: (cluster, host) => {
+      const { members } = cluster.desired
+      const peer = cluster.peerHost(members[(members.indexOf(host) + 1) % members.length]!)
+      return withDroppedPackets(cluster, host, `to ${peer.replace(/[[\]]/g, '')}`)
+    },
+  },
+  'slow-disk': {
+    isMild: true,
+    maySpread: true,
+    inject: async ({ lab, service }, host) => {
+      const delaySyncs = (ms: string) => lab.command('stall', String(host), service, ms)
+      await delaySyncs('120')
+      return () => delaySyncs('0')
+    },
+  },
+  'wrong-clock': {
+    isMild: true,
+    inject: async ({ lab }, host) => {
+      await lab.command('clock', String(host), '+90s')
+      return () => lab.command('clock', String(host), '0')
+    },
   },
   partitioned: {
     inject: (cluster, host) =>
-      dropPackets(cluster, host, `sport ${peerPortOf(cluster)}`, `dport ${peerPortOf(cluster)}`),
+      withDroppedPackets(cluster, host, `sport ${peerPortOf(cluster)}`, `dport ${peerPortOf(cluster)}`),
   },
   suspended: {
     inject: (cluster, host) => {
@@ -99,16 +129,35 @@ const PERSISTENT_FAULTS: Readonly<Record<string, PersistentFault>> = {
       )
     },
   },
+  // etcd exits at its start if a variable repeats one of its flags (pkg/flags/flag.go).
+  'next-start-fails': {
+    isMild: true,
+    maySpread: true,
+    inject: (cluster, host) => {
+      const dir = `/run/systemd/system/${cluster.service}.service.d`
+      return withCommands(
+        cluster,
+        host,
+        `mkdir -p ${dir}; printf '[Service]\\nEnvironment=ETCD_NAME=other\\n' >${dir}/fault.conf; systemctl daemon-reload`,
+        `rm ${dir}/fault.conf; systemctl daemon-reload`,
+      )
+    },
+  },
 }
 
-/** Returns two different faults in the order of injection, each with the hosts that it hits. */
+export const MILD_FAULTS = Object.keys(PERSISTENT_FAULTS).filter((name) => PERSISTENT_FAULTS[name]!.isMild)
+
+/**
+ * Returns two different faults in the order of injection, each with the hosts that it hits. At least one is
+ * mild, because every check fails after two severe faults, whichever of them it has detected.
+ */
 export const chooseFaultPair = (
   random: Random,
   members: readonly number[],
 ): readonly { readonly name: string; readonly hosts: readonly number[] }[] => {
   const names = Object.keys(PERSISTENT_FAULTS)
   const usesFirewall = (name: string): boolean => PERSISTENT_FAULTS[name]!.usesFirewall === true
-  const first = random.pick('first fault', names)
+  const first = random.pick('first fault', MILD_FAULTS)
   const second = random.pick(
     'second fault',
     names.filter((name) => name !== first && !(usesFirewall(name) && usesFirewall(first))),

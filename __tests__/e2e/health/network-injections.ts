@@ -3,18 +3,11 @@ import { once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
+import { dropPackets } from '../../../lab/drop-packets.js'
 import { pairExpiringIn } from '../support/openssl.js'
 import { waitForPeerConnections } from '../support/peer-connections.js'
 import { type Injected, type Injections, SETTLE, type Target } from './fault-suite.js'
 import type { NETWORK_FAULTS } from './fault-table.js'
-
-/** Unlike the lab's firewall, a routing rule also shuts the runner out. The host still reaches itself. */
-const dropPackets = async (onHosts: (line: string) => Promise<unknown>, ...selectors: readonly string[]) => {
-  const rules = (verb: string) =>
-    onHosts(selectors.map((selector) => `ip rule ${verb} ${selector} blackhole`).join('; '))
-  await rules('add')
-  return { fix: () => rules('del') }
-}
 
 const setFirewalls = ({ lab, hosts }: Target, ...rule: readonly string[]) =>
   Promise.all(hosts.map((host) => lab.command('firewall', String(host), ...rule)))
