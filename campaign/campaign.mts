@@ -8,6 +8,7 @@ import { parseArgs } from 'node:util'
 import { labUp, MIXED_SYSTEMS } from '../lab/lab.js'
 import { type Chain, generateChains, ONLY_NAMES } from './chains.js'
 import type { CampaignContext } from './cluster.js'
+import { mirroredReleases } from './hosts.js'
 import { IGNORABLE } from './violations.js'
 import { executedChain, type Outcome, runChain } from './run-chain.js'
 import { buildWithout, RULES } from './rules.js'
@@ -110,7 +111,7 @@ const bundleName = (): string => {
 
 const runCampaign = async (options: ReturnType<typeof readOptions>): Promise<Result> => {
   const { replay, action, without } = options
-  const chains = replay ? [await readJson<Chain>(replay)] : generateChains(options.seed, options.only)
+  const replayed = replay && (await readJson<Chain>(replay))
   const seed = replay ? `replay-${options.seed}` : options.seed
   const checkout = action ?? bundleName()
   const product = without ? `${checkout} without ${without}` : checkout
@@ -132,6 +133,9 @@ const runCampaign = async (options: ReturnType<typeof readOptions>): Promise<Res
     ignored: options.ignored,
     log: console.log,
   }
+  const chains = replayed
+    ? [replayed]
+    : generateChains(options.seed, mirroredReleases(context.lab), options.only)
   await mkdir(join(CACHE, seed), { recursive: true })
   const [outcomes, isOver]: [Outcome[], () => boolean] = [[], deadlineAfter(options.minutes)]
   const result = { product, seed, outcomes }

@@ -4,9 +4,12 @@
  */
 import type { FormName } from '../lab/layouts/lay-out.js'
 import { type FaultName, FAULTS } from './faults.js'
+import { initialState } from './initial-state.js'
+import { fits, predictState, shuffledDeck } from './mix.js'
 import { OPERATION_NAMES, type OperationName } from './operations.js'
 import { type Random, seededRandom } from './random.js'
 import { CHANGES, type ChangeName } from './requested-changes.js'
+import { isVersionChange, setsLimit } from './version-changes.js'
 
 export interface Step {
   readonly operation: OperationName
@@ -38,17 +41,34 @@ export interface Chain {
 
 export const CHAIN_LENGTH = 12
 /**
+ * The steps that change the version, counted from 1. They are more than a third even with the bootstrap, and
+ * leave room for other operations between the stages of a rollout.
+ */
+const VERSION_STEPS = [2, 5, 7, 10, 12]
+/**
  * One run in four ends before it reaches the fault's command, so about two operations in three get a fault.
  */
 const FAULT_SHARE = 0.88
 
 const CHANGE_NAMES = Object.keys(CHANGES) as readonly ChangeName[]
-/** Operations that can follow an interruption: they need no healthy cluster, or are allowed to be refused. */
-const NEXT_OPERATIONS = [...CHANGE_NAMES, 'health', 'backup', 'defrag', 'restore', 'lost-disk'] as const
+/**
+ * Operations that can follow an interruption: they need no healthy cluster, or are allowed to be refused. None
+ * sets a limit, because an interrupted upgrade may be beyond that limit already.
+ */
+const NEXT_OPERATIONS = [
+  ...CHANGE_NAMES.filter((name) => !setsLimit(name)),
+  'health',
+  'backup',
+  'defrag',
+  'restore',
+  'lost-disk',
+] as const
 
 /** What follows an interruption. Repeated entries are proportionally more likely. */
 const FOLLOW_UPS = ['same', 'same', 'same', 'same', 'back', 'other'] as const
-const MINORS = ['3.5', '3.6', '3.7']
+/** Only 3.5 has several patch releases on the mirror. */
+const MINORS = ['3.5', '3.5', '3.6', '3.7']
+const SIZES = [1, 2, 3, 3, 3, 4, 5]
 const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[]
 const ADOPTED_FORMS = ['kubeasz', 'kubespray', 'etcdadm', 'debian', 'plain-http'] as const
 
@@ -58,7 +78,7 @@ export const ONLY_NAMES: readonly string[] = [
   ...FAULT_NAMES,
   'own',
   ...ADOPTED_FORMS,
-  ...MINORS,
+  ...new Set(MINORS),
   ...new Set(FOLLOW_UPS),
 ]
 
@@ -74,7 +94,10 @@ const drawFault = (random: Random, only: readonly string[]): Pick<Step, 'fault'>
 const drawStep = (operation: OperationName, seed: string, only: readonly string[]): Step => {
   const random = seededRandom(seed)
   const allowed = restrictTo(OPERATION_NAMES, only)
-  const others = CHANGE_NAMES.filter((name) => name !== operation && allowed.includes(name))
+  const others = CHANGE_NAMES.filter(
+    (name) =>
+      name !== operation && allowed.includes(name) && !(isVersionChange(name) && isVersionChange(operation)),
+  )
   const hasAlso = operation in CHANGES && others.length > 0 && random.fraction('has also') < 0.4
   const nextOperations = NEXT_OPERATIONS.filter((name) => allowed.includes(name))
   const followUp = random.pick('next', restrictTo(FOLLOW_UPS, only))
@@ -92,43 +115,61 @@ const drawStep = (operation: OperationName, seed: string, only: readonly string[
   }
 }
 
-const drawSetup = (random: Random, only: readonly string[]): Omit<Chain, 'name' | 'steps'> => {
-  const forms = restrictTo(['own', ...ADOPTED_FORMS], only)
-  const others = ADOPTED_FORMS.filter((form) => forms.includes(form))
-  const isOwn = forms.includes('own') && (others.length === 0 || random.fraction('own') < 2 / 3)
+/**
+ * Layouts, sizes and versions come in turn, so that a short campaign has a cluster for each operation. Two of
+ * three layouts are the action's own, and plain HTTP comes early because `tls` applies to no other.
+ */
+const drawSetup = (seed: string, index: number, only: readonly string[]): Omit<Chain, 'steps'> => {
+  const name = `${seed}-${index + 1}`
+  const [order, random] = [seededRandom(seed), seededRandom(name)]
+  const inTurn = <T>(all: readonly T[]): T => all[index % all.length]!
+  const adopted = new Set(['plain-http', ...order.shuffled('forms', ADOPTED_FORMS)] as const)
+  const forms = [...adopted].flatMap((one) => ['own', 'own', one] as const)
+  const form = inTurn(restrictTo(forms, only))
   return {
-    form: isOwn ? 'own' : random.pick('form', others),
-    members: random.pick('members', [1, 2, 3, 3, 3, 4, 5]),
-    hasAuthentication: isOwn && random.fraction('authentication') < 0.5,
+    name,
+    form,
+    members: inTurn(order.shuffled('sizes', SIZES)),
+    hasAuthentication: form === 'own' && random.fraction('authentication') < 0.5,
     ballastMb: random.fraction('ballast') < 0.1 ? 200 : 0,
-    ...(isOwn && {
+    ...(form === 'own' && {
       atBootstrap: drawFault(random, only),
-      minor: random.pick('minor', restrictTo(MINORS, only)),
+      minor: inTurn(order.shuffled('minors', restrictTo(MINORS, only))),
     }),
   }
 }
 
 /**
- * Yields chains forever. Every ordered pair of operations occurs about equally often, and each chain begins
- * with the last operation of the previous one. `only` restricts the operations, faults, layouts, releases and
- * follow-up runs.
+ * Yields chains forever. Each step has an operation that applies after the earlier steps, which depends on the
+ * mirror's `releases`. `only` restricts the operations, faults, layouts, releases and follow-up runs.
  */
-export function* generateChains(seed: string, only: readonly string[] = []): Generator<Chain, never> {
-  const random = seededRandom(seed)
+export function* generateChains(
+  seed: string,
+  releases: readonly string[],
+  only: readonly string[] = [],
+): Generator<Chain, never> {
   const operations = restrictTo(OPERATION_NAMES, only)
-  const turns = new Map<OperationName, number>()
-  const successorOf = (operation: OperationName): OperationName => {
-    const turn = turns.get(operation) ?? 0
-    turns.set(operation, turn + 1)
-    return random.shuffled(operation, operations)[turn % operations.length]!
-  }
-  for (let number = 1, last = random.pick('first', operations); ; number++) {
-    const name = `${seed}-${number}`
-    const steps = [drawStep(last, `${name}-1`, only)]
-    while (steps.length < CHAIN_LENGTH) {
-      last = successorOf(last)
-      steps.push(drawStep(last, `${name}-${steps.length + 1}`, only))
+  const deckOf = (kind: string, names: readonly OperationName[]) =>
+    shuffledDeck(names.length > 0 ? names : operations, seededRandom(`${seed} ${kind}`))
+  const drawVersionChange = deckOf('version changes', operations.filter(isVersionChange))
+  const drawOther = deckOf(
+    'others',
+    operations.filter((name) => !isVersionChange(name)),
+  )
+  for (let index = 0; ; index++) {
+    const setup = drawSetup(seed, index, only)
+    const steps: Step[] = []
+    let desired = initialState(setup, releases)
+    for (let number = 1; number <= CHAIN_LENGTH; number++) {
+      const draw = VERSION_STEPS.includes(number) ? drawVersionChange : drawOther
+      // The last step completes a paused rollout or rolls it back.
+      const operation = draw(
+        (name) => fits(name, desired, releases) && !(number === CHAIN_LENGTH && setsLimit(name)),
+      )
+      const step = drawStep(operation, `${setup.name}-${number}`, only)
+      steps.push(step)
+      desired = predictState(step, desired, releases)
     }
-    yield { name, ...drawSetup(seededRandom(name), only), steps }
+    yield { ...setup, steps }
   }
 }

@@ -5,7 +5,6 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { parse } from 'yaml'
-import type { RunResult } from '../lab/runner.js'
 import { type Acknowledged, type Call, type Clients, LEDGER, type Activity } from './clients.js'
 import type { Backup, Cluster } from './cluster.js'
 import { prefixRange, type Connection, connectionTo, headerOf } from './etcd.js'
@@ -195,8 +194,11 @@ const describeProcess = async ({ lab, service }: Cluster, host: number): Promise
   return [line, ...Object.entries(settings).map(([name, value]) => `--${name}=${String(value)}`)].join(' ')
 }
 
-/** Returns how a running member differs from the workflow's inputs. */
-const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[]> =>
+/**
+ * Returns how a running member differs from the workflow's inputs. If `stop-after` holds the member back, only
+ * the changes that cannot pause count.
+ */
+const differencesOn = (cluster: Cluster, host: number, isHeldBack: boolean): Promise<readonly string[]> =>
   cluster.withMember(host, async (member) => {
     const { members, inputs } = cluster.desired
     const rows = (await member.call('Cluster/MemberList', {}, SLOW_MS)).messages(2)
@@ -210,7 +212,6 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
         .map((row) => `${row.text(3)}${row.number(5) ? ' learner' : ''}`)
         .sort()
         .join(),
-      version: status.text(2),
       issuer: certificate?.issuer,
       plain: await plain.ping().then(Boolean, () => false),
     }
@@ -221,28 +222,32 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
         .map((one) => `${scheme}://${cluster.peerHost(one)}:${inputs['peer-port'] ?? 2380}`)
         .sort()
         .join(),
-      version: inputs['version'],
       issuer: scheme === 'https' ? new X509Certificate(inputs['ca-cert']!).subject : undefined,
       plain: cluster.desired.beganPlain === true && inputs['tls'] !== 'only',
     }
     const inProcess = hasOwnLayout(cluster.desired)
-      ? ['service-user', 'bin-dir', 'ca-dir', 'data-dir', 'wal-dir', 'client-port', 'etcd-args']
-      : ['etcd-args']
+      ? ['service-user', 'bin-dir', 'ca-dir', 'data-dir', 'wal-dir', 'client-port']
+      : []
     const lacks = (input: string, text = ''): boolean =>
       inputs[input] !== undefined && inputs[input] !== 'none' && !text.includes(inputs[input])
     const name = /^CN=(.*)$/m.exec(certificate?.subject ?? '')?.[1]
     const admitted = /--peer-cert-allowed-cn=(\S*)/.exec(process)?.[1] ?? name
     const listensAtIpv6 = /--listen-client-urls=\S*\[/.test(process)
-    return [
+    const staged = [
+      ...(status.text(2) === inputs['version'] ? [] : [`version ${status.text(2)}`]),
       ...(listensAtIpv6 === (cluster.desired.atIpv6?.listen ?? false) ? [] : ['listen=']),
+      ...(lacks('etcd-args', process) ? ['etcd-args'] : []),
+      ...(lacks('certificate-sans', certificate?.subjectAltName) ? ['certificate-sans'] : []),
+    ]
+    return [
+      ...(isHeldBack ? [] : staged),
       ...(admitted === name ? [] : [`admits ${admitted} at the peer port instead of ${name}`]),
       ...(inputs['certificate-subject']?.endsWith(`CN=${name}`) === false ? ['certificate-subject'] : []),
-      ...(['members', 'version', 'issuer', 'plain'] as const).flatMap((fact) =>
+      ...(['members', 'issuer', 'plain'] as const).flatMap((fact) =>
         seen[fact] === expected[fact] ? [] : `${fact} ${seen[fact]} instead of ${expected[fact]}`,
       ),
       ...(status.message(13).number(1) ? ['a downgrade is enabled'] : []),
       ...inProcess.filter((input) => lacks(input, process)),
-      ...(lacks('certificate-sans', certificate?.subjectAltName) ? ['certificate-sans'] : []),
     ].map((difference) => `host ${host}: ${difference}`)
   })
 
@@ -353,12 +358,14 @@ export interface Expected {
   readonly withDependent: readonly number[]
   /** The hosts that must have the same member as before. */
   readonly kept: readonly number[]
+  /** The hosts that `stop-after` leaves for a later stage. */
+  readonly heldBack: readonly number[]
 }
 
 /** Checks a cluster after the last run of a step. Its members must be serving. */
 export const checkStep = async (
   cluster: Cluster,
-  { steady, withDependent, kept }: Expected,
+  { steady, withDependent, kept, heldBack }: Expected,
 ): Promise<void> => {
   const { members } = cluster.desired
   await checkData(cluster)
@@ -367,38 +374,10 @@ export const checkStep = async (
   const activity = cluster.clients.takeActivity()
   checkLinearizable(cluster.context.linearizabilityChecker, activity.calls)
   checkQuorum(activity, steady)
-  assertNone('job-done', (await Promise.all(members.map((host) => differencesOn(cluster, host)))).flat())
+  const differences = members.map((host) => differencesOn(cluster, host, heldBack.includes(host)))
+  assertNone('job-done', (await Promise.all(differences)).flat())
   assertNone('job-done', (await Promise.all(members.map((host) => userDifferencesOn(cluster, host)))).flat())
   const { ignored } = cluster.context
   if (!ignored.includes('dependents')) await checkDependents(cluster, withDependent)
   if (!ignored.includes('piled-up')) await checkLeftovers(cluster)
-}
-
-/**
- * Checks that a stage has changed the version of as many members as `stop-after` allows, and that `remaining`
- * counts the others. A second change in the same step may restore the version `before`, or leave one member.
- */
-export const checkStage = async (
-  cluster: Cluster,
-  { outputs }: RunResult,
-  { limit, before }: { readonly limit: '1' | 'all-but-one'; readonly before: string },
-): Promise<void> => {
-  const versionOn = (host: number): Promise<string> =>
-    cluster.withMember(host, async (member) => (await member.call('Maintenance/Status')).text(2))
-  const readVersions = () => Promise.all(cluster.desired.members.map(versionOn))
-  // A fault may have stopped a member after the run's last check. The next deploy starts it.
-  const versions = await readVersions().catch(() => undefined)
-  if (versions === undefined) return
-  const { length: remaining } = JSON.parse(outputs['remaining']!) as readonly string[]
-  const sizes = [...new Set(versions)].map((one) => versions.filter((version) => version === one).length)
-  const updated = limit === '1' ? 1 : versions.length - 1
-  const isRight =
-    sizes.length === 1
-      ? remaining === 0 && (versions[0] === before || versions.length === 1)
-      : sizes.length === 2 && sizes.includes(updated) && remaining === versions.length - updated
-  if (!isRight)
-    throw new Violation(
-      'false-green',
-      `stop-after ${limit}: ${versions.join(', ')}; remaining ${outputs['remaining']}`,
-    )
 }

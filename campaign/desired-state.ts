@@ -17,6 +17,8 @@ export interface DesiredState {
   readonly beganPlain?: true
   /** Whether `listen=` and `peer=` include the hosts' IPv6 addresses. Absent if the option is not written. */
   readonly atIpv6?: { readonly listen?: boolean; readonly peer?: boolean }
+  /** The version before a rollout that `stop-after` has paused. Absent if there is none. */
+  readonly pausedFrom?: string
   /** All other deploy inputs, except those for SSH and the mirror. */
   readonly inputs: Texts
 }
@@ -54,6 +56,21 @@ export const withInputs = (desired: DesiredState, more: Texts): DesiredState => 
   inputs: { ...desired.inputs, ...more },
 })
 
+export const minorOf = (version: string): string => version.slice(0, version.lastIndexOf('.'))
+
+export const isPaused = ({ pausedFrom }: DesiredState): boolean => pausedFrom !== undefined
+
+/** Returns the workflow without `stop-after`. */
+export const withoutPause = (desired: DesiredState): DesiredState => {
+  const { pausedFrom: _, ...unpaused } = desired
+  const { 'stop-after': __, ...inputs } = desired.inputs
+  return { ...unpaused, inputs }
+}
+
+/** Returns the version that the cluster as a whole has, which a paused rollout has not changed yet. */
+export const clusterVersion = ({ pausedFrom, inputs }: DesiredState): string =>
+  pausedFrom ?? inputs['version']!
+
 /** Returns the workflow with these members. Every other host that it listed is marked `leave`. */
 export const withMembers = (desired: DesiredState, members: readonly number[]): DesiredState => ({
   ...desired,
@@ -67,7 +84,8 @@ export const spareHosts = ({ members, leaving }: DesiredState): readonly number[
 
 /** Returns to the earlier workflow. Hosts that it lacks may have joined since, so they are marked `leave`. */
 export const rollBackTo = (earlier: DesiredState, now: DesiredState): DesiredState => ({
-  ...withMembers(now, earlier.members),
+  ...withMembers(withoutPause(now), earlier.members),
+  ...(earlier.pausedFrom && { pausedFrom: earlier.pausedFrom }),
   moved: earlier.moved ?? [],
   ...(now.atIpv6 && { atIpv6: { listen: false, peer: false, ...earlier.atIpv6 } }),
   inputs: earlier.inputs,

@@ -9,7 +9,7 @@ const DISK_SIZE = '4G'
 export const mirroredReleases = (lab: Lab): readonly string[] =>
   Object.keys(lab.mirror.archives)
     .filter((release) => release >= '3.5')
-    .sort()
+    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
 
 /** Gives the hosts a new system and empty disks. */
 export const reinstall = async (lab: Lab, hosts: readonly number[]): Promise<void> => {

@@ -6,7 +6,16 @@ import { isDeepStrictEqual } from 'node:util'
 import { type RunResult, start, type StartedRun, type StartOptions } from '../lab/runner.js'
 import type { Cluster } from './cluster.js'
 import { Violation } from './violations.js'
-import { HOSTS, type Texts, type DesiredState, withInputs } from './desired-state.js'
+import {
+  clusterVersion,
+  HOSTS,
+  isPaused,
+  type Texts,
+  type DesiredState,
+  withInputs,
+  withoutPause,
+} from './desired-state.js'
+import { checkNotFinal, readAvailableStatuses } from './paused-rollout.js'
 
 /** One job of a workflow. */
 export interface Job {
@@ -51,6 +60,10 @@ const LONGEST_RUN_MS = 300_000
  */
 export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = {}): Promise<StartedRun> => {
   const inputs = await jobInputs(cluster, job)
+  const mayUpgrade = ['deploy', 'restore'].includes(job.operation)
+  // If advice has led to a run with the new version and no limit, the rollout is no longer paused.
+  if (mayUpgrade && inputs['version'] === cluster.desired.inputs['version'] && !inputs['stop-after'])
+    cluster.desired = withoutPause(cluster.desired)
   const file = join(cluster.dir, `run-${String(++cluster.runs).padStart(3, '0')}-${job.operation}.log`)
   const started = await start(inputs, { ...cluster.context.options, ...more })
   const shown = Object.entries(inputs).filter(
@@ -68,6 +81,9 @@ export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = 
         'endless',
         `${job.operation}, and the members ${(await cluster.serves()) ? 'serve' : 'do not serve'}`,
       )
+    // A later run of the step may end the pause, and would hide that this one has completed the upgrade.
+    if (mayUpgrade && isPaused(cluster.desired))
+      checkNotFinal(cluster.desired, await readAvailableStatuses(cluster))
     return result
   })
   return { ...started, done }
@@ -104,7 +120,7 @@ export interface JobContext {
 const withAdvice = (cluster: Cluster, job: Job, runs: readonly AdvisedRun[], context: JobContext): Job => {
   const { earlier = cluster.desired, restore } = context
   const hosts = earlier.members.map((host) => cluster.hostLine(host, earlier)).join('\n')
-  const before: Texts = { hosts, ...earlier.inputs, ...restore?.inputs }
+  const before: Texts = { hosts, ...earlier.inputs, ...restore?.inputs, version: clusterVersion(earlier) }
   const inputsFor = ({ set, asBefore = [], onlyHosts }: AdvisedRun): Texts => ({
     ...Object.fromEntries(asBefore.map((input) => [input, before[input] ?? ''])),
     ...(onlyHosts && {

@@ -8,9 +8,17 @@ import { checkWithFaultPair } from './fault-pairs.js'
 import { Violation } from './violations.js'
 import { eventually, loseData, reinstall, mirroredReleases, removeDependent } from './hosts.js'
 import { DEPLOY, type Job } from './jobs.js'
-import { FIXED, checkBackup, checkDiagnosis, checkStage, reportsUnreadDatabase } from './checkers.js'
+import { FIXED, checkBackup, checkDiagnosis, reportsUnreadDatabase } from './checkers.js'
 import type { Random } from './random.js'
-import { hasOwnLayout, hasTls, spareHosts, withInputs } from './desired-state.js'
+import {
+  clusterVersion,
+  type DesiredState,
+  hasOwnLayout,
+  hasTls,
+  isPaused,
+  spareHosts,
+  withInputs,
+} from './desired-state.js'
 import { type RequestedChange, CHANGES, type ChangeName } from './requested-changes.js'
 
 export interface Operation {
@@ -19,7 +27,7 @@ export interface Operation {
   /** The inputs that it changes in the workflow. */
   readonly inputs?: readonly string[]
   /** Whether the operation applies to a cluster. Absent if it applies to all. */
-  readonly fits?: (cluster: Cluster) => boolean
+  readonly fits?: (desired: DesiredState, releases: readonly string[]) => boolean
   /**
    * What may follow an interruption besides a retry: any other job, or also a return to the earlier inputs.
    */
@@ -39,7 +47,7 @@ const UNHEALTHY: Job = {
 const deployOperation = (change: RequestedChange): Operation => ({
   runs: ['deploy'],
   inputs: change.inputs,
-  fits: (cluster) => change.fits?.(cluster.desired, mirroredReleases(cluster.lab)) ?? true,
+  fits: (desired, releases) => change.fits?.(desired, releases) ?? true,
   allows: change.isFinal ? 'others' : 'back',
   begin: async (cluster, random) => {
     const { service, lab } = cluster
@@ -59,7 +67,7 @@ const backupJob = (cluster: Cluster, verify = 'digest'): Job => {
     inputs: { 'snapshot-download': join(cluster.dir, 'snapshots'), 'snapshot-verify': verify },
     before: () => Promise.resolve((keys = new Set([...cluster.required, ...cluster.acknowledgedKeys()]))),
     after: ({ outputs }) => {
-      cluster.backup = { file: outputs['snapshot-file']!, version: cluster.desired.inputs['version']!, keys }
+      cluster.backup = { file: outputs['snapshot-file']!, version: clusterVersion(cluster.desired), keys }
       return checkBackup(cluster, cluster.backup)
     },
   }
@@ -67,7 +75,7 @@ const backupJob = (cluster: Cluster, verify = 'digest'): Job => {
 
 /** Returns a backup job, unless the cluster has a backup of the release that it runs. */
 const backupIfNone = (cluster: Cluster): readonly Job[] =>
-  cluster.backup?.version === cluster.desired.inputs['version'] ? [] : [backupJob(cluster)]
+  cluster.backup?.version === clusterVersion(cluster.desired) ? [] : [backupJob(cluster)]
 
 /** Returns a job that restores whichever backup is newest when the job starts. */
 const restoreJob = (cluster: Cluster, more: Record<string, string>, operation = 'restore'): Job => ({
@@ -106,17 +114,14 @@ const restartJob = async (
 const loseDataOf = (cluster: Cluster, hosts: readonly number[]) =>
   Promise.all(hosts.map((host) => loseData(cluster.lab, host, cluster.service)))
 
-const hasThreeMembers = ({ desired }: Cluster): boolean => desired.members.length >= 3
-
-const versionChanges = ({ desired, lab }: Cluster): readonly RequestedChange[] =>
-  [CHANGES.patch, CHANGES.upgrade].filter((change) => change.fits(desired, mirroredReleases(lab)))
+const hasThreeMembers = ({ members }: DesiredState): boolean => members.length >= 3
 
 const EVENTS = {
   nothing: { runs: ['deploy'], allows: 'others', begin: () => [DEPLOY] },
   health: { runs: ['health'], allows: 'others', begin: () => [{ operation: 'health' }] },
   'fault-pair': {
     runs: ['health'],
-    fits: (cluster) => hasThreeMembers(cluster) && hasTls(cluster.desired),
+    fits: (desired) => hasThreeMembers(desired) && hasTls(desired),
     allows: 'others',
     hitsMembers: true,
     begin: async (cluster, random) => {
@@ -172,30 +177,10 @@ const EVENTS = {
     runs: ['deploy'],
     begin: () => [{ ...DEPLOY, inputs: FAILS_AT_START, mustFail: START_FAILURE }],
   },
-  staged: {
-    runs: ['deploy'],
-    inputs: ['version', 'stop-after'],
-    fits: (cluster) => hasThreeMembers(cluster) && versionChanges(cluster).length > 0,
-    allows: 'others',
-    begin: (cluster, random) => {
-      const before = cluster.desired.inputs['version']!
-      const change = random.pick('change', versionChanges(cluster))
-      cluster.desired = change.edit(cluster.desired, random, mirroredReleases(cluster.lab))
-      const stage = (limit: '1' | 'all-but-one'): Job => ({
-        ...DEPLOY,
-        inputs: { 'stop-after': limit },
-        after: (result) => checkStage(cluster, result, { limit, before }),
-      })
-      return random.pick<readonly Job[]>('stages', [
-        [{ ...stage('1'), followedBy: DEPLOY }],
-        [stage('1'), { operation: 'health' }, { ...stage('all-but-one'), followedBy: DEPLOY }],
-      ])
-    },
-  },
   'new-ca': {
     runs: ['deploy'],
     inputs: ['ca-cert', 'ca-key', 'ca-rotation'],
-    fits: ({ desired }) => hasOwnLayout(desired),
+    fits: hasOwnLayout,
     allows: 'others',
     begin: async (cluster, random) => {
       cluster.desired = withInputs(cluster.desired, {
@@ -218,8 +203,8 @@ const EVENTS = {
   },
   'lost-host': {
     runs: ['deploy'],
-    inputs: ['prune'],
-    fits: (cluster) => hasThreeMembers(cluster) && spareHosts(cluster.desired).length > 0,
+    inputs: ['hosts', 'prune'],
+    fits: (desired) => hasThreeMembers(desired) && spareHosts(desired).length > 0,
     hitsMembers: true,
     begin: async (cluster, random) => {
       const { desired } = cluster
@@ -243,7 +228,7 @@ const EVENTS = {
   'lost-quorum': {
     runs: ['deploy'],
     inputs: ['force-new-cluster'],
-    fits: (cluster) => hasThreeMembers(cluster) && hasOwnLayout(cluster.desired),
+    fits: (desired) => hasThreeMembers(desired) && hasOwnLayout(desired),
     hitsMembers: true,
     begin: async (cluster, random) => {
       const [survivor, ...lost] = random.shuffled('hosts', cluster.desired.members)
@@ -264,16 +249,21 @@ const EVENTS = {
     runs: ['restore'],
     allows: 'back',
     hitsMembers: true,
-    begin: (cluster, random) =>
-      random.fraction('latest') < 0.5
-        ? [backupJob(cluster), restoreJob(cluster, { confirm: cluster.id, 'restore-from': 'latest' })]
-        : [...backupIfNone(cluster), restoreJob(cluster, { confirm: cluster.id })],
+    begin: (cluster, random) => {
+      const { version = '', 'stop-after': limit = '' } = cluster.desired.inputs
+      // A cluster file gives these two inputs to a restore as well, whereas a workflow need not.
+      const hasLimit = isPaused(cluster.desired) && random.fraction('limit') < 0.5
+      const inputs = { confirm: cluster.id, ...(hasLimit && { version, 'stop-after': limit }) }
+      return random.fraction('latest') < 0.5
+        ? [backupJob(cluster), restoreJob(cluster, { ...inputs, 'restore-from': 'latest' })]
+        : [...backupIfNone(cluster), restoreJob(cluster, inputs)]
+    },
   },
   'all-data-lost': {
     runs: ['restore'],
     hitsMembers: true,
     // The units of other tools would bootstrap an empty cluster at the next boot.
-    fits: ({ desired }) => hasOwnLayout(desired),
+    fits: hasOwnLayout,
     begin: (cluster) => [
       backupJob(cluster),
       { ...DEPLOY, mustFail: /restore/, before: () => loseDataOf(cluster, cluster.desired.members) },
@@ -302,7 +292,7 @@ const EVENTS = {
         operation: 'destroy',
         inputs: { confirm: cluster.id },
         // Without `version`, hosts that have no unit get the recommended release, which the mirror may lack.
-        followedBy: restoreJob(cluster, { version: cluster.desired.inputs['version']! }),
+        followedBy: restoreJob(cluster, { version: clusterVersion(cluster.desired) }),
       },
     ],
   },

@@ -9,6 +9,7 @@ import {
   withInputs,
   withMembers,
 } from './desired-state.js'
+import { VERSION_CHANGES } from './version-changes.js'
 
 export interface RequestedChange {
   /** The inputs that it may change. */
@@ -54,14 +55,6 @@ const ipv6Change = (option: 'listen' | 'peer'): RequestedChange => ({
   fits: hasOwnLayout,
   edit: (desired) => ({ ...desired, atIpv6: { ...desired.atIpv6, [option]: !desired.atIpv6?.[option] } }),
 })
-
-const minorOf = (version = ''): string => version.slice(0, version.lastIndexOf('.'))
-const nextMinor = ({ inputs }: DesiredState, releases: readonly string[]): string | undefined =>
-  releases.find((release) => minorOf(release) > minorOf(inputs['version']))
-/** The latest patch release of the previous minor version, for clusters on 3.6 or later. */
-const previousMinor = ({ inputs }: DesiredState, releases: readonly string[]): string | undefined =>
-  releases.findLast((release) => minorOf(release) >= '3.5' && minorOf(release) < minorOf(inputs['version']))
-const PATCHES = ['3.5.16', '3.5.30']
 
 export const CHANGES = {
   setting: inputChange(
@@ -130,24 +123,7 @@ export const CHANGES = {
   grow: membershipChange(2, 0),
   shrink: membershipChange(0, 2),
   exchange: membershipChange(1, 1),
-  patch: {
-    inputs: ['version'],
-    fits: ({ inputs }) => PATCHES.includes(inputs['version']!),
-    edit: (desired) =>
-      withInputs(desired, { version: PATCHES.find((one) => one !== desired.inputs['version'])! }),
-  },
-  upgrade: {
-    inputs: ['version'],
-    isFinal: true,
-    fits: (desired, releases) => nextMinor(desired, releases) !== undefined,
-    edit: (desired, _, releases) => withInputs(desired, { version: nextMinor(desired, releases)! }),
-  },
-  // The confirmation is valid for one run, so each job takes it from the advice of its refusal.
-  downgrade: {
-    inputs: ['version'],
-    fits: (desired, releases) => previousMinor(desired, releases) !== undefined,
-    edit: (desired, _, releases) => withInputs(desired, { version: previousMinor(desired, releases)! }),
-  },
+  ...VERSION_CHANGES,
   tls: {
     inputs: ['tls'],
     isFinal: true,

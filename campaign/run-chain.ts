@@ -2,18 +2,19 @@
 import { randomBytes } from 'node:crypto'
 import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { FORMS, LAYOUT_VERSION, layOut } from '../lab/layouts/lay-out.js'
+import { layOut } from '../lab/layouts/lay-out.js'
 import type { Chain } from './chains.js'
 import { Cluster, type CampaignContext } from './cluster.js'
 import { headerOf } from './etcd.js'
 import { runJobWithFault } from './faults.js'
 import { Violation, type CheckerName } from './violations.js'
 import { reinstall, mirroredReleases, startDependent } from './hosts.js'
+import { initialState } from './initial-state.js'
 import { DEPLOY, runUntilDone } from './jobs.js'
-import { FIXED_KEYS, checkMemberIds, waitUntilServing, SNAPSHOT_DIR, SNAPSHOTS_KEPT } from './checkers.js'
+import { FIXED_KEYS, checkMemberIds, waitUntilServing } from './checkers.js'
 import { seededRandom } from './random.js'
 import { type StepRecord, runStep } from './step.js'
-import { HOSTS, OWN_SETTINGS, withInputs } from './desired-state.js'
+import { HOSTS, withInputs } from './desired-state.js'
 
 /** How a chain has ended. */
 export interface Outcome {
@@ -23,15 +24,6 @@ export interface Outcome {
   readonly violation?: { readonly checker: CheckerName; readonly what: string }
   /** An error of the campaign or its machine that kept a step from being checked. */
   readonly error?: string
-}
-
-const COMMON_INPUTS = {
-  soak: '0s',
-  'health-timeout': '30s',
-  'allow-even-members': 'true',
-  'move-data': 'true',
-  'snapshot-dir': SNAPSHOT_DIR,
-  'snapshot-keep': String(SNAPSHOTS_KEPT),
 }
 
 const bootstrap = async (
@@ -76,9 +68,19 @@ const populateCluster = async (cluster: Cluster, { hasAuthentication, ballastMb 
 }
 
 /** Returns a step in one line. */
-export const describeStep = ({ operation, also, fault, point, next, runs, seconds }: StepRecord): string =>
+export const describeStep = ({
+  operation,
+  also,
+  isPaused,
+  fault,
+  point,
+  next,
+  runs,
+  seconds,
+}: StepRecord): string =>
   [
     `${operation}${also ? ` and ${also}` : ''}`,
+    isPaused ? 'on a paused rollout' : [],
     fault ? `${fault} at ${point}` : [],
     next ? `then ${next}` : [],
     `${runs} runs in ${seconds} s`,
@@ -107,19 +109,7 @@ export const runChain = async (
   await rm(dir, { recursive: true, force: true })
   await mkdir(dir, { recursive: true })
   await writeFile(join(dir, 'chain.json'), `${JSON.stringify(chain, undefined, 1)}\n`)
-  const releases = mirroredReleases(context.lab).filter((release) => release.startsWith(`${chain.minor}.`))
-  const version = releases.length > 0 ? seededRandom(chain.name).pick('release', releases) : LAYOUT_VERSION
-  const inputs = {
-    ...COMMON_INPUTS,
-    version,
-    ...(chain.form === 'own' && { ...OWN_SETTINGS, layout: 'own' }),
-  }
-  const cluster = new Cluster(context, dir, {
-    members: HOSTS.slice(0, chain.members),
-    leaving: [],
-    ...(chain.form !== 'own' && FORMS[chain.form].tls === 'none' && { beganPlain: true }),
-    inputs,
-  })
+  const cluster = new Cluster(context, dir, initialState(chain, mirroredReleases(context.lab)))
   const steps: StepRecord[] = []
   const recordStep = async (
     operation: StepRecord['operation'],

@@ -3,7 +3,7 @@ import type { Step } from './chains.js'
 import type { Cluster } from './cluster.js'
 import { type FaultInjection, runJobWithFault, type FaultName, FAULTS } from './faults.js'
 import { Violation } from './violations.js'
-import { eventually, reinstall, startDependent } from './hosts.js'
+import { eventually, mirroredReleases, reinstall, startDependent } from './hosts.js'
 import {
   advisedFirst,
   followAdvice,
@@ -15,9 +15,19 @@ import {
   WITHOUT_PLAN,
 } from './jobs.js'
 import { waitUntilServing, checkStep } from './checkers.js'
+import { applicableOperation, fits } from './mix.js'
+import { checkStage, readStatus } from './paused-rollout.js'
 import { type Operation, type OperationName, OPERATIONS } from './operations.js'
 import { type Random, seededRandom } from './random.js'
-import { rollBackTo, hasOwnLayout, HOSTS, type DesiredState } from './desired-state.js'
+import {
+  rollBackTo,
+  hasOwnLayout,
+  isPaused,
+  minorOf,
+  type DesiredState,
+  type Texts,
+  withoutPause,
+} from './desired-state.js'
 
 /**
  * What actually ran in a step. It can differ from the chain if an operation does not apply to the cluster.
@@ -28,6 +38,8 @@ export interface StepRecord {
   fault?: FaultName
   point?: string
   next?: Step['next']
+  /** Set if the step began on a paused rollout. */
+  isPaused?: true
   runs: number
   seconds: number
 }
@@ -35,14 +47,8 @@ export interface StepRecord {
 /** The host's rollback timer runs for `health-timeout` plus a minute. */
 const ROLLBACK_MS = 150_000
 
-const fits = (cluster: Cluster, name: OperationName): boolean => OPERATIONS[name].fits?.(cluster) ?? true
-
-/** Returns the operation if it applies to the cluster, or else one that makes more operations applicable. */
-const applicableOperation = (cluster: Cluster, name: OperationName): OperationName => {
-  const { length } = cluster.desired.members
-  const fallback = length < 3 ? 'grow' : length === HOSTS.length ? 'shrink' : 'setting'
-  return ([name, 'tls', 'own-layout'] as const).find((one) => fits(cluster, one)) ?? fallback
-}
+const fitsCluster = ({ desired, lab }: Cluster, name: OperationName): boolean =>
+  fits(name, desired, mirroredReleases(lab))
 
 /**
  * Runs the plan of a job, if it has one. If the job should pass, the plan must pass or advise another run
@@ -92,32 +98,36 @@ const tryOtherOperation = async (
 const operationsIn = ({ operation, also, next }: StepRecord): readonly Operation[] =>
   [operation, also, next].flatMap((name) => OPERATIONS[name as OperationName] ?? [])
 
+interface StepContext {
+  readonly step: Step
+  readonly record: StepRecord
+  /** The workflow before the step. */
+  readonly earlier: DesiredState
+}
+
 /** Returns what can follow the interruption of an operation. */
 const chooseFollowUp = async (
   cluster: Cluster,
-  { next }: Step,
-  record: StepRecord,
+  { step: { next }, record, earlier }: StepContext,
+  job: Job,
 ): Promise<Step['next']> => {
   const allowed = operationsIn(record).map(({ allows }) => allows)
   if (next === 'same' || allowed.includes(undefined)) return 'same'
-  if (next === 'back') return allowed.includes('others') ? 'same' : next
+  // A job whose `stop-after` was removed on advice may have completed the upgrade.
+  if (next === 'back') return allowed.includes('others') || job.inputs?.['stop-after'] === '' ? 'same' : next
+  // A run goes back by at most one minor version.
+  const hasLowerMinor = minorOf(cluster.desired.inputs['version']!) < minorOf(earlier.inputs['version']!)
+  if (next === 'downgrade' && hasLowerMinor) return 'same'
   // A second member that is down would cost the quorum.
   const isSafe = next !== 'lost-disk' || (cluster.desired.leaving.length === 0 && (await cluster.serves()))
   // A backup or a new restore must know which cluster it works on.
   const isClusterKnown = record.operation !== 'restore' || !['backup', 'restore', 'lost-disk'].includes(next)
-  return isSafe && isClusterKnown && fits(cluster, next) ? next : 'same'
+  return isSafe && isClusterKnown && fitsCluster(cluster, next) ? next : 'same'
 }
 
 /** Runs the last job of an operation with a fault, and then the runs that complete the step. */
-const runInterruptedJob = async (
-  cluster: Cluster,
-  {
-    step,
-    record,
-    earlier,
-  }: { readonly step: Step; readonly record: StepRecord; readonly earlier: DesiredState },
-  first: Job,
-): Promise<void> => {
+const runInterruptedJob = async (cluster: Cluster, context: StepContext, first: Job): Promise<void> => {
+  const { step, record, earlier } = context
   const injection = { name: step.fault!, random: seededRandom(step.seed), point: step.point }
   const { job, result, point } = await runWithFaultAndAdvice(cluster, first, injection)
   if (point !== undefined) Object.assign(record, { fault: step.fault, point })
@@ -136,7 +146,7 @@ const runInterruptedJob = async (
   if (job.mustFail?.test(failure)) return
   if (!isDisrupted && !isRefused(result)) throw new Violation('stuck', `${job.operation}: ${failure}`)
   if (!isDisrupted) return runUntilDone(cluster, job, { isDisrupted, earlier })
-  const next = (record.next = await chooseFollowUp(cluster, step, record))
+  const next = (record.next = await chooseFollowUp(cluster, context, job))
   if (next === 'same') return runUntilDone(cluster, job, { isDisrupted, earlier })
   if (next === 'back') cluster.desired = rollBackTo(earlier, cluster.desired)
   const failed =
@@ -148,12 +158,29 @@ const runInterruptedJob = async (
   })
 }
 
+/** Returns the hosts that `stop-after` holds back. If none is left, removes that input from the workflow. */
+const checkPausedRollout = async (
+  cluster: Cluster,
+  planOutputs: Texts,
+  changesHosts: boolean,
+): Promise<readonly number[]> => {
+  const { desired } = cluster
+  if (!isPaused(desired)) return []
+  const statuses = await Promise.all(desired.members.map((host) => readStatus(cluster, host)))
+  const remaining = JSON.parse(planOutputs['remaining']!) as readonly string[]
+  const heldBack = checkStage(desired, statuses, { remaining, changesHosts })
+  if (heldBack.length === 0) cluster.desired = withoutPause(desired)
+  return heldBack
+}
+
 /** Runs a step, and records its progress in `record`. Throws a Violation. */
 export const runStep = async (cluster: Cluster, step: Step, record: StepRecord): Promise<void> => {
   const [earlier, random] = [cluster.desired, seededRandom(step.seed)]
-  const operation = OPERATIONS[(record.operation = applicableOperation(cluster, step.operation))]
+  record.operation = applicableOperation(step, earlier, mirroredReleases(cluster.lab))
+  if (isPaused(earlier)) record.isPaused = true
+  const operation = OPERATIONS[record.operation]
   const jobs = await operation.begin(cluster, random)
-  if (step.also && step.also !== record.operation && fits(cluster, step.also))
+  if (step.also && step.also !== record.operation && fitsCluster(cluster, step.also))
     await OPERATIONS[(record.also = step.also)].begin(cluster, seededRandom(`${step.seed} also`))
   const [last, { leaving: marked }] = [jobs.at(-1)!, cluster.desired]
   for (const job of jobs) {
@@ -187,16 +214,15 @@ export const runStep = async (cluster: Cluster, step: Step, record: StepRecord):
   const staying = members.filter((host) => earlier.members.includes(host) && !marked.includes(host))
   const hasAccident = operationsIn(record).some(({ hitsMembers }) => hitsMembers)
   const isUndisturbed = !faultHitMembers && !hasAccident
+  const changesHosts = operationsIn(record).some(({ inputs }) => inputs?.includes('hosts'))
   // A member may have been removed before its line in `hosts` was restored, and a full disk can corrupt data.
-  const mayReplace =
-    hasAccident ||
-    record.fault === 'disk-full' ||
-    operationsIn(record).some(({ inputs }) => inputs?.includes('hosts'))
+  const mayReplace = hasAccident || record.fault === 'disk-full' || changesHosts
   const keepsUnits = isUndisturbed || (record.operation === 'restore' && !faultHitMembers)
   await checkStep(cluster, {
     steady: isUndisturbed ? staying : [],
     withDependent: keepsUnits ? staying : [],
     kept: mayReplace ? [] : staying,
+    heldBack: await checkPausedRollout(cluster, outputs, changesHosts),
   })
   // Another tool's files remain on a removed host, and the action does not update them, so reinstall the
   // host.

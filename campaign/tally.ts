@@ -1,7 +1,9 @@
 /** Adds up the results of campaigns. */
 import { median } from '../bench/figures.js'
+import { OPERATION_NAMES } from './operations.js'
 import type { Outcome } from './run-chain.js'
 import type { StepRecord } from './step.js'
+import { isVersionChange } from './version-changes.js'
 
 /** What one campaign writes into `result.json`. */
 export interface Result {
@@ -54,6 +56,9 @@ const summarizeProduct = (product: string, results: readonly Result[]): readonly
   const pairs = outcomes.flatMap((one) =>
     one.steps.slice(1).map(({ operation }, at) => `${one.steps[at]!.operation} ${operation}`),
   )
+  const versionChanges = steps.filter(({ operation }) => isVersionChange(operation))
+  const whilePaused = steps.filter(({ operation, isPaused }) => isPaused && !isVersionChange(operation))
+  const missing = OPERATION_NAMES.filter((name) => !steps.some(({ operation }) => operation === name))
   const bound = (100 * upperBound(failures.length, steps.length)).toPrecision(2)
   return [
     `## ${product}`,
@@ -61,6 +66,9 @@ const summarizeProduct = (product: string, results: readonly Result[]): readonly
     `Seeds: ${results.map(({ seed }) => seed).join(', ')}. Chains: ${outcomes.length}.`,
     `Operations: ${steps.length}. With a fault: ${steps.filter(({ fault }) => fault).length}. ` +
       `Distinct pairs of consecutive operations: ${new Set(pairs).size}.`,
+    `Upgrades, stages, rollbacks and downgrades: ${versionChanges.length}. ` +
+      `Other operations on a paused rollout: ${whilePaused.length}.`,
+    `Kinds of operation that did not run: ${missing.join(', ') || 'none'}.`,
     `Failures: ${failures.length}. The one-sided 95% upper bound for the failure rate is ${bound}% (Clopper-Pearson).`,
     '',
     ...outcomes.flatMap(({ chain, steps: { length }, violation, error }) => [

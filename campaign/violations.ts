@@ -8,6 +8,8 @@ export const CHECKERS = {
   quorum: 'two members were down at once, or writes stopped, and no fault explains it',
   'old-members': 'a member counts other members for its quorum than the member list has',
   replaced: 'a member was replaced, although it had its data',
+  'point-of-no-return': 'a minor upgrade became final although stop-after was set',
+  'stage-limit': 'more members have the new version than stop-after allows',
   revert: 'a host did not bring its member back after the runner had died',
   dependents: 'a unit that depends on etcd does not run',
   'job-done': 'a run passed, but the cluster is not what was asked for, or the next plan is not empty',

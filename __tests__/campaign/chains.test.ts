@@ -3,13 +3,13 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { type Chain, generateChains } from '../../campaign/chains.js'
 import { FAULTS } from '../../campaign/faults.js'
-import { OPERATION_NAMES, OPERATIONS } from '../../campaign/operations.js'
+import { OPERATIONS } from '../../campaign/operations.js'
 import { executedChain } from '../../campaign/run-chain.js'
 import { shorten } from '../../campaign/shorten.js'
 import { OPERATION_VALUES } from '../../src/cluster/operations.js'
 
 const first = (number: number, seed = 'a', only: readonly string[] = []): readonly Chain[] => {
-  const chains = generateChains(seed, only)
+  const chains = generateChains(seed, ['3.5.16', '3.5.30', '3.6.15'], only)
   return Array.from({ length: number }, () => chains.next().value)
 }
 
@@ -52,8 +52,7 @@ describe('the operations of the fault injection campaign', () => {
 })
 
 describe('the operation sequences that the fault campaign generates from a seed', () => {
-  // A chain has eleven pairs, and it takes many chains to cover the last few pairs.
-  const chains = first(Math.ceil(OPERATION_NAMES.length ** 2 / 8))
+  const chains = first(220)
   const steps = chains.flatMap((chain) => chain.steps)
   const share = <T>(all: readonly T[], holds: (one: T) => unknown) => all.filter(holds).length / all.length
 
@@ -62,13 +61,6 @@ describe('the operation sequences that the fault campaign generates from a seed'
     expect(first(1, 'b')[0]!.steps.map(({ operation }) => operation)).not.toEqual(
       chains[0]!.steps.map(({ operation }) => operation),
     )
-  })
-
-  it('cover every ordered pair of operations', () => {
-    const pairs = chains.flatMap(({ steps }) =>
-      steps.slice(1).map(({ operation }, at) => `${steps[at]!.operation} ${operation}`),
-    )
-    expect(new Set(pairs).size).toBe(OPERATION_NAMES.length ** 2)
   })
 
   it('cover every cluster size and fault, and use authentication and a different follow-up job in a third of cases each', () => {

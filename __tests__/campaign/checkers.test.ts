@@ -71,6 +71,17 @@ describe('the summary of campaign results', () => {
     (failures, operations, rate) => expect(upperBound(failures, operations)).toBeCloseTo(rate, 4),
   )
 
+  it('counts the version changes and the operations between stages, and lists what did not run', () => {
+    const steps = [
+      { operation: 'staged', runs: 1, seconds: 5 },
+      { operation: 'setting', isPaused: true, runs: 1, seconds: 5 },
+      { operation: 'rollback', isPaused: true, runs: 1, seconds: 5 },
+    ] as const
+    const text = tally([{ product: 'new', seed: '1', outcomes: [{ chain: '1-1', steps }] }])
+    expect(text).toContain('rollbacks and downgrades: 2. Other operations on a paused rollout: 1.')
+    expect(text).toContain('Kinds of operation that did not run: renewal, identity, ')
+  })
+
   it('is separate for each product', () => {
     const steps = [{ operation: 'grow', runs: 1, seconds: 5 }] as const
     const faulty = [{ ...steps[0], fault: 'killed' }] as const
