@@ -161,6 +161,12 @@ export const followAdvice = (cluster: Cluster, job: Job, result: RunResult): Job
 export const advisedFirst = (result: RunResult): AdvisedRun | undefined =>
   failureOf(result)?.advice?.find(({ isFirst }) => isFirst)
 
+/** Returns the job for a run that the refusal of `refused` advises doing first. */
+export const advisedJob = (cluster: Cluster, refused: Job, run: AdvisedRun, context: JobContext): Job => {
+  const { operation, inputs = {} } = withAdvice(cluster, refused, [run], context)
+  return { operation, inputs }
+}
+
 /**
  * Retry delays. After a fault, members need time to start, and a lock outlives a lost connection by a minute.
  */
@@ -191,8 +197,7 @@ export const runUntilDone = async (
     else if (job.mustFail?.test(failure)) return
     else if (first && !detours.some((run) => isDeepStrictEqual(run, first))) {
       detours.push(first)
-      const { operation, inputs = {} } = withAdvice(cluster, job, [first], context)
-      await runUntilDone(cluster, { operation, inputs }, context, detours)
+      await runUntilDone(cluster, advisedJob(cluster, job, first, context), context, detours)
     } else if (pauses.length > 0) await sleep(pauses.shift()! * 1000)
     else throw new Violation('stuck', `${job.operation}: ${failure}`)
   }

@@ -6,6 +6,7 @@ import { Violation } from './violations.js'
 import { eventually, mirroredReleases, reinstall, startDependent } from './hosts.js'
 import {
   advisedFirst,
+  advisedJob,
   followAdvice,
   DEPLOY,
   runUntilDone,
@@ -66,14 +67,23 @@ const planFirst = async (cluster: Cluster, { operation, inputs = {}, mustFail }:
 }
 
 /**
- * Runs a job with its fault. If the job is refused with advice to set an input, retries it with that input.
+ * Runs a job with its fault. If the job is refused before the fault, follows the advice and tries once more, so
+ * that a refusal, such as that of a stage after a crash, does not cost the step its fault.
  */
-const runWithFaultAndAdvice = async (cluster: Cluster, job: Job, injection: FaultInjection) => {
+const runWithFaultAndAdvice = async (
+  cluster: Cluster,
+  job: Job,
+  injection: FaultInjection,
+  earlier: DesiredState,
+) => {
   const faulted = await runJobWithFault(cluster, job, injection)
-  const advised = faulted.point === undefined ? followAdvice(cluster, job, faulted.result) : undefined
-  return advised
-    ? { job: advised, ...(await runJobWithFault(cluster, advised, injection)) }
-    : { job, ...faulted }
+  if (faulted.point !== undefined) return { job, ...faulted }
+  const [advised, first] = [followAdvice(cluster, job, faulted.result), advisedFirst(faulted.result)]
+  if (advised) return { job: advised, ...(await runJobWithFault(cluster, advised, injection)) }
+  if (!first || job.mustFail) return { job, ...faulted }
+  const context = { isDisrupted: false, earlier }
+  await runUntilDone(cluster, advisedJob(cluster, job, first, context), context, [first])
+  return { job, ...(await runJobWithFault(cluster, job, injection)) }
 }
 
 /**
@@ -129,7 +139,7 @@ const chooseFollowUp = async (
 const runInterruptedJob = async (cluster: Cluster, context: StepContext, first: Job): Promise<void> => {
   const { step, record, earlier } = context
   const injection = { name: step.fault!, random: seededRandom(step.seed), point: step.point }
-  const { job, result, point } = await runWithFaultAndAdvice(cluster, first, injection)
+  const { job, result, point } = await runWithFaultAndAdvice(cluster, first, injection, earlier)
   if (point !== undefined) Object.assign(record, { fault: step.fault, point })
   const isDisrupted = point !== undefined
   if (result.exitCode === 0 && isDisrupted && job.isPartial?.(result))
