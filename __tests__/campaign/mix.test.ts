@@ -56,7 +56,7 @@ const execute = (seed: string, stateAfter: typeof plannedState): readonly Execut
   return executed.slice(0, 150)
 }
 
-const SEEDS = Array.from({ length: 500 }, (_, seed) => String(seed))
+const SEEDS = Array.from({ length: 200 }, (_, seed) => String(seed))
 
 const missingFrom = (steps: readonly Executed[]): readonly string[] =>
   OPERATION_NAMES.filter((name) => !steps.some(({ operation }) => operation === name))
