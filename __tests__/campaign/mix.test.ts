@@ -56,7 +56,7 @@ const execute = (seed: string, stateAfter: typeof plannedState): readonly Execut
   return executed.slice(0, 150)
 }
 
-const SEEDS = Array.from({ length: 200 }, (_, seed) => String(seed))
+const SEEDS = Array.from({ length: 500 }, (_, seed) => String(seed))
 
 const missingFrom = (steps: readonly Executed[]): readonly string[] =>
   OPERATION_NAMES.filter((name) => !steps.some(({ operation }) => operation === name))
@@ -66,10 +66,11 @@ const isBetweenStages = ({ operation, before }: Executed): boolean =>
 
 describe('150 operations of the default mix', () => {
   const campaigns = SEEDS.map((seed) => execute(seed, disruptedState))
+  const plannedCampaigns = SEEDS.map((seed) => execute(seed, plannedState))
   const all = campaigns.flat()
 
   it('include every kind of operation for each seed, if each step ends as planned', () =>
-    expect(SEEDS.flatMap((seed) => missingFrom(execute(seed, plannedState)))).toEqual([]))
+    expect(plannedCampaigns.flatMap(missingFrom)).toEqual([]))
 
   it('include every kind of operation for 98% of the seeds, if follow-up jobs and advice change the plan', () =>
     expect(campaigns.filter((steps) => missingFrom(steps).length === 0).length).toBeGreaterThanOrEqual(
